@@ -45,37 +45,38 @@ public final class Capture {
    * @throws ClusterException if no member responds or the user has no read permission
    */
   public Captured run(CaptureSettings settings) throws ClusterException, InterruptedException {
-    Seen seen = look(settings);
-    List<SetLoad> loads = LoadShares.of(seen);
+    CapturedActivity activity = observe(settings);
+    List<SetLoad> loads = LoadShares.of(activity);
     return new Captured(
-        loads.isEmpty() ? null : ProfileText.of(seen, loads),
-        SeenText.summary(seen),
-        SetText.table(seen),
-        seen.interrupted());
+        loads.isEmpty() ? null : ProfileText.of(activity, loads),
+        ActivityText.summary(activity),
+        SetText.table(activity),
+        activity.interrupted());
   }
 
-  Seen look(CaptureSettings settings) throws ClusterException, InterruptedException {
-    MembersAsked asked;
+  CapturedActivity observe(CaptureSettings settings) throws ClusterException, InterruptedException {
+    MemberSurvey survey;
     try (Operator operator = Operator.openAt(members, access, time)) {
-      asked = MembersAsked.ask(operator);
+      survey = MemberSurvey.ask(operator);
     }
     Scraper scraper =
-        new Scraper(time, settings.metrics().of(asked.usualMetrics()), access.tls().sslContext());
-    Endpoint reader = asked.reader();
+        new Scraper(
+            time, settings.metrics().of(survey.defaultMetricsUrls()), access.tls().sslContext());
+    Endpoint reader = survey.reader();
     progress.accept(
-        asked.text() + "; reading keys from " + reader.member() + ", " + asked.role(reader));
+        survey.text() + "; reading keys from " + reader.member() + ", " + survey.role(reader));
     try (MemberData data = MemberData.open(reader, access, time)) {
-      List<String> remarks = new ArrayList<>(asked.remarks());
+      List<String> remarks = new ArrayList<>(survey.remarks());
       KeySets sets = new KeySets();
       remarks.addAll(readKeys(data, sets));
       Watched watched =
-          new ClientWatch(scraper, time, progress, settings).run(data, sets, asked.size());
+          new ClientWatch(scraper, time, progress, settings).run(data, sets, survey.size());
       remarks.addAll(watched.remarks());
       progress.accept("sampling value sizes");
       ValueReader.read(data, sets.all(), settings.maxBytes()).ifPresent(remarks::add);
-      return new Seen(
-          asked.text(),
-          asked.place(),
+      return new CapturedActivity(
+          survey.text(),
+          survey.place(),
           watched.from(),
           watched.length(),
           sets.all(),
@@ -92,7 +93,7 @@ public final class Capture {
     int revisions =
         data.readKeys(
             key -> {
-              sets.of(key).has(key);
+              sets.of(key).addKey(key);
               if (keys.incrementAndGet() % REPORT_KEYS == 0) {
                 progress.accept(Figures.count(keys.get()) + " keys read");
               }

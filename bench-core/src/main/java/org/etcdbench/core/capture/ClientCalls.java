@@ -35,9 +35,9 @@ record ClientCalls(
   private static final int SMALL_ANSWER_BYTES = 35;
 
   /** Allows for watch responses that a member sends before it sees the cancellation. */
-  private static final int FEW = 5;
+  private static final int ABSOLUTE_SLACK = 5;
 
-  private static final double MORE = 1.01;
+  private static final double RELATIVE_SLACK = 1.01;
 
   /**
    * The responses that members sent during the capture, including those to the capture itself. All
@@ -51,37 +51,37 @@ record ClientCalls(
    * @param all the cluster size
    */
   static Optional<ClientCalls> of(List<MemberMetrics> members, int all) {
-    List<MemberMetrics> told = members.stream().filter(ClientCalls::told).toList();
-    if (told.isEmpty()) {
+    List<MemberMetrics> withMetrics = members.stream().filter(ClientCalls::hasMetrics).toList();
+    if (withMetrics.isEmpty()) {
       return Optional.empty();
     }
     Sent sent =
         new Sent(
-            count(told, SENT_BYTES),
-            count(told, WATCH_ANSWERS),
-            count(told, RANGES),
-            count(told, PUTS) + count(told, TXNS));
+            count(withMetrics, SENT_BYTES),
+            count(withMetrics, WATCH_ANSWERS),
+            count(withMetrics, RANGES),
+            count(withMetrics, PUTS) + count(withMetrics, TXNS));
     return Optional.of(
         new ClientCalls(
-            perSec(told, RANGES),
-            perSec(told, PUTS),
-            perSec(told, TXNS),
-            perSec(told, LEASES),
-            told.stream()
+            perSec(withMetrics, RANGES),
+            perSec(withMetrics, PUTS),
+            perSec(withMetrics, TXNS),
+            perSec(withMetrics, LEASES),
+            withMetrics.stream()
                 .flatMap(member -> member.gauge(WATCHES).stream())
                 .mapToLong(gauge -> Math.round(gauge.first()))
                 .sum(),
             sent,
-            told.size() == all));
+            withMetrics.size() == all));
   }
 
   /** Whether the member's counters cover the whole capture. */
-  static boolean told(MemberMetrics member) {
+  static boolean hasMetrics(MemberMetrics member) {
     return member.perSec(SENT_BYTES).isPresent();
   }
 
   /** The reason why a member's metrics are missing. */
-  static String whySilent(MemberMetrics member) {
+  static String missingReason(MemberMetrics member) {
     return member.failure() == null ? "the member restarted" : member.failure();
   }
 
@@ -101,11 +101,12 @@ record ClientCalls(
    * The mean size of a read response in bytes. Empty if there were no reads, or if other clients
    * received watch events, whose size is unknown.
    *
-   * @param ours the traffic of the capture's own watch
+   * @param ownWatch the traffic of the capture's own watch
    */
-  OptionalDouble answerBytes(Writes ours) {
-    double bytes = sent.bytes() - ours.sentBytes() - SMALL_ANSWER_BYTES * sent.writes();
-    boolean othersWatch = sent.watchAnswers() > MORE * ours.answers() + FEW;
+  OptionalDouble answerBytes(WriteTotals ownWatch) {
+    double bytes = sent.bytes() - ownWatch.sentBytes() - SMALL_ANSWER_BYTES * sent.writes();
+    boolean othersWatch =
+        sent.watchAnswers() > RELATIVE_SLACK * ownWatch.answers() + ABSOLUTE_SLACK;
     return sent.ranges() == 0 || othersWatch || bytes <= 0
         ? OptionalDouble.empty()
         : OptionalDouble.of(bytes / sent.ranges());

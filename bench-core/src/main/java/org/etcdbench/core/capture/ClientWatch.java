@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Sends no other requests meanwhile, because the metrics would count them. Single use.
  */
 final class ClientWatch {
-  private static final Duration LOOK = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration REPORT = Duration.ofSeconds(10);
 
   private final Scraper scraper;
   private final Time time;
   private final Consumer<String> progress;
-  private final Duration most;
+  private final Duration limit;
   private final long maxBytes;
   private final List<String> remarks = new ArrayList<>();
   private boolean interrupted;
@@ -35,7 +35,7 @@ final class ClientWatch {
     this.scraper = scraper;
     this.time = time;
     this.progress = progress;
-    this.most = settings.length();
+    this.limit = settings.length();
     this.maxBytes = settings.maxBytes();
   }
 
@@ -49,7 +49,7 @@ final class ClientWatch {
   record Watched(
       Instant from,
       Duration length,
-      @Nullable Writes writesOrNull,
+      @Nullable WriteTotals writesOrNull,
       @Nullable ClientCalls callsOrNull,
       List<String> remarks,
       boolean interrupted) {}
@@ -59,15 +59,15 @@ final class ClientWatch {
     scraper.scrape();
     ChangeTally tally = new ChangeTally(sets, time);
     Optional<DataWatch> changes = begin(member, tally);
-    progress.accept("watching clients for " + most.toSeconds() + " s");
+    progress.accept("watching clients for " + limit.toSeconds() + " s");
     Instant from = time.now();
     long fromNs = time.nanoTime();
     Duration length = Duration.ZERO;
     do {
-      pause(most.minus(length));
+      pause(limit.minus(length));
       length = Duration.ofNanos(time.nanoTime() - fromNs);
-    } while (goesOn(length, changes));
-    Optional<Writes> writes = changes.map(watch -> end(watch, tally));
+    } while (shouldContinue(length, changes));
+    Optional<WriteTotals> writes = changes.map(watch -> end(watch, tally));
     scraper.scrape();
     return new Watched(
         from, length, writes.orElse(null), calls(clusterSize).orElse(null), remarks, interrupted);
@@ -78,8 +78,8 @@ final class ClientWatch {
     Optional<ClientCalls> calls = ClientCalls.of(metrics, clusterSize);
     List<String> silent =
         metrics.stream()
-            .filter(member -> !ClientCalls.told(member))
-            .map(member -> member.member() + " (" + ClientCalls.whySilent(member) + ")")
+            .filter(member -> !ClientCalls.hasMetrics(member))
+            .map(member -> member.member() + " (" + ClientCalls.missingReason(member) + ")")
             .toList();
     if (!silent.isEmpty()) {
       remarks.add(
@@ -101,10 +101,10 @@ final class ClientWatch {
     }
   }
 
-  private boolean goesOn(Duration length, Optional<DataWatch> changes) {
+  private boolean shouldContinue(Duration length, Optional<DataWatch> changes) {
     long bytes = changes.map(DataWatch::bytes).orElse(0L);
     Optional<String> ended = changes.flatMap(DataWatch::ended);
-    String after = " after " + length.toSeconds() + " of " + most.toSeconds() + " s";
+    String after = " after " + length.toSeconds() + " of " + limit.toSeconds() + " s";
     if (interrupted) {
       remarks.add("Interrupted" + after);
     } else if (ended.isPresent()) {
@@ -114,18 +114,18 @@ final class ClientWatch {
           "Reached the size limit" + after + ": clients had written " + Figures.bytes(bytes));
     } else {
       report(length, bytes);
-      return length.compareTo(most) < 0;
+      return length.compareTo(limit) < 0;
     }
     return false;
   }
 
   private void report(Duration length, long bytes) {
-    if (length.minus(reported).compareTo(REPORT) >= 0 && length.compareTo(most) < 0) {
+    if (length.minus(reported).compareTo(REPORT) >= 0 && length.compareTo(limit) < 0) {
       reported = length;
       progress.accept(
           length.toSeconds()
               + " of "
-              + most.toSeconds()
+              + limit.toSeconds()
               + " s, "
               + Figures.bytes(bytes)
               + " written");
@@ -134,15 +134,16 @@ final class ClientWatch {
 
   private void pause(Duration left) {
     try {
-      time.sleep(left.compareTo(LOOK) < 0 ? left : LOOK);
+      time.sleep(left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL);
     } catch (InterruptedException e) {
       // A partial capture still yields a profile.
       interrupted = true;
     }
   }
 
-  private static Writes end(DataWatch watch, ChangeTally tally) {
+  private static WriteTotals end(DataWatch watch, ChangeTally tally) {
     watch.close();
-    return new Writes(watch.revisions(), tally.busiestSecond(), watch.bytes(), watch.answers());
+    return new WriteTotals(
+        watch.revisions(), tally.busiestSecond(), watch.bytes(), watch.answers());
   }
 }

@@ -11,30 +11,30 @@ import java.util.Optional;
  */
 record KeyData(long keySizeBytes, long keySpace, long valueSizeBytes) {
   /** With fewer writes than this, sampled values give a better size estimate. */
-  private static final int ENOUGH_WRITES = 30;
+  private static final int MIN_WRITES = 30;
 
   /** A byte of a key is one of 62 letters and digits. */
   private static final int LETTERS = 62;
 
-  private static final long LARGEST_KEY = 32_768;
-  private static final long LARGEST_VALUE = 1_500_000;
+  private static final long MAX_KEY_BYTES = 32_768;
+  private static final long MAX_VALUE_BYTES = 1_500_000;
 
   /** The default size if no value was seen, for example because the keys were deleted. */
-  private static final long USUAL_VALUE = 256;
+  private static final long DEFAULT_VALUE_BYTES = 256;
 
   static KeyData of(KeySet set) {
     long keySpace = Math.max(1, Math.max(set.keys(), set.created()));
     // Doubled, because a create/delete workload needs separate numbers for new keys.
     long needed = (long) Math.ceil(Math.log(2.0 * keySpace) / Math.log(LETTERS));
     Optional<ValueSizes> sampled = set.sampled();
-    boolean byWrites = set.written() >= ENOUGH_WRITES || (set.written() > 0 && sampled.isEmpty());
+    boolean byWrites = set.written() >= MIN_WRITES || (set.written() > 0 && sampled.isEmpty());
     double valueSize =
         byWrites
             ? (double) set.writtenBytes() / set.written()
-            : sampled.map(ValueSizes::mean).orElse((double) USUAL_VALUE);
+            : sampled.map(ValueSizes::mean).orElse((double) DEFAULT_VALUE_BYTES);
     return new KeyData(
-        Math.min(LARGEST_KEY, Math.max(needed, Math.round(set.keySizeBytes()))),
+        Math.min(MAX_KEY_BYTES, Math.max(needed, Math.round(set.keySizeBytes()))),
         keySpace,
-        Math.min(LARGEST_VALUE, Math.round(valueSize)));
+        Math.min(MAX_VALUE_BYTES, Math.round(valueSize)));
   }
 }

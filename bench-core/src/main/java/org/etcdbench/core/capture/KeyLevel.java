@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param kind whether the segment names a resource kind, such as {@code pods}
  */
 record KeyLevel(String shown, boolean kind) {
-  private static final int LONGEST = 40;
+  private static final int MAX_CHARS = 40;
   private static final int HASH_BYTES = 3;
 
   /** Matches alphabetic words, allowing digits only in terms such as v1beta1 or k8s. */
@@ -28,7 +28,7 @@ record KeyLevel(String shown, boolean kind) {
   /** Classifies a segment other than the last one. */
   static KeyLevel inner(String text, byte[] salt) {
     boolean kind =
-        text.length() <= LONGEST
+        text.length() <= MAX_CHARS
             && WORDS.matcher(text).matches()
             && !HEXADECIMAL.matcher(text).matches();
     return kind ? new KeyLevel(text, true) : last(text, salt);

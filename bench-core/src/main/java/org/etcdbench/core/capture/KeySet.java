@@ -29,7 +29,7 @@ final class KeySet {
   }
 
   /** Records an existing key. */
-  void has(byte[] key) {
+  void addKey(byte[] key) {
     listed++;
     keyBytes += sizeOf(key);
     sample.offer(key);
@@ -50,14 +50,14 @@ final class KeySet {
   /** Excludes the prefix of an etcd-bench run, because a replay adds its own. */
   private int sizeOf(byte[] key) {
     int from = key.length;
-    while (path.startsWith(KeySets.OURS) && from > 0 && key[from - 1] != '/') {
+    while (path.startsWith(KeySets.BENCH_PATH) && from > 0 && key[from - 1] != '/') {
       from--;
     }
     return from == 0 || from == key.length ? key.length : key.length - from;
   }
 
   /** Records the sizes of sampled values. */
-  void hasValues(List<Integer> sizesBytes) {
+  void addValueSizes(List<Integer> sizesBytes) {
     valueBytes.addAll(sizesBytes);
   }
 

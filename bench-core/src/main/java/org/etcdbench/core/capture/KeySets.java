@@ -17,10 +17,10 @@ import java.util.TreeMap;
  */
 final class KeySets {
   /** A few individual keys, such as locks or counters, are worth listing separately. */
-  private static final int MOST_OBJECTS = 20;
+  private static final int MAX_OBJECTS = 20;
 
   /** Kubernetes has up to a few hundred kinds. More names suggest data such as customer IDs. */
-  private static final int MOST_KINDS = 300;
+  private static final int MAX_KINDS = 300;
 
   private static final int SALT_BYTES = 16;
   private static final String ALL = "*";
@@ -29,7 +29,7 @@ final class KeySets {
   private static final String RUNS = "/etcd-bench/";
 
   /** The path under which the keys of all etcd-bench runs are grouped. */
-  static final String OURS = RUNS + ALL + "/";
+  static final String BENCH_PATH = RUNS + ALL + "/";
 
   private final Map<String, KeySet> byPath = new TreeMap<>();
   private final Map<String, Set<String>> objects = new HashMap<>();
@@ -53,7 +53,8 @@ final class KeySets {
     int run = text.startsWith(RUNS) ? text.indexOf('/', RUNS.length()) : -1;
     if (run > 0) {
       int name = text.indexOf('/', run + 1);
-      return set(name < 0 ? OURS + ALL : child(OURS, text.substring(run + 1, name), false));
+      return set(
+          name < 0 ? BENCH_PATH + ALL : child(BENCH_PATH, text.substring(run + 1, name), false));
     }
     int from = text.startsWith("/") ? 1 : 0;
     String root = text.substring(0, from);
@@ -80,13 +81,13 @@ final class KeySets {
   private String child(String parent, String name, boolean last) {
     KeyLevel level = last ? KeyLevel.last(name, salt) : KeyLevel.inner(name, salt);
     Map<String, Set<String>> known = level.kind() ? kinds : objects;
-    int most = level.kind() ? MOST_KINDS : MOST_OBJECTS;
+    int limit = level.kind() ? MAX_KINDS : MAX_OBJECTS;
     Set<String> siblings = known.computeIfAbsent(parent, path -> new HashSet<>());
-    if (siblings.size() > most) {
+    if (siblings.size() > limit) {
       return parent + ALL;
     }
     String path = parent + level.shown();
-    if (siblings.add(path) && siblings.size() > most) {
+    if (siblings.add(path) && siblings.size() > limit) {
       merge(siblings, parent + ALL);
       return parent + ALL;
     }

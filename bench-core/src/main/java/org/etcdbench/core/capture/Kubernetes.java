@@ -16,12 +16,13 @@ final class Kubernetes {
   private Kubernetes() {}
 
   /** The number of API servers; empty if there are none or no object update was observed. */
-  static Optional<Integer> apiServers(Seen seen) {
-    return seen.sets().stream()
-        .filter(set -> set.path().equals(ENDPOINTS) && set.keys() > 0 && seen.writes().isPresent())
+  static Optional<Integer> apiServers(CapturedActivity activity) {
+    return activity.sets().stream()
+        .filter(
+            set -> set.path().equals(ENDPOINTS) && set.keys() > 0 && activity.writes().isPresent())
         .filter(
             set ->
-                seen.sets().stream()
+                activity.sets().stream()
                     .anyMatch(
                         other -> !isBackground(other) && !expires(other) && other.updated() > 0))
         .findFirst()

@@ -13,58 +13,58 @@ import org.etcdbench.core.scenario.Operation;
 /** Derives a load for each key set, apportioning the cluster-wide request counts. */
 final class LoadShares {
   /** Smaller sets beyond this number are merged to keep the profile readable. */
-  static final int MOST_SETS = 15;
+  static final int MAX_SETS = 15;
 
   /** Kubernetes writes all keys under this prefix in transactions. */
   private static final String KUBERNETES = "/registry/";
 
   /** A set with a smaller share of the reads gets no read load. */
-  private static final double LEAST_SHARE = 0.01;
+  private static final double MIN_READ_SHARE = 0.01;
 
-  private final Seen seen;
+  private final CapturedActivity activity;
   private final int apiServers;
   private final List<KeySet> sets;
   private final ToLongFunction<KeySet> weight;
 
-  private LoadShares(Seen seen) {
-    boolean written = seen.sets().stream().anyMatch(set -> set.changes() > 0);
-    this.seen = seen;
+  private LoadShares(CapturedActivity activity) {
+    boolean written = activity.sets().stream().anyMatch(set -> set.changes() > 0);
+    this.activity = activity;
     this.weight = written ? KeySet::changes : KeySet::keys;
-    this.apiServers = Kubernetes.apiServers(seen).orElse(0);
+    this.apiServers = Kubernetes.apiServers(activity).orElse(0);
     this.sets =
-        fewer(
-            seen.sets().stream()
+        mergeSmallest(
+            activity.sets().stream()
                 .filter(set -> apiServers == 0 || !Kubernetes.isBackground(set))
                 .toList());
   }
 
   /** Returns the non-empty loads, in descending order of changes. */
-  static List<SetLoad> of(Seen seen) {
-    return new LoadShares(seen).loads();
+  static List<SetLoad> of(CapturedActivity activity) {
+    return new LoadShares(activity).loads();
   }
 
-  private List<KeySet> fewer(List<KeySet> all) {
+  private List<KeySet> mergeSmallest(List<KeySet> all) {
     List<KeySet> sorted =
         all.stream()
             .filter(set -> weight.applyAsLong(set) > 0)
             .sorted(Comparator.comparingLong(weight).reversed())
             .toList();
-    if (sorted.size() <= MOST_SETS + 1) {
+    if (sorted.size() <= MAX_SETS + 1) {
       return sorted;
     }
-    KeySet others = new KeySet("others (" + (sorted.size() - MOST_SETS) + " prefixes)");
-    sorted.stream().skip(MOST_SETS).forEach(others::add);
-    return Stream.concat(sorted.stream().limit(MOST_SETS), Stream.of(others)).toList();
+    KeySet others = new KeySet("others (" + (sorted.size() - MAX_SETS) + " prefixes)");
+    sorted.stream().skip(MAX_SETS).forEach(others::add);
+    return Stream.concat(sorted.stream().limit(MAX_SETS), Stream.of(others)).toList();
   }
 
   private List<SetLoad> loads() {
     Map<KeySet, Double> shares = shares(0);
-    Map<KeySet, Double> readShares = shares(LEAST_SHARE);
-    Map<KeySet, Writers> writers = writers();
+    Map<KeySet, Double> readShares = shares(MIN_READ_SHARE);
+    Map<KeySet, WriteMix> writers = writers();
     double ranges =
         Math.max(
             0,
-            seen.calls().map(ClientCalls::rangesPerSec).orElse(0.0)
+            activity.calls().map(ClientCalls::rangesPerSec).orElse(0.0)
                 - apiServers * ApiServers.READS_PER_SEC);
     List<SetLoad> loads = new ArrayList<>();
     for (KeySet set : sets) {
@@ -74,12 +74,15 @@ final class LoadShares {
             new SetLoad(
                 set,
                 Map.of(
-                    Operation.RANGE, reads, Operation.CREATE_LEASED, seen.perSec(set.written()))));
+                    Operation.RANGE,
+                    reads,
+                    Operation.CREATE_LEASED,
+                    activity.perSec(set.written()))));
         continue;
       }
       loads.add(
-          seen.writes().isPresent()
-              ? SetLoad.of(set, writers.getOrDefault(set, Writers.PUT), seen.seconds(), reads)
+          activity.writes().isPresent()
+              ? SetLoad.of(set, writers.getOrDefault(set, WriteMix.PUT), activity.seconds(), reads)
               : unwatched(set, shares.getOrDefault(set, 0.0), reads));
     }
     return loads.stream().filter(SetLoad::any).toList();
@@ -87,40 +90,40 @@ final class LoadShares {
 
   /** Estimates a load from request counters alone, when writes could not be watched. */
   private SetLoad unwatched(KeySet set, double share, double reads) {
-    double puts = seen.calls().map(ClientCalls::putsPerSec).orElse(0.0);
-    double txns = seen.calls().map(ClientCalls::txnsPerSec).orElse(0.0);
+    double puts = activity.calls().map(ClientCalls::putsPerSec).orElse(0.0);
+    double txns = activity.calls().map(ClientCalls::txnsPerSec).orElse(0.0);
     return new SetLoad(
         set,
         Map.of(Operation.RANGE, reads, Operation.PUT, share * puts, Operation.TXN, share * txns));
   }
 
   /**
-   * Weights sets by changes, or by keys if nothing changed. Drops shares below {@code least} and
+   * Weights sets by changes, or by keys if nothing changed. Drops shares below {@code minShare} and
    * normalizes the rest to sum to 1.
    */
-  private Map<KeySet, Double> shares(double least) {
+  private Map<KeySet, Double> shares(double minShare) {
     double all = sets.stream().mapToLong(weight).sum();
     List<KeySet> relevant =
-        sets.stream().filter(set -> weight.applyAsLong(set) >= least * all).toList();
+        sets.stream().filter(set -> weight.applyAsLong(set) >= minShare * all).toList();
     double sum = relevant.stream().mapToLong(weight).sum();
     Map<KeySet, Double> shares = new HashMap<>();
     relevant.forEach(set -> shares.put(set, weight.applyAsLong(set) / sum));
     return shares;
   }
 
-  private Map<KeySet, Writers> writers() {
-    if (seen.calls().isEmpty()) {
-      Map<KeySet, Writers> writers = new HashMap<>();
+  private Map<KeySet, WriteMix> writers() {
+    if (activity.calls().isEmpty()) {
+      Map<KeySet, WriteMix> writers = new HashMap<>();
       sets.forEach(
-          set -> writers.put(set, set.path().startsWith(KUBERNETES) ? Writers.TXN : Writers.PUT));
+          set -> writers.put(set, set.path().startsWith(KUBERNETES) ? WriteMix.TXN : WriteMix.PUT));
       return writers;
     }
-    ClientCalls calls = seen.calls().get();
+    ClientCalls calls = activity.calls().get();
     double written = sets.stream().mapToLong(KeySet::written).sum();
-    double counted = calls.putsPerSec() * seen.seconds();
+    double counted = calls.putsPerSec() * activity.seconds();
     double all = calls.putsPerSec() + calls.txnsPerSec();
     // Assume that members without metrics receive the same request mix.
-    return WriteWays.of(
+    return WriteClassifier.of(
         sets, calls.complete() || all == 0 ? counted : written * calls.putsPerSec() / all);
   }
 }

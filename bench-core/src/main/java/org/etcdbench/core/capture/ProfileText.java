@@ -51,15 +51,15 @@ final class ProfileText {
   private ProfileText() {}
 
   /** Returns the profile's YAML; {@code loads} must not be empty. */
-  static String of(Seen seen, List<SetLoad> loads) {
-    return new ProfileText().write(seen, loads);
+  static String of(CapturedActivity activity, List<SetLoad> loads) {
+    return new ProfileText().write(activity, loads);
   }
 
-  private String write(Seen seen, List<SetLoad> loads) {
-    List<String> head = new ArrayList<>(SeenText.summary(seen));
-    head.addAll(SeenText.writes(seen, loads));
-    Optional<Integer> apiServers = Kubernetes.apiServers(seen);
-    String others = SeenText.others(seen);
+  private String write(CapturedActivity activity, List<SetLoad> loads) {
+    List<String> head = new ArrayList<>(ActivityText.summary(activity));
+    head.addAll(ActivityText.writes(activity, loads));
+    Optional<Integer> apiServers = Kubernetes.apiServers(activity);
+    String others = ActivityText.others(activity);
     if (!others.isEmpty() && apiServers.isEmpty()) {
       head.add("Not reproduced by this profile: " + others + " (measured)");
     }
@@ -67,14 +67,17 @@ final class ProfileText {
         "measured = counted exactly; sampled = estimated from some keys; assumed = not observable (includes target, conns and arrival)");
     head.forEach(line -> comment("", line));
     text.append("name: captured\n");
-    text.append("description: ").append(quoted(SeenText.description(seen))).append('\n');
+    text.append("description: ").append(quoted(ActivityText.description(activity))).append('\n');
     text.append(apiServers.map(ProfileText::kubernetesSettings).orElse(SETTINGS));
-    loads.stream().filter(SetLoad::writes).forEach(load -> writes(load, seen));
-    seen.calls()
+    loads.stream().filter(SetLoad::writes).forEach(load -> writes(load, activity));
+    activity
+        .calls()
         .filter(calls -> calls.rangesPerSec() > 0)
-        .ifPresent(calls -> comment(INDENT, SeenText.reads(calls, seen)));
-    loads.stream().filter(load -> load.of(Operation.RANGE) > 0).forEach(load -> reads(load, seen));
-    String idle = SetText.idle(seen);
+        .ifPresent(calls -> comment(INDENT, ActivityText.reads(calls, activity)));
+    loads.stream()
+        .filter(load -> load.of(Operation.RANGE) > 0)
+        .forEach(load -> reads(load, activity));
+    String idle = SetText.idle(activity);
     if (!idle.isEmpty()) {
       comment("", "Omitted because no writes were observed: " + idle);
     }
@@ -100,8 +103,8 @@ final class ProfileText {
         apiServers);
   }
 
-  private void writes(SetLoad load, Seen seen) {
-    String data = data(load, seen);
+  private void writes(SetLoad load, CapturedActivity activity) {
+    String data = data(load, activity);
     for (Operation operation : WRITES) {
       if (load.of(operation) > 0) {
         call(load, operation, data);
@@ -110,23 +113,24 @@ final class ProfileText {
     }
   }
 
-  private void reads(SetLoad load, Seen seen) {
-    call(load, Operation.RANGE, load.writes() ? "" : data(load, seen));
+  private void reads(SetLoad load, CapturedActivity activity) {
+    call(load, Operation.RANGE, load.writes() ? "" : data(load, activity));
   }
 
   /** Writes the comments for a set and returns the size settings for its first operation. */
-  private String data(SetLoad load, Seen seen) {
+  private String data(SetLoad load, CapturedActivity activity) {
     KeyData data = KeyData.of(load.set());
     // the API servers watch every key, and a watched value carries its send time
-    int leastValueBytes = Kubernetes.apiServers(seen).isPresent() ? Watching.LEAST_VALUE_BYTES : 0;
-    comment(INDENT, SetText.keys(load.set(), seen));
+    int minValueBytes =
+        Kubernetes.apiServers(activity).isPresent() ? Watching.LEAST_VALUE_BYTES : 0;
+    comment(INDENT, SetText.keys(load.set(), activity));
     comment(INDENT, "  " + SetText.values(load.set()));
     return ", key-size: "
         + data.keySizeBytes()
         + ", key-space: "
         + data.keySpace()
         + ", value-size: "
-        + Math.max(data.valueSizeBytes(), leastValueBytes);
+        + Math.max(data.valueSizeBytes(), minValueBytes);
   }
 
   private void call(SetLoad load, Operation operation, String data) {

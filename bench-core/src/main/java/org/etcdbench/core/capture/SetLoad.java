@@ -12,10 +12,10 @@ import org.etcdbench.core.scenario.Operation;
  */
 record SetLoad(KeySet set, Map<Operation, Double> perSec) {
   /** Creates and deletes count as balanced if they differ by at most this fraction. */
-  private static final double CHANCE = 0.1;
+  private static final double RELATIVE_SLACK = 0.1;
 
   /** Additional tolerance in writes per capture, for small counts. */
-  private static final int FEW = 3;
+  private static final int ABSOLUTE_SLACK = 3;
 
   SetLoad {
     Map<Operation, Double> some = new EnumMap<>(Operation.class);
@@ -31,12 +31,12 @@ record SetLoad(KeySet set, Map<Operation, Double> perSec) {
    * @param seconds the length of the capture
    * @param reads reads per second on this set
    */
-  static SetLoad of(KeySet set, Writers by, double seconds, double reads) {
+  static SetLoad of(KeySet set, WriteMix by, double seconds, double reads) {
     double txns = set.updated() * by.txnShare() / seconds;
     double puts = set.written() / seconds - txns;
     double deletes = set.deleted() / seconds;
     double more = puts - deletes;
-    boolean balanced = deletes > 0 && more <= CHANCE * puts + FEW / seconds;
+    boolean balanced = deletes > 0 && more <= RELATIVE_SLACK * puts + ABSOLUTE_SLACK / seconds;
     double further = balanced ? 0 : more;
     Map<Operation, Double> perSec = new EnumMap<>(Operation.class);
     perSec.put(Operation.RANGE, reads);

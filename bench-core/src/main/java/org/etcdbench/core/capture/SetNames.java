@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** Generates unique key set names from letters, digits, {@code -} and {@code _}. */
 final class SetNames {
-  private static final int LONGEST = 55;
+  private static final int MAX_CHARS = 55;
 
   private final Set<String> taken = new HashSet<>();
 
@@ -13,12 +13,12 @@ final class SetNames {
   String of(KeySet set) {
     String words =
         set.path()
-            .replace(KeySets.OURS, "")
+            .replace(KeySets.BENCH_PATH, "")
             .replaceAll("[^A-Za-z0-9_]+", "-")
             .replaceAll("^[-_]+|-+$", "");
     // YAML may parse a name with a leading digit as a number, such as the hash 12e456.
     String full = words.matches("[A-Za-z].*") ? words : ("keys-" + words).replaceAll("-$", "");
-    String name = full.substring(0, Math.min(LONGEST, full.length()));
+    String name = full.substring(0, Math.min(MAX_CHARS, full.length()));
     String free = name;
     for (int i = 2; !taken.add(free); i++) {
       free = name + "-" + i;

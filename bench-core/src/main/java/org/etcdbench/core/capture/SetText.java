@@ -12,17 +12,17 @@ final class SetText {
   private static final int PERCENT = 100;
 
   /** The number of idle sets that fit on one line. */
-  private static final int MOST_IDLE = 6;
+  private static final int MAX_IDLE = 6;
 
   private SetText() {}
 
   /** Describes a set's key count and change rates. */
-  static String keys(KeySet set, Seen seen) {
+  static String keys(KeySet set, CapturedActivity activity) {
     String changes =
         Stream.of(
-                change(set.updated(), "updates", seen),
-                change(set.created(), "creates", seen),
-                change(set.deleted(), "deletes", seen))
+                change(set.updated(), "updates", activity),
+                change(set.created(), "creates", activity),
+                change(set.deleted(), "deletes", activity))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
     long leasedPct = set.leased() == 0 ? 0 : Math.max(1, PERCENT * set.leased() / set.written());
@@ -34,8 +34,8 @@ final class SetText {
         + " (measured)";
   }
 
-  private static String change(long count, String what, Seen seen) {
-    return count == 0 ? "" : Figures.rate(seen.perSec(count)) + " " + what + "/s";
+  private static String change(long count, String what, CapturedActivity activity) {
+    return count == 0 ? "" : Figures.rate(activity.perSec(count)) + " " + what + "/s";
   }
 
   static String keys(long count) {
@@ -70,12 +70,13 @@ final class SetText {
   }
 
   /** The largest sets whose keys did not change while others did; empty if there is none. */
-  static String idle(Seen seen) {
-    boolean written = seen.sets().stream().anyMatch(set -> set.changes() > 0);
-    List<KeySet> idle = bySize(seen).stream().filter(set -> written && set.changes() == 0).toList();
-    String more = idle.size() > MOST_IDLE ? ", and " + (idle.size() - MOST_IDLE) + " more" : "";
+  static String idle(CapturedActivity activity) {
+    boolean written = activity.sets().stream().anyMatch(set -> set.changes() > 0);
+    List<KeySet> idle =
+        bySize(activity).stream().filter(set -> written && set.changes() == 0).toList();
+    String more = idle.size() > MAX_IDLE ? ", and " + (idle.size() - MAX_IDLE) + " more" : "";
     return idle.stream()
-        .limit(MOST_IDLE)
+        .limit(MAX_IDLE)
         .map(
             set ->
                 set.path() + " (" + keys(set.keys()) + ", about " + Figures.bytes(bytes(set)) + ")")
@@ -83,9 +84,9 @@ final class SetText {
   }
 
   /** Formats all sets as a table, largest first; empty if there are no keys. */
-  static List<String> table(Seen seen) {
+  static List<String> table(CapturedActivity activity) {
     List<String> lines = new ArrayList<>();
-    for (KeySet set : bySize(seen)) {
+    for (KeySet set : bySize(activity)) {
       lines.add(line(Figures.count(set.keys()), Figures.bytes(bytes(set)), set.path()));
     }
     if (!lines.isEmpty()) {
@@ -98,8 +99,8 @@ final class SetText {
     return String.format(Locale.ROOT, "%12s  %10s  %s", keys, bytes, path);
   }
 
-  private static List<KeySet> bySize(Seen seen) {
-    return seen.sets().stream()
+  private static List<KeySet> bySize(CapturedActivity activity) {
+    return activity.sets().stream()
         .filter(set -> set.keys() > 0)
         .sorted(Comparator.comparingLong(SetText::bytes).reversed())
         .toList();

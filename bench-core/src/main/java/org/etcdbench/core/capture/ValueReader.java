@@ -8,7 +8,7 @@ import org.etcdbench.core.cluster.reading.MemberData;
 /** Samples the value sizes of each key set. */
 final class ValueReader {
   /** The batch size, which limits the reads in flight. */
-  private static final int AT_ONCE = 25;
+  private static final int BATCH_SIZE = 25;
 
   private ValueReader() {}
 
@@ -20,7 +20,7 @@ final class ValueReader {
   static Optional<String> read(MemberData member, List<KeySet> sets, long maxBytes)
       throws InterruptedException {
     long bytes = 0;
-    for (int from = 0; from < KeySample.SIZE; from += AT_ONCE) {
+    for (int from = 0; from < KeySample.SIZE; from += BATCH_SIZE) {
       for (KeySet set : sets) {
         List<byte[]> keys = set.sample();
         if (from < keys.size()) {
@@ -31,8 +31,8 @@ final class ValueReader {
           }
           try {
             List<Integer> sizes =
-                member.valueSizes(keys.subList(from, Math.min(keys.size(), from + AT_ONCE)));
-            set.hasValues(sizes);
+                member.valueSizes(keys.subList(from, Math.min(keys.size(), from + BATCH_SIZE)));
+            set.addValueSizes(sizes);
             bytes += sizes.stream().mapToLong(Integer::longValue).sum();
           } catch (ClusterException e) {
             return Optional.of("Could not sample all value sizes: " + e.getMessage());

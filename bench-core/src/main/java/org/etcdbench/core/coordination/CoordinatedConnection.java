@@ -22,26 +22,26 @@ import org.jspecify.annotations.Nullable;
 final class CoordinatedConnection implements Connection {
   private final Connection connection;
   private final Coordinator coordinator;
-  private final Terms terms;
+  private final CoordinationContext context;
   private final Time time;
-  private final Sessions sessions;
+  private final LeasePool leasePool;
   private final GrantedLeases granted;
   private final Takeover takeover;
   private final CompletionStage<Void> ready;
 
-  CoordinatedConnection(Connection connection, Terms terms) {
+  CoordinatedConnection(Connection connection, CoordinationContext context) {
     this.connection = connection;
     this.coordinator = connection.coordinator();
-    this.terms = terms;
-    this.time = terms.time();
-    this.sessions = new Sessions(coordinator, time, terms.ttlSeconds());
-    this.granted = new GrantedLeases(terms.ttl().toNanos(), time.nanoTime());
-    this.takeover = new Takeover(coordinator, terms, granted);
-    this.ready = connection.ready().thenCompose(established -> sessions.begin());
+    this.context = context;
+    this.time = context.time();
+    this.leasePool = new LeasePool(coordinator, time, context.ttlSeconds());
+    this.granted = new GrantedLeases(context.ttl().toNanos(), time.nanoTime());
+    this.takeover = new Takeover(coordinator, context, granted);
+    this.ready = connection.ready().thenCompose(established -> leasePool.begin());
   }
 
-  Sessions sessions() {
-    return sessions;
+  LeasePool leasePool() {
+    return leasePool;
   }
 
   @Override
@@ -74,25 +74,25 @@ final class CoordinatedConnection implements Connection {
   private CompletableFuture<OptionalLong> start(Request request) {
     String name = new String(request.key(), StandardCharsets.UTF_8);
     return switch (request.operation()) {
-      case GRANT -> coordinator.grant(terms.ttlSeconds()).thenApply(this::keep);
-      case KEEP_ALIVE -> sessions.use(this::renew);
-      case LOCK -> turn(Turns.locks(coordinator), name);
-      case ELECTION -> turn(Turns.elections(coordinator), name);
+      case GRANT -> coordinator.grant(context.ttlSeconds()).thenApply(this::track);
+      case KEEP_ALIVE -> leasePool.use(this::renew);
+      case LOCK -> contend(LockContention.locks(coordinator), name);
+      case ELECTION -> contend(LockContention.elections(coordinator), name);
       case TAKEOVER ->
-          sessions
-              .use(heir -> takeover.run(name + "/" + Long.toHexString(heir), heir))
+          leasePool
+              .use(waiter -> takeover.run(name + "/" + Long.toHexString(waiter), waiter))
               .thenApply(OptionalLong::of);
       default -> throw new IllegalArgumentException(request.operation() + " does not use a lease");
     };
   }
 
-  private CompletableFuture<OptionalLong> turn(Turns.Contest contest, String name) {
-    return sessions
-        .use(lease -> terms.turns().take(contest, coordinator, name, lease))
+  private CompletableFuture<OptionalLong> contend(LockContention.Protocol protocol, String name) {
+    return leasePool
+        .use(lease -> context.contention().take(protocol, coordinator, name, lease))
         .thenApply(OptionalLong::of);
   }
 
-  private OptionalLong keep(Coordinator.Granted lease) {
+  private OptionalLong track(Coordinator.Granted lease) {
     granted.add(lease.id(), time.nanoTime());
     return OptionalLong.empty();
   }
@@ -102,7 +102,7 @@ final class CoordinatedConnection implements Connection {
         .keepAlive(lease)
         .thenApply(
             done -> {
-              sessions.renewed(lease);
+              leasePool.renewed(lease);
               return OptionalLong.empty();
             });
   }
@@ -146,10 +146,10 @@ final class CoordinatedConnection implements Connection {
   /** Closes the connection, first revoking its leases if the cluster outlives the load. */
   @Override
   public void close() {
-    LongStream held = sessions.end().stream().mapToLong(Long::longValue);
-    if (terms.membersGoOn()) {
+    LongStream held = leasePool.end().stream().mapToLong(Long::longValue);
+    if (context.membersGoOn()) {
       LongStream all = LongStream.concat(held, granted.all());
-      terms.farewell().await(Revocation.of(coordinator, all));
+      context.cleanup().await(Revocation.of(coordinator, all));
     }
     coordinator.close();
     connection.close();

@@ -15,12 +15,12 @@ import org.etcdbench.core.time.Time;
  */
 public final class CoordinatedDriver implements Driver {
   /** Renewal checks per TTL. As in etcd's clients, a lease is renewed after a third of its TTL. */
-  private static final int LOOKS = 6;
+  private static final int CHECKS_PER_TTL = 6;
 
   private final Driver driver;
-  private final Terms terms;
+  private final CoordinationContext context;
   private final List<CoordinatedConnection> connections = new CopyOnWriteArrayList<>();
-  private final Thread keeper = new Thread(this::keep, "lease-keeper");
+  private final Thread keeper = new Thread(this::renewLeases, "lease-keeper");
 
   /**
    * Wraps a driver and takes ownership of it.
@@ -30,17 +30,17 @@ public final class CoordinatedDriver implements Driver {
    */
   public CoordinatedDriver(Driver driver, Duration ttl, boolean membersGoOn, Time time) {
     this.driver = driver;
-    this.terms = new Terms(ttl, membersGoOn, new BrokenPromises(), time);
+    this.context = new CoordinationContext(ttl, membersGoOn, new BrokenPromises(), time);
     keeper.setDaemon(true);
     keeper.start();
   }
 
-  private void keep() {
+  private void renewLeases() {
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        terms.time().sleep(terms.ttl().dividedBy(LOOKS));
-        long thirdNs = terms.ttl().toNanos() / 3;
-        connections.forEach(connection -> connection.sessions().renew(thirdNs));
+        context.time().sleep(context.ttl().dividedBy(CHECKS_PER_TTL));
+        long thirdNs = context.ttl().toNanos() / 3;
+        connections.forEach(connection -> connection.leasePool().renew(thirdNs));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -49,12 +49,12 @@ public final class CoordinatedDriver implements Driver {
 
   @Override
   public Optional<String> brokenPromises() {
-    return terms.broken().sentence();
+    return context.broken().sentence();
   }
 
   @Override
   public Connection connect(Endpoint endpoint) {
-    CoordinatedConnection connection = new CoordinatedConnection(driver.connect(endpoint), terms);
+    CoordinatedConnection connection = new CoordinatedConnection(driver.connect(endpoint), context);
     connections.add(connection);
     return connection;
   }

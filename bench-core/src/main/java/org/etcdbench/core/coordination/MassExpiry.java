@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class MassExpiry implements AutoCloseable {
   /** Safely below etcd's limit on operations per transaction. */
-  private static final int AT_A_TIME = 100;
+  private static final int BATCH_SIZE = 100;
 
   private final Coordinator coordinator;
   private final List<Coordinator> renewers;
@@ -34,7 +34,7 @@ public final class MassExpiry implements AutoCloseable {
   private final Ends ends;
   private final Time time;
   private final BrokenPromises broken;
-  private final Farewell farewell;
+  private final LeaseCleanup cleanup;
   private final Map<String, HeldLease> held = new ConcurrentHashMap<>();
 
   /** Decremented after {@link #ends} is notified, so a caller that sees 0 has every result. */
@@ -115,7 +115,7 @@ public final class MassExpiry implements AutoCloseable {
     this.prefix = prefix;
     this.ends = ends;
     this.time = time;
-    this.farewell = new Farewell(time);
+    this.cleanup = new LeaseCleanup(time);
     this.renewedNs = time.nanoTime();
   }
 
@@ -126,7 +126,7 @@ public final class MassExpiry implements AutoCloseable {
    * @return whether the target is reached, counting failed grants
    */
   public boolean holdMore(long most) throws InterruptedException {
-    long to = Math.min(most, asked + AT_A_TIME);
+    long to = Math.min(most, asked + BATCH_SIZE);
     grant(asked, to);
     asked = to;
     if (time.nanoTime() - renewedNs > ttl.toNanos() / 3) {
@@ -260,7 +260,7 @@ public final class MassExpiry implements AutoCloseable {
   @Override
   public void close() {
     LongStream leases = held.values().stream().mapToLong(lease -> lease.id);
-    farewell.await(Revocation.of(coordinator, leases));
+    cleanup.await(Revocation.of(coordinator, leases));
     renewers.forEach(Coordinator::close);
   }
 }

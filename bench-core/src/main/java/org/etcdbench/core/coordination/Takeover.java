@@ -15,15 +15,15 @@ import org.etcdbench.core.time.Time;
 final class Takeover {
 
   private final Coordinator coordinator;
-  private final Terms terms;
+  private final CoordinationContext context;
   private final Time time;
   private final GrantedLeases granted;
 
   /** Adds abandoned leases to {@code granted}, in case they outlive the load. */
-  Takeover(Coordinator coordinator, Terms terms, GrantedLeases granted) {
+  Takeover(Coordinator coordinator, CoordinationContext context, GrantedLeases granted) {
     this.coordinator = coordinator;
-    this.terms = terms;
-    this.time = terms.time();
+    this.context = context;
+    this.time = context.time();
     this.granted = granted;
   }
 
@@ -31,26 +31,26 @@ final class Takeover {
    * Performs one takeover.
    *
    * @param name a lock that no other client uses
-   * @param heir the waiting client's lease
+   * @param waiter the waiting client's lease
    * @return nanoseconds from the crash until the waiting client acquired the lock
    */
-  CompletableFuture<Long> run(String name, long heir) {
+  CompletableFuture<Long> run(String name, long waiter) {
     return coordinator
-        .grant(terms.ttlSeconds())
+        .grant(context.ttlSeconds())
         .thenCompose(
-            mortal -> {
-              granted.add(mortal.id(), time.nanoTime());
+            holder -> {
+              granted.add(holder.id(), time.nanoTime());
               return coordinator
-                  .lock(name, mortal.id())
-                  .thenCompose(held -> inherit(name, mortal, heir));
+                  .lock(name, holder.id())
+                  .thenCompose(held -> inherit(name, holder, waiter));
             });
   }
 
-  private CompletableFuture<Long> inherit(String name, Granted mortal, long heir) {
-    CompletableFuture<Coordinator.Place> inherited = coordinator.lock(name, heir);
+  private CompletableFuture<Long> inherit(String name, Granted holder, long waiter) {
+    CompletableFuture<Coordinator.Place> inherited = coordinator.lock(name, waiter);
     long renewingNs = time.nanoTime();
     return coordinator
-        .keepAlive(mortal.id())
+        .keepAlive(holder.id())
         .thenCompose(
             renewed -> {
               long diedNs = time.nanoTime();
@@ -64,8 +64,8 @@ final class Takeover {
   }
 
   private void check(String name, long afterNs) {
-    if (afterNs < terms.ttl().toNanos()) {
-      terms
+    if (afterNs < context.ttl().toNanos()) {
+      context
           .broken()
           .add(
               String.format(
@@ -74,7 +74,7 @@ final class Takeover {
                       + " with a TTL of %d s",
                   name,
                   afterNs / NS_PER_S,
-                  terms.ttlSeconds()));
+                  context.ttlSeconds()));
     }
   }
 }

@@ -41,7 +41,7 @@ final class DeadlineInterceptor implements ClientInterceptor {
     return new SimpleForwardingClientCall<>(call) {
       @Override
       public void start(Listener<R> listener, Metadata headers) {
-        super.start(new WholeAnswer<>(listener), headers);
+        super.start(new BufferingListener<>(listener), headers);
       }
     };
   }
@@ -49,10 +49,10 @@ final class DeadlineInterceptor implements ClientInterceptor {
   /**
    * Withholds the message until the status arrives, because jetcd's stub ignores a later status.
    */
-  private static final class WholeAnswer<R> extends SimpleForwardingClientCallListener<R> {
+  private static final class BufferingListener<R> extends SimpleForwardingClientCallListener<R> {
     private @Nullable R message;
 
-    WholeAnswer(ClientCall.Listener<R> listener) {
+    BufferingListener(ClientCall.Listener<R> listener) {
       super(listener);
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DirectResolver extends NameResolverProvider {
   private static final String SCHEME = "direct";
-  private static final int USUAL_PRIORITY = 5;
+  private static final int DEFAULT_PRIORITY = 5;
 
   static {
     NameResolverRegistry.getDefaultRegistry().register(new DirectResolver());
@@ -50,6 +50,6 @@ final class DirectResolver extends NameResolverProvider {
 
   @Override
   protected int priority() {
-    return USUAL_PRIORITY;
+    return DEFAULT_PRIORITY;
   }
 }

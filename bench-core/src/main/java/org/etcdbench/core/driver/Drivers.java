@@ -13,7 +13,7 @@ public final class Drivers {
       case LEAN -> new LeanDriver(settings);
       case JETCD -> new JetcdDriver(settings);
       case LOOPBACK -> new LoopbackDriver();
-      case OTHER -> throw notOurs();
+      case OTHER -> throw noDriver();
     };
   }
 
@@ -25,7 +25,7 @@ public final class Drivers {
   public static Driver open(Scenario scenario, DriverSettings settings, boolean besideMembers) {
     return scenario.driver() == DriverKind.LEAN
         ? new LeanDriver(
-            settings, Peer.ALL_STREAMS, EventLoops.of(scenario, EventLoops.most(besideMembers)))
+            settings, Peer.ALL_STREAMS, EventLoops.of(scenario, EventLoops.max(besideMembers)))
         : open(scenario.driver(), settings);
   }
 
@@ -45,11 +45,11 @@ public final class Drivers {
               + LibraryVersions.grpc()
               + ", direct executor, no retries but gRPC's own of what no member began";
       case LOOPBACK -> "no network, 1 event loop";
-      case OTHER -> throw notOurs();
+      case OTHER -> throw noDriver();
     };
   }
 
-  private static IllegalArgumentException notOurs() {
+  private static IllegalArgumentException noDriver() {
     return new IllegalArgumentException("other tools send their own requests and have no driver");
   }
 }

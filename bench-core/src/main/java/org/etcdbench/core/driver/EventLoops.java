@@ -19,25 +19,25 @@ final class EventLoops {
   /** The payload size whose transfer costs as much as one request. */
   private static final double BYTES = 16 << 10;
 
-  private static final int MOST = 16;
+  private static final int MAX_LOOPS = 16;
 
   private EventLoops() {}
 
   /** The number of event loops that the scenario needs, up to a limit. */
-  static int of(Scenario scenario, int most) {
+  static int of(Scenario scenario, int max) {
     double bytes = scenario.kinds().stream().mapToDouble(EventLoops::bytes).max().orElse(0);
     double needed = perSec(scenario) * (1 + scenario.watchers()) * (1 + bytes / BYTES) / PER_SEC;
-    return (int) Math.max(1, Math.min(most, Math.ceil(needed)));
+    return (int) Math.max(1, Math.min(max, Math.ceil(needed)));
   }
 
   /** The maximum number of event loops for this process. */
-  static int most(boolean besideMembers) {
-    return most(GeneratorCpus.ofMachine(), GeneratorCpus.ownCores(), besideMembers);
+  static int max(boolean besideMembers) {
+    return max(GeneratorCpus.ofMachine(), GeneratorCpus.ownCores(), besideMembers);
   }
 
   /** One loop per dedicated core; otherwise half the CPUs, or a quarter if members share them. */
-  static int most(int cpus, OptionalInt ownCores, boolean besideMembers) {
-    return Math.max(1, Math.min(MOST, ownCores.orElse(cpus / (besideMembers ? 4 : 2))));
+  static int max(int cpus, OptionalInt ownCores, boolean besideMembers) {
+    return Math.max(1, Math.min(MAX_LOOPS, ownCores.orElse(cpus / (besideMembers ? 4 : 2))));
   }
 
   private static double bytes(Scenario kind) {

@@ -38,7 +38,7 @@ final class JetcdConnection implements Connection {
   private final Client client;
   private final DriverSettings settings;
   private final KV kv;
-  private final Executor elsewhere;
+  private final Executor callbackExecutor;
   private final CompletableFuture<Void> ready;
   private volatile boolean closed;
 
@@ -46,20 +46,20 @@ final class JetcdConnection implements Connection {
    * Connects to one member.
    *
    * @param client a dedicated client whose only endpoint is {@code endpoint}
-   * @param elsewhere runs tasks that must not run on the calling thread
+   * @param callbackExecutor runs tasks that must not run on the calling thread
    * @param ready completed when the first request finishes
    */
   JetcdConnection(
       Endpoint endpoint,
       Client client,
       DriverSettings settings,
-      Executor elsewhere,
+      Executor callbackExecutor,
       CompletableFuture<Void> ready) {
     this.ready = ready;
     this.endpoint = endpoint;
     this.client = client;
     this.settings = settings;
-    this.elsewhere = elsewhere;
+    this.callbackExecutor = callbackExecutor;
     this.kv = client.getKVClient();
     probe(1, settings.tokens().current());
   }
@@ -81,7 +81,7 @@ final class JetcdConnection implements Connection {
     } else if (token != null
         && attempt < LeanConnection.MAX_PROBES
         && AccessFailures.tokenRefused(failure)) {
-      tryAgain(attempt, token);
+      retry(attempt, token);
     } else {
       ready.completeExceptionally(
           new ConnectFailedException(
@@ -90,13 +90,13 @@ final class JetcdConnection implements Connection {
   }
 
   /** Retries after a token rejection, for the same reasons as {@link LeanConnection}. */
-  private void tryAgain(int attempt, String token) {
+  private void retry(int attempt, String token) {
     Runnable again = () -> probe(attempt + 1, settings.tokens().current());
     if (attempt == 1) {
-      settings.tokens().whenReplaced(token, () -> elsewhere.execute(again));
+      settings.tokens().whenReplaced(token, () -> callbackExecutor.execute(again));
     } else {
       CompletableFuture.delayedExecutor(
-              LeanConnection.PROBE_PAUSE_MS, TimeUnit.MILLISECONDS, elsewhere)
+              LeanConnection.PROBE_PAUSE_MS, TimeUnit.MILLISECONDS, callbackExecutor)
           .execute(again);
     }
   }
@@ -274,7 +274,7 @@ final class JetcdConnection implements Connection {
         completion.failed(Outcome.MISSING_KEY, "the key does not exist");
       } else if (submitter == Thread.currentThread()) {
         // The response arrived before submit() returned.
-        elsewhere.execute(completion::succeeded);
+        callbackExecutor.execute(completion::succeeded);
       } else {
         completion.succeeded();
       }

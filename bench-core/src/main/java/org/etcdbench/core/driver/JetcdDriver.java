@@ -17,7 +17,7 @@ final class JetcdDriver implements Driver {
   private final DriverSettings settings;
   private final TlsOnDemand tls;
   private final DirectExecutorService direct = new DirectExecutorService();
-  private final ExecutorService elsewhere =
+  private final ExecutorService callbackExecutor =
       Executors.newSingleThreadExecutor(
           task -> {
             Thread thread = new Thread(task, "jetcd-completions");
@@ -34,7 +34,7 @@ final class JetcdDriver implements Driver {
   public Connection connect(Endpoint endpoint) {
     CompletableFuture<Void> ready = new CompletableFuture<>();
     Client client = builder(endpoint).interceptor(new DeadlineInterceptor(settings, ready)).build();
-    return new JetcdConnection(endpoint, client, settings, elsewhere, ready);
+    return new JetcdConnection(endpoint, client, settings, callbackExecutor, ready);
   }
 
   /** Opens jetcd watchers, which have no deadline. */
@@ -71,6 +71,6 @@ final class JetcdDriver implements Driver {
   @Override
   public void close() {
     direct.shutdown();
-    elsewhere.shutdown();
+    callbackExecutor.shutdown();
   }
 }

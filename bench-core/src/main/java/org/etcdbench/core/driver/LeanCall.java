@@ -29,32 +29,32 @@ final class LeanCall extends UnaryCall {
 
   /** Returns the call to the pool first, because its completion may submit another request. */
   private @Nullable Completion release() {
-    Completion told = completion;
+    Completion callback = completion;
     completion = null;
-    loop.giveBack(this);
-    return told;
+    loop.recycle(this);
+    return callback;
   }
 
   @Override
   protected void succeeded(boolean found) {
     boolean missing = mustFind ? !found : mustMiss && found;
-    Completion told = release();
-    if (told == null) {
+    Completion callback = release();
+    if (callback == null) {
       return;
     }
     if (missing) {
-      told.failed(Outcome.MISSING_KEY, "the key does not exist");
+      callback.failed(Outcome.MISSING_KEY, "the key does not exist");
     } else {
-      told.succeeded();
+      callback.succeeded();
     }
   }
 
   @Override
   protected void failed(Status status) {
     loop.failed(sentToken(), status);
-    Completion told = release();
-    if (told != null) {
-      told.failed(GrpcFailures.outcome(status), GrpcFailures.message(status));
+    Completion callback = release();
+    if (callback != null) {
+      callback.failed(GrpcFailures.outcome(status), GrpcFailures.message(status));
     }
   }
 }

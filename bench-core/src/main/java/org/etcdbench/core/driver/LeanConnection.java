@@ -79,7 +79,7 @@ final class LeanConnection implements Connection {
     protected void failed(Status status) {
       String token = sentToken();
       if (token != null && attempt < MAX_PROBES && AccessFailures.tokenRefused(status)) {
-        tryAgain(token);
+        retry(token);
         return;
       }
       channel.opened();
@@ -92,7 +92,7 @@ final class LeanConnection implements Connection {
      * Retries after a token rejection. This member may have expired a token that others accept, or
      * may not yet have applied a token that another member issued.
      */
-    private void tryAgain(String token) {
+    private void retry(String token) {
       if (attempt == 1) {
         settings.tokens().whenReplaced(token, () -> again(0));
         settings.tokens().refused(token);

@@ -44,7 +44,7 @@ final class LeanDriver implements Driver {
 
   /** Creates a driver that replaces each connection after {@code maxStreams} requests. */
   LeanDriver(DriverSettings settings, int maxStreams) {
-    this(settings, maxStreams, EventLoops.most(true));
+    this(settings, maxStreams, EventLoops.max(true));
   }
 
   LeanDriver(DriverSettings settings, int maxStreams, int count) {
@@ -64,7 +64,7 @@ final class LeanDriver implements Driver {
 
   /** Describes the I/O transport and the number of event loops. */
   static String transport() {
-    int loops = EventLoops.most(false);
+    int loops = EventLoops.max(false);
     return (Epoll.isAvailable() ? "epoll, " : "NIO, ")
         + loops
         + (loops == 1 ? " event loop" : " event loops at most");

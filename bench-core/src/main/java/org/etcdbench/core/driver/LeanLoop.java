@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * accessors used to create connections.
  */
 final class LeanLoop {
-  private static final int KEPT_SHAPES = 64;
+  private static final int CACHED_SHAPES = 64;
 
   private final EventLoop eventLoop;
   private final Ticks ticks;
   private final LoopBuffers buffers = new LoopBuffers();
   private final Tokens tokens;
-  private final @Nullable Shape[] shapes = new Shape[KEPT_SHAPES];
+  private final @Nullable Shape[] shapes = new Shape[CACHED_SHAPES];
   private final Map<Endpoint, Outage> outages = new ConcurrentHashMap<>();
   private int nextShape;
   private Shape last = new Shape(Operation.RANGE, false, 0, 0, null, 0);
@@ -142,7 +142,7 @@ final class LeanLoop {
             request.page(),
             request.revision());
     shapes[nextShape] = made;
-    nextShape = (nextShape + 1) % KEPT_SHAPES;
+    nextShape = (nextShape + 1) % CACHED_SHAPES;
     return made;
   }
 
@@ -158,7 +158,7 @@ final class LeanLoop {
   }
 
   /** Returns a finished call to the pool. */
-  void giveBack(LeanCall call) {
+  void recycle(LeanCall call) {
     call.nextSpare = spare;
     spare = call;
   }

@@ -23,7 +23,7 @@ final class EventLeases {
   static final Duration TTL = Duration.ofSeconds(90);
 
   private static final Duration REUSE = Duration.ofSeconds(60);
-  private static final int MOST_OBJECTS = 1000;
+  private static final int MAX_OBJECTS = 1000;
 
   private final Time time;
   private final AtomicReference<@Nullable Lease> current = new AtomicReference<>();
@@ -32,7 +32,7 @@ final class EventLeases {
   private record Lease(CompletableFuture<Long> id, long askedNs, AtomicInteger objects) {}
 
   /** A lease ID and an object number that is unique within the lease. */
-  record Place(long lease, int number) {}
+  record Assignment(long lease, int number) {}
 
   EventLeases(Time time) {
     this.time = time;
@@ -41,7 +41,7 @@ final class EventLeases {
   /** Assigns a lease to a new object, requesting a new lease if needed. */
   // the grant's outcome is passed on to the lease's own future
   @SuppressWarnings("FutureReturnValueIgnored")
-  CompletableFuture<Place> take(StorageClient client) {
+  CompletableFuture<Assignment> take(StorageClient client) {
     while (true) {
       long nowNs = time.nanoTime();
       Lease lease = current.get();
@@ -49,8 +49,8 @@ final class EventLeases {
           && !lease.id().isCompletedExceptionally()
           && nowNs - lease.askedNs() < REUSE.toNanos()) {
         int number = lease.objects().getAndIncrement();
-        if (number < MOST_OBJECTS) {
-          return lease.id().thenApply(id -> new Place(id, number));
+        if (number < MAX_OBJECTS) {
+          return lease.id().thenApply(id -> new Assignment(id, number));
         }
       }
       Lease next = new Lease(new CompletableFuture<>(), nowNs, new AtomicInteger(1));
@@ -67,7 +67,7 @@ final class EventLeases {
                     next.id().completeExceptionally(failure);
                   }
                 });
-        return next.id().thenApply(id -> new Place(id, 0));
+        return next.id().thenApply(id -> new Assignment(id, 0));
       }
     }
   }

@@ -47,30 +47,35 @@ final class StorageConnection extends ForwardingConnection {
     switch (request.operation()) {
       case TXN ->
           finish(
-              noting(key, client.update(key, request.value(), revisions.of(key), 0)), completion);
-      case CREATE -> finish(noting(key, client.create(key, request.value(), 0)), completion);
-      case REMOVE -> finish(noting(key, client.delete(key, revisions.of(key))), completion);
+              recordRevision(key, client.update(key, request.value(), revisions.of(key), 0)),
+              completion);
+      case CREATE ->
+          finish(recordRevision(key, client.create(key, request.value(), 0)), completion);
+      case REMOVE -> finish(recordRevision(key, client.delete(key, revisions.of(key))), completion);
       case CREATE_LEASED ->
           finish(
               leases
                   .take(client)
                   .thenCompose(
-                      place -> client.create(unique(key, place), request.value(), place.lease())),
+                      assignment ->
+                          client.create(
+                              unique(key, assignment), request.value(), assignment.lease())),
               completion);
       default -> super.submit(request, completion);
     }
   }
 
   /** Records the written revision. The key array stays valid until the request completes. */
-  private CompletableFuture<?> noting(byte[] key, CompletableFuture<StorageClient.Written> write) {
+  private CompletableFuture<?> recordRevision(
+      byte[] key, CompletableFuture<StorageClient.Written> write) {
     return write.thenAccept(written -> revisions.written(key, written));
   }
 
   /** Appends a unique suffix, as Kubernetes does to an object's name to name an event. */
-  private static byte[] unique(byte[] key, EventLeases.Place place) {
+  private static byte[] unique(byte[] key, EventLeases.Assignment assignment) {
     return Bytes.concat(
         key,
-        ("." + Long.toHexString(place.lease()) + "." + place.number())
+        ("." + Long.toHexString(assignment.lease()) + "." + assignment.number())
             .getBytes(StandardCharsets.UTF_8));
   }
 

@@ -12,7 +12,7 @@ import org.etcdbench.core.workload.Requests;
  * time; the driver orders the handoff.
  */
 final class Client implements Sender {
-  private static final VarHandle UNDER_WAY = Handles.field(Client.class, "underWay", boolean.class);
+  private static final VarHandle IN_FLIGHT = Handles.field(Client.class, "inFlight", boolean.class);
 
   private final ClosedLoop loop;
   private final Connection connection;
@@ -24,7 +24,7 @@ final class Client implements Sender {
 
   /** Written by the client's current thread, and read by the sampling thread. */
   @SuppressWarnings("UnusedVariable") // accessed through a VarHandle
-  private boolean underWay;
+  private boolean inFlight;
 
   Client(ClosedLoop loop, Connection connection, Requests requests) {
     this.loop = loop;
@@ -42,7 +42,7 @@ final class Client implements Sender {
       begun = true;
       loop.begun();
     }
-    if (loop.goesOn()) {
+    if (loop.isRunning()) {
       intendedNs = loop.nanoTime();
       send();
     } else {
@@ -53,18 +53,18 @@ final class Client implements Sender {
   private void send() {
     Request request = loop.next(requests);
     sentNs = loop.nanoTime();
-    UNDER_WAY.setOpaque(this, true);
+    IN_FLIGHT.setOpaque(this, true);
     connection.submit(request, this);
   }
 
-  private void over() {
-    UNDER_WAY.setOpaque(this, false);
+  private void markCompleted() {
+    IN_FLIGHT.setOpaque(this, false);
     endedCount++;
   }
 
   /** Whether a request is in flight. Thread-safe. */
-  boolean underWay() {
-    return (boolean) UNDER_WAY.getOpaque(this);
+  boolean inFlight() {
+    return (boolean) IN_FLIGHT.getOpaque(this);
   }
 
   /** The number of completed requests; approximate when read from another thread. */
@@ -95,9 +95,9 @@ final class Client implements Sender {
   }
 
   private void succeeded(long fromNs, long beganNs, long doneNs) {
-    over();
+    markCompleted();
     loop.ended(requests.kind(), Outcome.OK, fromNs, beganNs, doneNs);
-    if (loop.goesOn()) {
+    if (loop.isRunning()) {
       intendedNs = doneNs;
       send();
     } else {
@@ -109,7 +109,7 @@ final class Client implements Sender {
   public void failed(Outcome outcome, String message) {
     long doneNs = loop.nanoTime();
     loop.failed(requests.last(), outcome);
-    over();
+    markCompleted();
     if (loop.ended(requests.kind(), outcome, intendedNs, sentNs, doneNs)) {
       loop.errorText(requests.kind(), message);
     }

@@ -42,13 +42,13 @@ final class ClosedLoop implements WindowedLoop {
    * The polling and sampling interval once a small load has run for a second without failures. Such
    * a load writes little between polls.
    */
-  private static final Duration CALM = Duration.ofMillis(100);
+  private static final Duration SLOW_TICK = Duration.ofMillis(100);
 
-  private static final Duration CALM_AFTER = Duration.ofSeconds(1);
+  private static final Duration SLOW_TICK_AFTER = Duration.ofSeconds(1);
   private static final int FEW_CLIENTS = 8;
 
   /** Bounds the cost of one in-flight sample. */
-  private static final int MOST_LOOKED_AT = 1024;
+  private static final int MAX_SAMPLED = 1024;
 
   private final Time time;
   private final Workload workload;
@@ -61,7 +61,7 @@ final class ClosedLoop implements WindowedLoop {
   private final AtomicInteger active;
   private final AtomicInteger idle;
   private final InFlightSampler sampler;
-  private int firstLookedAt;
+  private int sampleOffset;
   private RequestListener listener = RequestListener.NONE;
   private volatile boolean abandoned;
   private volatile boolean anyFailed;
@@ -83,7 +83,7 @@ final class ClosedLoop implements WindowedLoop {
     this.active = new AtomicInteger(clients);
     this.idle = new AtomicInteger(clients);
     this.sampler = new InFlightSampler(time.nanoTime(), SAMPLES);
-    for (Connection connection : loopByLoop(connections, clients)) {
+    for (Connection connection : groupedByLoop(connections, clients)) {
       this.clients.add(new Client(this, connection, workload.newRequests()));
     }
   }
@@ -92,7 +92,7 @@ final class ClosedLoop implements WindowedLoop {
    * Returns each client's connection, grouped by event loop. Consecutive allocations are adjacent
    * in memory, so this order avoids false sharing between loops.
    */
-  private static List<Connection> loopByLoop(List<Connection> connections, int clients) {
+  private static List<Connection> groupedByLoop(List<Connection> connections, int clients) {
     return IntStream.range(0, clients)
         .mapToObj(i -> connections.get(i % connections.size()))
         .collect(Collectors.groupingBy(Connection::loop, LinkedHashMap::new, Collectors.toList()))
@@ -125,7 +125,7 @@ final class ClosedLoop implements WindowedLoop {
     if (!waited) {
       reason = StopReason.interrupted();
     }
-    if (clients.stream().anyMatch(Client::underWay)) {
+    if (clients.stream().anyMatch(Client::inFlight)) {
       limits.failed(workload.writes(), Outcome.TIMEOUT);
     }
     abandoned = true;
@@ -169,9 +169,9 @@ final class ClosedLoop implements WindowedLoop {
       boolean calm =
           clients.size() <= FEW_CLIENTS
               && !anyFailed
-              && time.nanoTime() - startedNs > CALM_AFTER.toNanos();
-      sampler.every(calm ? CALM : SAMPLES);
-      sampleUntil(time.nanoTime() + (calm ? CALM : TICK).toNanos());
+              && time.nanoTime() - startedNs > SLOW_TICK_AFTER.toNanos();
+      sampler.every(calm ? SLOW_TICK : SAMPLES);
+      sampleUntil(time.nanoTime() + (calm ? SLOW_TICK : TICK).toNanos());
       recorders.forEach(IterationRecorder::collect);
       resumePaused();
     }
@@ -191,27 +191,27 @@ final class ClosedLoop implements WindowedLoop {
 
   private void sample(long nowNs) {
     if (window.opened() && !window.closed()) {
-      sampler.sample(nowNs, underWay());
+      sampler.sample(nowNs, inFlight());
     } else {
       sampler.skip(nowNs);
     }
   }
 
   /** Estimates the requests in flight from a rotating subset of the clients. */
-  private double underWay() {
-    int part = Math.min(clients.size(), MOST_LOOKED_AT);
+  private double inFlight() {
+    int part = Math.min(clients.size(), MAX_SAMPLED);
     int count = 0;
     for (int i = 0; i < part; i++) {
-      count += clients.get((firstLookedAt + i) % clients.size()).underWay() ? 1 : 0;
+      count += clients.get((sampleOffset + i) % clients.size()).inFlight() ? 1 : 0;
     }
-    firstLookedAt = (firstLookedAt + part) % clients.size();
+    sampleOffset = (sampleOffset + part) % clients.size();
     return (double) count * clients.size() / part;
   }
 
   /** Waits a bounded time for the clients to stop; returns false if interrupted. */
   private boolean awaitClients(@Nullable StopReason reason) {
     boolean interrupted = reason != null && reason.kind() == StopReason.Kind.INTERRUPTED;
-    long deadlineNs = time.nanoTime() + limits.patience(interrupted).toNanos();
+    long deadlineNs = time.nanoTime() + limits.responseTimeout(interrupted).toNanos();
     try {
       while (active.get() > 0 && time.nanoTime() - deadlineNs < 0) {
         resumePaused();
@@ -231,8 +231,8 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   @Override
-  public void tell(RequestListener told) {
-    listener = told;
+  public void setListener(RequestListener requestListener) {
+    listener = requestListener;
   }
 
   @Override
@@ -263,7 +263,7 @@ final class ClosedLoop implements WindowedLoop {
     return requests.next(numbers.next(), 0);
   }
 
-  boolean goesOn() {
+  boolean isRunning() {
     return !window.closed();
   }
 

@@ -34,7 +34,7 @@ final class ExpiryLoop implements LoadLoop {
   private final List<Coordinator> coordinators;
   private final Limits limits;
   private final LoadLoop writes;
-  private final Until until;
+  private final StopSignal until;
   private final IterationRecorder recorder = new IterationRecorder();
   private final AtomicLong ended = new AtomicLong();
   private volatile long openedNs;
@@ -50,7 +50,7 @@ final class ExpiryLoop implements LoadLoop {
       long count, Duration ttl, String prefix, BrokenPromises broken, Consumer<Duration> spread) {}
 
   /** Stops the write load once all leases have expired. */
-  private static final class Until implements LoadWatch {
+  private static final class StopSignal implements LoadWatch {
     private volatile boolean over;
 
     /** Never stops for late writes, because their delay is the subject of the measurement. */
@@ -84,7 +84,7 @@ final class ExpiryLoop implements LoadLoop {
     this.leases = leases;
     this.coordinators = coordinators;
     this.limits = limits;
-    this.until = new Until();
+    this.until = new StopSignal();
     this.writes = writes.apply(until);
   }
 
@@ -106,7 +106,7 @@ final class ExpiryLoop implements LoadLoop {
         lastNs = openedNs;
         openedAt = time.now().plus(leases.ttl());
         if (reason == null) {
-          written = CompletableFuture.supplyAsync(writes::run, ExpiryLoop::inThreadOfItsOwn);
+          written = CompletableFuture.supplyAsync(writes::run, ExpiryLoop::runOnNewThread);
           expiry.letGo();
           leases.spread().accept(expiry.renewalSpread());
           reason = await(expiry, startedNs);
@@ -121,7 +121,7 @@ final class ExpiryLoop implements LoadLoop {
     return List.of(result(openedAt, cost, left, reason, writesOf(written, reason != null)));
   }
 
-  private static void inThreadOfItsOwn(Runnable task) {
+  private static void runOnNewThread(Runnable task) {
     Thread thread = new Thread(task, "load-meanwhile");
     thread.setDaemon(true);
     thread.start();
@@ -132,7 +132,7 @@ final class ExpiryLoop implements LoadLoop {
       CompletableFuture<List<LoopResult>> written, boolean stopped) {
     try {
       List<LoopResult> windows =
-          written.get(limits.patience(stopped).toMillis(), TimeUnit.MILLISECONDS);
+          written.get(limits.responseTimeout(stopped).toMillis(), TimeUnit.MILLISECONDS);
       return windows.size() < 2 ? null : windows.get(1);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

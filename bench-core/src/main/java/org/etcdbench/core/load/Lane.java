@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class Lane implements Runnable {
   private final OpenLoop loop;
   private final Connection connection;
-  private final int mostSlots;
+  private final int maxSlots;
   private final DueQueue due = new DueQueue();
-  private final AtomicInteger marks = new AtomicInteger();
+  private final AtomicInteger signals = new AtomicInteger();
   private final AtomicReference<@Nullable Slot> done = new AtomicReference<>();
 
   // The remaining fields are accessed only by the thread that owns the lane.
@@ -29,10 +29,10 @@ final class Lane implements Runnable {
   private int slots;
   private long starvedUpTo;
 
-  Lane(OpenLoop loop, Connection connection, int mostSlots, int windows, int kinds) {
+  Lane(OpenLoop loop, Connection connection, int maxSlots, int windows, int kinds) {
     this.loop = loop;
     this.connection = connection;
-    this.mostSlots = mostSlots;
+    this.maxSlots = maxSlots;
     this.tally = new LaneTally(windows, kinds);
   }
 
@@ -43,7 +43,7 @@ final class Lane implements Runnable {
   /** Enqueues a request with its intended send time. Pacer only. */
   void add(long intendedNs) {
     due.add(intendedNs);
-    if (marks.getAndIncrement() == 0) {
+    if (signals.getAndIncrement() == 0) {
       connection.loop().execute(this);
     }
   }
@@ -60,7 +60,7 @@ final class Lane implements Runnable {
       head = done.get();
       slot.nextDone = head;
     } while (!done.compareAndSet(head, slot));
-    if (marks.getAndIncrement() == 0) {
+    if (signals.getAndIncrement() == 0) {
       run();
     }
   }
@@ -68,15 +68,15 @@ final class Lane implements Runnable {
   /** Reclaims slots and sends requests until no thread has signaled more work. */
   @Override
   public void run() {
-    int seen = marks.get();
+    int seen = signals.get();
     while (seen != 0) {
-      takeBack();
+      reclaimSlots();
       send();
-      seen = marks.addAndGet(-seen);
+      seen = signals.addAndGet(-seen);
     }
   }
 
-  private void takeBack() {
+  private void reclaimSlots() {
     Slot slot = done.getAndSet(null);
     while (slot != null) {
       Slot next = slot.nextDone;
@@ -90,7 +90,7 @@ final class Lane implements Runnable {
   }
 
   private void send() {
-    while (due.size() > 0 && !loop.sendsNoMore()) {
+    while (due.size() > 0 && !loop.sendingStopped()) {
       Slot slot = freeSlot();
       if (slot == null) {
         starvedUpTo = due.added();
@@ -111,7 +111,7 @@ final class Lane implements Runnable {
     if (!free.isEmpty()) {
       return free.remove(free.size() - 1);
     }
-    if (slots == mostSlots) {
+    if (slots == maxSlots) {
       return null;
     }
     slots++;
@@ -129,8 +129,8 @@ final class Lane implements Runnable {
   }
 
   /** The number of requests in flight. Thread-safe. */
-  int underWay() {
-    return tally.underWay();
+  int inFlight() {
+    return tally.inFlight();
   }
 
   /**
@@ -138,13 +138,13 @@ final class Lane implements Runnable {
    * only the signal counter reveals it. Thread-safe.
    */
   boolean idle() {
-    return marks.get() == 0 && underWay() == 0;
+    return signals.get() == 0 && inFlight() == 0;
   }
 
   /** The lane's counters, which are exact once the lane has drained. */
   LaneTally tally() {
     // This volatile read makes the last owner's writes visible.
-    marks.get();
+    signals.get();
     return tally;
   }
 }

@@ -4,14 +4,14 @@ import java.lang.invoke.VarHandle;
 
 /** A lane's counters by window and request kind. Written by one thread at a time. */
 final class LaneTally {
-  private static final VarHandle UNDER_WAY = Handles.field(LaneTally.class, "underWay", int.class);
+  private static final VarHandle IN_FLIGHT = Handles.field(LaneTally.class, "inFlight", int.class);
 
   private final long[] sentInTime;
   private final long[] waited;
   private final long[] endedLate;
   private final long[] okLate;
   private final int kinds;
-  private int underWay;
+  private int inFlight;
 
   LaneTally(int windows, int kinds) {
     this.kinds = kinds;
@@ -22,7 +22,7 @@ final class LaneTally {
   }
 
   void sent(int window, int kind, boolean hasWaited, boolean inTime) {
-    UNDER_WAY.setRelease(this, underWay + 1);
+    IN_FLIGHT.setRelease(this, inFlight + 1);
     waited[window * kinds + kind] += hasWaited ? 1 : 0;
     sentInTime[window * kinds + kind] += inTime ? 1 : 0;
   }
@@ -31,12 +31,12 @@ final class LaneTally {
     endedLate[window * kinds + kind] += late ? 1 : 0;
     okLate[window * kinds + kind] += late && ok ? 1 : 0;
     // Written last, so that a reader that sees 0 also sees the counters above.
-    UNDER_WAY.setRelease(this, underWay - 1);
+    IN_FLIGHT.setRelease(this, inFlight - 1);
   }
 
   /** The number of requests in flight. Thread-safe. */
-  int underWay() {
-    return (int) UNDER_WAY.getAcquire(this);
+  int inFlight() {
+    return (int) IN_FLIGHT.getAcquire(this);
   }
 
   /** Counts the window's requests that were sent before it ended. */

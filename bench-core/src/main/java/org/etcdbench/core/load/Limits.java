@@ -54,7 +54,7 @@ public record Limits(
   }
 
   /** How long to wait for the last responses. An interrupted run does not wait for deadlines. */
-  Duration patience(boolean interrupted) {
+  Duration responseTimeout(boolean interrupted) {
     return interrupted ? GRACE : requestTimeout.plus(GRACE);
   }
 

@@ -55,13 +55,13 @@ public final class Loops {
     this.workload = workload;
     this.seed = mixed(scenario.data().seed(), run);
     this.numbers =
-        watch == LoadWatch.NONE && standAlone(scenario)
+        watch == LoadWatch.NONE && hasIndependentRequests(scenario)
             ? RequestNumbers.inBlocks()
             : RequestNumbers.inOrder();
   }
 
   /** Whether no request depends on lower-numbered requests having been sent. */
-  private static boolean standAlone(Scenario scenario) {
+  private static boolean hasIndependentRequests(Scenario scenario) {
     return scenario.kinds().stream()
         .noneMatch(
             kind ->
@@ -217,7 +217,7 @@ public final class Loops {
 
   private LoadLoop watched(
       WindowedLoop load, Limits limits, LoadWatch followed, Optional<Duration> rewatchAt) {
-    load.tell(listener);
+    load.setListener(listener);
     return watchers == null
         ? load
         : new WatchedLoop(time, load, watchers, limits, followed, rewatchAt);

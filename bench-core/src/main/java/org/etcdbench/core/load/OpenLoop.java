@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  * checks stop conditions, and sleeps in between.
  */
 final class OpenLoop implements WindowedLoop {
-  private static final long LOOK_NS = Duration.ofMillis(20).toNanos();
+  private static final long STOP_CHECK_NS = Duration.ofMillis(20).toNanos();
   private static final Duration COLLECT = Duration.ofMillis(200);
 
   /** Limits the batch between stop checks, because a driver may send on the pacer's thread. */
-  private static final int MOST_AT_ONCE = 1000;
+  private static final int MAX_BATCH = 1000;
 
   /** Bounds the memory used by unsent requests. */
-  private static final long MOST_BACKLOG = 4_000_000;
+  private static final long MAX_BACKLOG = 4_000_000;
 
   /** The minimum time allowed to drain the backlog after the last window. */
   private static final long MIN_DRAIN_NS = Duration.ofSeconds(1).toNanos();
@@ -54,7 +54,7 @@ final class OpenLoop implements WindowedLoop {
 
   private int nextLane;
 
-  private long nextLookNs;
+  private long nextStopCheckNs;
 
   /** Requests that were due, and were dropped before they reached a lane. */
   private long skipped;
@@ -136,10 +136,10 @@ final class OpenLoop implements WindowedLoop {
       long drainNs = drainNs(reason);
       long sendUntilNs = time.nanoTime() + drainNs;
       dropping = drainNs == 0;
-      handOverRest(endNs, sendUntilNs);
+      dispatchRemaining(endNs, sendUntilNs);
       stopNs = endNs;
       windows.end(endNs);
-      waited = awaitAnswers(reason, sendUntilNs);
+      waited = awaitResponses(reason, sendUntilNs);
       if (reason == null && dropped() > 0) {
         reason =
             new StopReason(
@@ -149,7 +149,7 @@ final class OpenLoop implements WindowedLoop {
                     + Durations.format(Duration.ofMillis(drainNs / 1_000_000))
                     + " after the end of the iteration, and were dropped");
       }
-      if (lanes.stream().anyMatch(lane -> lane.underWay() > 0)) {
+      if (lanes.stream().anyMatch(lane -> lane.inFlight() > 0)) {
         limits.failed(workload.writes(), Outcome.TIMEOUT);
       }
       abandoned = true;
@@ -165,15 +165,15 @@ final class OpenLoop implements WindowedLoop {
    */
   private long drainNs(@Nullable StopReason reason) {
     if (reason != null) {
-      return watch == LoadWatch.NONE ? LOOK_NS : 0;
+      return watch == LoadWatch.NONE ? STOP_CHECK_NS : 0;
     }
     return Math.min(limits.requestTimeout().toNanos(), Math.max(MIN_DRAIN_NS, lengthNs / 10));
   }
 
   /** Every request that was due by the end is counted, whether it is sent or not. */
-  private void handOverRest(long endNs, long sendUntilNs) {
-    while (!dropping && handOver(endNs)) {
-      dropping = time.nanoTime() - sendUntilNs > 0 || backlog() > MOST_BACKLOG;
+  private void dispatchRemaining(long endNs, long sendUntilNs) {
+    while (!dropping && dispatch(endNs)) {
+      dropping = time.nanoTime() - sendUntilNs > 0 || backlog() > MAX_BACKLOG;
     }
     for (; isDue(endNs); due.advance()) {
       windows.of(due.peekNs()).due();
@@ -195,7 +195,7 @@ final class OpenLoop implements WindowedLoop {
 
     try {
       for (long nowNs = 0; nowNs < lengthNs; nowNs = sinceStartNs()) {
-        Optional<StopReason> stop = turn(nowNs);
+        Optional<StopReason> stop = paceOnce(nowNs);
         if (stop.isPresent()) {
           return stop.get();
         }
@@ -210,21 +210,21 @@ final class OpenLoop implements WindowedLoop {
    * One pacing step. The JIT compiles this method within a second, whereas the enclosing loop could
    * stay interpreted for minutes at a low rate.
    */
-  private Optional<StopReason> turn(long nowNs) throws InterruptedException {
+  private Optional<StopReason> paceOnce(long nowNs) throws InterruptedException {
     OpenWindow window = windows.now(nowNs);
-    boolean more = handOver(nowNs);
+    boolean more = dispatch(nowNs);
     window.sampleIfDue(nowNs, lanes);
 
-    if (nowNs >= nextLookNs) {
+    if (nowNs >= nextStopCheckNs) {
       Optional<StopReason> stop = limits.agreed().apply(reasonToStop(nowNs));
       if (stop.isPresent()) {
         return stop;
       }
-      nextLookNs = nowNs + LOOK_NS;
+      nextStopCheckNs = nowNs + STOP_CHECK_NS;
     }
     if (!more) {
       time.sleepUntil(
-          startedNs + Math.min(Math.min(nextLookNs, window.nextSampleNs()), nextDueNs()));
+          startedNs + Math.min(Math.min(nextStopCheckNs, window.nextSampleNs()), nextDueNs()));
     }
     return Optional.empty();
   }
@@ -234,9 +234,9 @@ final class OpenLoop implements WindowedLoop {
   }
 
   /** Dispatches a bounded batch of due requests, and returns whether more are due. */
-  private boolean handOver(long nowNs) {
+  private boolean dispatch(long nowNs) {
     for (int handed = 0; isDue(nowNs); handed++) {
-      if (handed == MOST_AT_ONCE) {
+      if (handed == MAX_BATCH) {
         return true;
       }
       windows.of(due.peekNs()).due();
@@ -267,7 +267,7 @@ final class OpenLoop implements WindowedLoop {
     }
     Duration late = Duration.ofNanos(nowNs - oldestNs);
     boolean inTime = watch.patient() || late.compareTo(limits.requestTimeout()) <= 0;
-    if (inTime && backlog <= MOST_BACKLOG) {
+    if (inTime && backlog <= MAX_BACKLOG) {
       return Optional.empty();
     }
     return Optional.of(
@@ -283,18 +283,18 @@ final class OpenLoop implements WindowedLoop {
    * Waits for outstanding responses; returns false if interrupted. Deadlines count from the send
    * time, so the timeout restarts whenever the backlog shrinks.
    */
-  private boolean awaitAnswers(@Nullable StopReason reason, long sendUntilNs) {
+  private boolean awaitResponses(@Nullable StopReason reason, long sendUntilNs) {
     boolean interrupted = reason != null && reason.kind() == StopReason.Kind.INTERRUPTED;
-    long patienceNs = limits.patience(interrupted).toNanos();
+    long timeoutNs = limits.responseTimeout(interrupted).toNanos();
 
-    long deadlineNs = time.nanoTime() + patienceNs;
+    long deadlineNs = time.nanoTime() + timeoutNs;
     long backlog = backlog();
     try {
       while (!settled() && time.nanoTime() - deadlineNs < 0) {
         time.sleep(Duration.ofMillis(1));
         if (!interrupted && backlog() < backlog) {
           backlog = backlog();
-          deadlineNs = time.nanoTime() + patienceNs;
+          deadlineNs = time.nanoTime() + timeoutNs;
         }
         if (time.nanoTime() - sendUntilNs > 0) {
           dropping = true;
@@ -359,8 +359,8 @@ final class OpenLoop implements WindowedLoop {
   }
 
   @Override
-  public void tell(RequestListener told) {
-    listener = told;
+  public void setListener(RequestListener requestListener) {
+    listener = requestListener;
   }
 
   @Override
@@ -389,7 +389,7 @@ final class OpenLoop implements WindowedLoop {
     return atNs - startedNs < endNs;
   }
 
-  boolean sendsNoMore() {
+  boolean sendingStopped() {
     return abandoned || dropping;
   }
 

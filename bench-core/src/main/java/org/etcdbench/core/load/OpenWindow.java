@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * complete. Times are nanoseconds since the start of the load. Confined to the pacer.
  */
 final class OpenWindow {
-  private static final int MOST_LOOKED_AT = 1024;
+  private static final int MAX_SAMPLED = 1024;
 
   /** The target number of in-flight samples, subject to the bounds below. Each wakes the pacer. */
   private static final int SAMPLES = 1000;
 
-  private static final long SHORTEST_BETWEEN_NS = Duration.ofMillis(5).toNanos();
-  private static final long LONGEST_BETWEEN_NS = Duration.ofMillis(20).toNanos();
+  private static final long MIN_INTERVAL_NS = Duration.ofMillis(5).toNanos();
+  private static final long MAX_INTERVAL_NS = Duration.ofMillis(20).toNanos();
 
   private final int index;
   private final Span span;
@@ -29,15 +29,14 @@ final class OpenWindow {
   private GeneratorProbe.@Nullable Stretch cost;
   private long due;
   private long mostBacklog;
-  private int firstLookedAt;
+  private int sampleOffset;
 
   OpenWindow(int index, Span span) {
     this.index = index;
     this.span = span;
-    long betweenNs = Math.min(LONGEST_BETWEEN_NS, (span.toNs() - span.fromNs()) / SAMPLES);
+    long betweenNs = Math.min(MAX_INTERVAL_NS, (span.toNs() - span.fromNs()) / SAMPLES);
     this.sampler =
-        new InFlightSampler(
-            span.fromNs(), Duration.ofNanos(Math.max(SHORTEST_BETWEEN_NS, betweenNs)));
+        new InFlightSampler(span.fromNs(), Duration.ofNanos(Math.max(MIN_INTERVAL_NS, betweenNs)));
   }
 
   /** A window's time range, with an exclusive end. */
@@ -62,18 +61,18 @@ final class OpenWindow {
     if (!sampler.isDue(nowNs) || nowNs >= span.toNs()) {
       return;
     }
-    int part = Math.min(lanes.size(), MOST_LOOKED_AT);
-    long underWay = 0;
+    int part = Math.min(lanes.size(), MAX_SAMPLED);
+    long inFlight = 0;
     long backlog = 0;
     for (int i = 0; i < part; i++) {
-      Lane lane = lanes.get((firstLookedAt + i) % lanes.size());
-      underWay += lane.underWay();
+      Lane lane = lanes.get((sampleOffset + i) % lanes.size());
+      inFlight += lane.inFlight();
       backlog += lane.backlog();
     }
-    firstLookedAt = (firstLookedAt + part) % lanes.size();
+    sampleOffset = (sampleOffset + part) % lanes.size();
     double scale = (double) lanes.size() / part;
     mostBacklog = Math.max(mostBacklog, Math.round(backlog * scale));
-    sampler.sample(nowNs, underWay * scale);
+    sampler.sample(nowNs, inFlight * scale);
   }
 
   long dueCount() {

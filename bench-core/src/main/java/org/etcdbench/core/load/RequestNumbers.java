@@ -14,7 +14,7 @@ final class RequestNumbers {
   /** Block size is the count so far divided by this, so that unused numbers are negligible. */
   private static final long PART = 10_000;
 
-  private static final long LARGEST_BLOCK = 256;
+  private static final long MAX_BLOCK = 256;
 
   /** Indexes into a block's array, padded on both sides to avoid false sharing. */
   private static final int LEFT = 16;
@@ -56,7 +56,7 @@ final class RequestNumbers {
     }
     AtomicLongArray block = own.get();
     if (block.getPlain(LEFT) == 0) {
-      long size = Math.max(1, Math.min(LARGEST_BLOCK, block.getPlain(END) / PART));
+      long size = Math.max(1, Math.min(MAX_BLOCK, block.getPlain(END) / PART));
       block.setPlain(END, taken.addAndGet(size));
       block.setOpaque(LEFT, size);
     }

@@ -54,7 +54,7 @@ final class WatchedLoop implements LoadLoop {
   public List<LoopResult> run() {
     long startedNs = time.nanoTime();
     watchers.tell(this::arrived);
-    Collector collector = Collector.start(time, COLLECT, () -> look(startedNs));
+    Collector collector = Collector.start(time, COLLECT, () -> poll(startedNs));
     List<LoopResult> windows;
     Optional<StopReason> stopped;
     try {
@@ -76,7 +76,7 @@ final class WatchedLoop implements LoadLoop {
         .toList();
   }
 
-  private void look(long startedNs) {
+  private void poll(long startedNs) {
     rows.forEach(row -> row.recorder().collect());
     if (rewatchAt.filter(at -> time.nanoTime() - startedNs >= at.toNanos()).isPresent()) {
       rewatchAt = Optional.empty();

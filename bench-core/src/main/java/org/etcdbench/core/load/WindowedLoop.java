@@ -18,5 +18,5 @@ interface WindowedLoop extends LoadLoop {
   long sinceBeganNs(long intendedNs);
 
   /** Sets the listener for measured requests. Must be called before the load runs. */
-  void tell(RequestListener listener);
+  void setListener(RequestListener listener);
 }

@@ -19,23 +19,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterWatch implements AutoCloseable {
   /** The polling interval while all databases are well below their quotas. */
-  private static final Duration LONGEST_PERIOD = Duration.ofSeconds(1);
+  private static final Duration MAX_PERIOD = Duration.ofSeconds(1);
 
   /** The polling interval when a database is nearly full. */
-  private static final Duration SHORTEST_PERIOD = Duration.ofMillis(20);
+  private static final Duration MIN_PERIOD = Duration.ofMillis(20);
 
   /** An upper bound on database growth, given that etcd writes all data to disk twice. */
-  private static final long FASTEST_GROWTH_BYTES_PER_SEC = 200L << 20;
+  private static final long MAX_GROWTH_BYTES_PER_SEC = 200L << 20;
 
   /** Consecutive missed polls after which a member counts as lost. A busy member may miss one. */
-  private static final int SILENT_LIMIT = 3;
+  private static final int MAX_MISSED_POLLS = 3;
 
   private final Cluster cluster;
   private final Time time;
   private final SpaceWatch space;
   private final Set<Trouble.Kind> ignored;
   private final Thread thread;
-  private final Silences silences = new Silences();
+  private final MissedPolls silences = new MissedPolls();
   private final List<String> leaderChanges = new CopyOnWriteArrayList<>();
   private volatile @Nullable Trouble trouble;
   private volatile @Nullable Room room;
@@ -98,10 +98,10 @@ public final class ClusterWatch implements AutoCloseable {
 
   private void run() {
     try {
-      Duration sinceWhole = LONGEST_PERIOD;
+      Duration sinceWhole = MAX_PERIOD;
       while (trouble == null) {
-        boolean whole = sinceWhole.compareTo(LONGEST_PERIOD) >= 0;
-        look(whole);
+        boolean whole = sinceWhole.compareTo(MAX_PERIOD) >= 0;
+        poll(whole);
         Duration period = period();
         time.sleep(period);
         sinceWhole = whole ? period : sinceWhole.plus(period);
@@ -115,11 +115,11 @@ public final class ClusterWatch implements AutoCloseable {
   private Duration period() {
     Room known = room;
     if (known == null) {
-      return LONGEST_PERIOD;
+      return MAX_PERIOD;
     }
-    long filledMs = known.freeBytes() * 1000 / FASTEST_GROWTH_BYTES_PER_SEC;
+    long filledMs = known.freeBytes() * 1000 / MAX_GROWTH_BYTES_PER_SEC;
     return Duration.ofMillis(
-        Math.max(SHORTEST_PERIOD.toMillis(), Math.min(LONGEST_PERIOD.toMillis(), filledMs)));
+        Math.max(MIN_PERIOD.toMillis(), Math.min(MAX_PERIOD.toMillis(), filledMs)));
   }
 
   /**
@@ -128,7 +128,7 @@ public final class ClusterWatch implements AutoCloseable {
    * @param whole whether to count missed responses; true at most once a second, so that fast
    *     polling does not declare a member lost sooner
    */
-  private void look(boolean whole) {
+  private void poll(boolean whole) {
     for (Map.Entry<String, String> gone : cluster.gone().entrySet()) {
       report(lost(gone.getKey(), gone.getValue()));
     }
@@ -143,13 +143,13 @@ public final class ClusterWatch implements AutoCloseable {
     if (whole) {
       noteSilences(statuses, asked);
     }
-    space.look(statuses, now()).ifPresent(this::report);
-    space.least(statuses, askedNs, asked).ifPresent(least -> room = least);
+    space.poll(statuses, now()).ifPresent(this::report);
+    space.minHeadroom(statuses, askedNs, asked).ifPresent(minHeadroom -> room = minHeadroom);
   }
 
   private void noteSilences(List<MemberStatus> statuses, Instant asked) {
     for (MemberStatus status : statuses) {
-      if (silences.note(status, asked, now(), leaderChanges) >= SILENT_LIMIT) {
+      if (silences.note(status, asked, now(), leaderChanges) >= MAX_MISSED_POLLS) {
         report(lost(status.name(), "it is not responding: " + String.join("; ", status.errors())));
       }
     }

@@ -15,7 +15,7 @@ final class CpuModel {
   private static final List<String> NAMES = List.of("model name", "cpu");
 
   /** IBM Z processors are identified by machine type. */
-  private static final Pattern OF_Z = Pattern.compile("(?m)^processor \\d+: .*machine = (\\w+)");
+  private static final Pattern IBM_Z = Pattern.compile("(?m)^processor \\d+: .*machine = (\\w+)");
 
   private static final String IMPLEMENTER = "CPU implementer";
   private static final String PART = "CPU part";
@@ -52,7 +52,8 @@ final class CpuModel {
   }
 
   private static Optional<String> ofZ(List<String> lines) {
-    return OF_Z.matcher(String.join("\n", lines))
+    return IBM_Z
+        .matcher(String.join("\n", lines))
         .results()
         .map(machine -> "IBM Z " + machine.group(1))
         .findFirst();

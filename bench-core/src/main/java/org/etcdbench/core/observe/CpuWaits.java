@@ -20,7 +20,7 @@ import java.util.Optional;
 final class CpuWaits {
   private final Path processes;
   private final Map<String, Long> ids;
-  private final Map<String, Map<String, Spent>> before = new LinkedHashMap<>();
+  private final Map<String, Map<String, SchedulerTimes>> before = new LinkedHashMap<>();
 
   private CpuWaits(Path processes, Map<String, Long> ids) {
     this.processes = processes;
@@ -33,20 +33,20 @@ final class CpuWaits {
    * @param ranNs time spent running
    * @param waitedNs time spent runnable but waiting for a CPU
    */
-  record Spent(long ranNs, long waitedNs) {
-    private static final Spent NOTHING = new Spent(0, 0);
+  record SchedulerTimes(long ranNs, long waitedNs) {
+    private static final SchedulerTimes NOTHING = new SchedulerTimes(0, 0);
 
-    private static Spent parse(String text) {
+    private static SchedulerTimes parse(String text) {
       String[] fields = text.strip().split(" ", -1);
-      return new Spent(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
+      return new SchedulerTimes(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
     }
 
-    private Spent plus(Spent other) {
-      return new Spent(ranNs + other.ranNs, waitedNs + other.waitedNs);
+    private SchedulerTimes plus(SchedulerTimes other) {
+      return new SchedulerTimes(ranNs + other.ranNs, waitedNs + other.waitedNs);
     }
 
-    private Spent minus(Spent other) {
-      return new Spent(ranNs - other.ranNs, waitedNs - other.waitedNs);
+    private SchedulerTimes minus(SchedulerTimes other) {
+      return new SchedulerTimes(ranNs - other.ranNs, waitedNs - other.waitedNs);
     }
   }
 
@@ -64,8 +64,8 @@ final class CpuWaits {
   }
 
   /** The member's scheduler times since the start; empty if unavailable. */
-  Optional<Spent> since(String member) {
-    Map<String, Spent> then = before.get(member);
+  Optional<SchedulerTimes> since(String member) {
+    Map<String, SchedulerTimes> then = before.get(member);
     Long id = ids.get(member);
     if (then == null || id == null) {
       return Optional.empty();
@@ -78,13 +78,13 @@ final class CpuWaits {
                         thread ->
                             thread
                                 .getValue()
-                                .minus(then.getOrDefault(thread.getKey(), Spent.NOTHING)))
-                    .reduce(Spent.NOTHING, Spent::plus));
+                                .minus(then.getOrDefault(thread.getKey(), SchedulerTimes.NOTHING)))
+                    .reduce(SchedulerTimes.NOTHING, SchedulerTimes::plus));
   }
 
   /** Reads the times by thread ID, skipping threads that exit meanwhile. */
-  private Optional<Map<String, Spent>> threads(long id) {
-    Map<String, Spent> threads = new HashMap<>();
+  private Optional<Map<String, SchedulerTimes>> threads(long id) {
+    Map<String, SchedulerTimes> threads = new HashMap<>();
     try (DirectoryStream<Path> tasks = Files.newDirectoryStream(processes.resolve(id + "/task"))) {
       for (Path task : tasks) {
         spent(task).ifPresent(spent -> threads.put(String.valueOf(task.getFileName()), spent));
@@ -95,10 +95,11 @@ final class CpuWaits {
     return threads.isEmpty() ? Optional.empty() : Optional.of(threads);
   }
 
-  private static Optional<Spent> spent(Path task) {
+  private static Optional<SchedulerTimes> spent(Path task) {
     try {
       return Optional.of(
-          Spent.parse(Files.readString(task.resolve("schedstat"), StandardCharsets.US_ASCII)));
+          SchedulerTimes.parse(
+              Files.readString(task.resolve("schedstat"), StandardCharsets.US_ASCII)));
     } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
       return Optional.empty();
     }

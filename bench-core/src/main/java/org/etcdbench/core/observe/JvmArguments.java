@@ -7,7 +7,7 @@ import org.etcdbench.core.access.Secrets;
 /** Filters JVM arguments for inclusion in results. */
 final class JvmArguments {
   /** Launcher options for paths, JVM logging and the compilation of code outside the load path. */
-  private static final List<String> OURS =
+  private static final List<String> LAUNCHER_OPTIONS =
       List.of(
           "-Detcdbench.",
           "-XX:SharedArchiveFile=",
@@ -33,7 +33,7 @@ final class JvmArguments {
    */
   static List<String> shown(List<String> arguments) {
     return arguments.stream()
-        .filter(argument -> OURS.stream().noneMatch(argument::startsWith))
+        .filter(argument -> LAUNCHER_OPTIONS.stream().noneMatch(argument::startsWith))
         .map(JvmArguments::shown)
         .toList();
   }

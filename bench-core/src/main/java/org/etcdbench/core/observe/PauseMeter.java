@@ -16,13 +16,13 @@ public final class PauseMeter implements AutoCloseable {
   static final Duration INTERVAL = Duration.ofMillis(10);
 
   private static final long NS_PER_MS = 1_000_000;
-  private static final int FIRST_ROOM = 1024;
+  private static final int INITIAL_CAPACITY = 1024;
 
   private final Time time;
   private final Thread thread;
   private final long startedNs;
-  private long[] lateNs = new long[FIRST_ROOM];
-  private int looks;
+  private long[] lateNs = new long[INITIAL_CAPACITY];
+  private int samples;
   private long recentNs;
 
   private PauseMeter(Time time) {
@@ -43,7 +43,7 @@ public final class PauseMeter implements AutoCloseable {
     long dueNs = startedNs;
     try {
       while (true) {
-        dueNs = look(dueNs + INTERVAL.toNanos());
+        dueNs = sample(dueNs + INTERVAL.toNanos());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -51,7 +51,7 @@ public final class PauseMeter implements AutoCloseable {
   }
 
   /** Records the next sample and any missed during a pause; returns the last one's due time. */
-  private long look(long firstDueNs) throws InterruptedException {
+  private long sample(long firstDueNs) throws InterruptedException {
     time.sleepUntil(firstDueNs);
     long nowNs = time.nanoTime();
     long dueNs = firstDueNs;
@@ -64,10 +64,10 @@ public final class PauseMeter implements AutoCloseable {
   }
 
   private synchronized void note(long delayNs) {
-    if (looks == lateNs.length) {
-      lateNs = Arrays.copyOf(lateNs, 2 * looks);
+    if (samples == lateNs.length) {
+      lateNs = Arrays.copyOf(lateNs, 2 * samples);
     }
-    lateNs[looks++] = Math.max(0, delayNs);
+    lateNs[samples++] = Math.max(0, delayNs);
     recentNs = Math.max(recentNs, delayNs);
   }
 
@@ -82,10 +82,10 @@ public final class PauseMeter implements AutoCloseable {
   public synchronized NavigableMap<Long, Long> pausesNs(long originNs) {
     NavigableMap<Long, Long> pausesNs = new TreeMap<>();
     long lastEndNs = Long.MIN_VALUE;
-    for (int look = 0; look < looks; look++) {
-      long dueNs = startedNs - originNs + (look + 1) * INTERVAL.toNanos();
-      if (lateNs[look] >= NS_PER_MS && dueNs > lastEndNs) {
-        lastEndNs = dueNs + lateNs[look];
+    for (int sample = 0; sample < samples; sample++) {
+      long dueNs = startedNs - originNs + (sample + 1) * INTERVAL.toNanos();
+      if (lateNs[sample] >= NS_PER_MS && dueNs > lastEndNs) {
+        lastEndNs = dueNs + lateNs[sample];
         pausesNs.put(dueNs, lastEndNs);
       }
     }
@@ -94,10 +94,10 @@ public final class PauseMeter implements AutoCloseable {
 
   /** All delays so far. */
   synchronized Hiccups hiccups() {
-    long[] sorted = Arrays.copyOf(lateNs, looks);
+    long[] sorted = Arrays.copyOf(lateNs, samples);
     Arrays.sort(sorted);
     return new Hiccups(
-        looks,
+        samples,
         quantile(sorted, 1),
         quantile(sorted, 0.99),
         quantile(sorted, 0.999),

@@ -24,7 +24,7 @@ public final class PeerRoundTrips {
   private static final double REPORT_EVERY_SEC = 30;
 
   /** With fewer reports, etcd's moving average is too biased by its initial zero. */
-  private static final int FEWEST_REPORTS = 4;
+  private static final int MIN_REPORTS = 4;
 
   private static final int REPORTS_UNTIL_SETTLED = 20;
 
@@ -42,7 +42,7 @@ public final class PeerRoundTrips {
     for (MemberStatus member : members) {
       ofLeader
           .histogram(METRIC + "{To=" + member.id() + "}")
-          .filter(reports -> reports.count() >= PROBERS * FEWEST_REPORTS)
+          .filter(reports -> reports.count() >= PROBERS * MIN_REPORTS)
           .map(
               reports ->
                   MS_PER_S * reports.mean().orElseThrow() / settledShare(reports.count() / PROBERS))

@@ -25,7 +25,7 @@ final class SpaceWatch {
   }
 
   /** Returns the first alarm or quota problem, if any. */
-  Optional<Trouble> look(List<MemberStatus> statuses, Instant now) {
+  Optional<Trouble> poll(List<MemberStatus> statuses, Instant now) {
     for (MemberStatus status : statuses) {
       Optional<Trouble> trouble = alarm(status, now).or(() -> nearQuota(status, now));
       if (trouble.isPresent()) {
@@ -82,7 +82,7 @@ final class SpaceWatch {
   }
 
   /** The smallest database headroom of any member; empty if unknown. */
-  Optional<Room> least(List<MemberStatus> statuses, long askedNs, Instant askedAt) {
+  Optional<Room> minHeadroom(List<MemberStatus> statuses, long askedNs, Instant askedAt) {
     return statuses.stream()
         .flatMap(status -> room(status, askedNs, askedAt).stream())
         .min(Comparator.comparingLong(Room::freeBytes));

@@ -17,7 +17,7 @@ final class ThrottlingWatch {
   private static final double PERCENT = 100;
 
   /** Throttling below this percentage is normal and not reported. */
-  private static final double SELDOM_PCT = 1;
+  private static final double MIN_REPORTED_PCT = 1;
 
   private final Map<String, CpuQuota> quotas = new LinkedHashMap<>();
   private final Map<CpuQuota, CpuQuota.Use> before = new LinkedHashMap<>();
@@ -58,7 +58,7 @@ final class ThrottlingWatch {
             quota
                 .use()
                 .map(now -> throttling(quota, now.since(then)))
-                .filter(throttling -> throttling.throttledPct() >= SELDOM_PCT)
+                .filter(throttling -> throttling.throttledPct() >= MIN_REPORTED_PCT)
                 .ifPresent(all::add));
     return all;
   }

@@ -44,9 +44,9 @@ public final class ClockProbe {
 
     /** The intersection of both bounds; empty if they are disjoint. */
     Optional<Offset> and(Offset other) {
-      Duration least = atLeast.compareTo(other.atLeast) > 0 ? atLeast : other.atLeast;
-      Duration most = atMost.compareTo(other.atMost) < 0 ? atMost : other.atMost;
-      return least.compareTo(most) <= 0 ? Optional.of(new Offset(least, most)) : Optional.empty();
+      Duration min = atLeast.compareTo(other.atLeast) > 0 ? atLeast : other.atLeast;
+      Duration max = atMost.compareTo(other.atMost) < 0 ? atMost : other.atMost;
+      return min.compareTo(max) <= 0 ? Optional.of(new Offset(min, max)) : Optional.empty();
     }
   }
 

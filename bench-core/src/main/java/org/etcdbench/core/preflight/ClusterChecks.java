@@ -69,7 +69,7 @@ public final class ClusterChecks {
     progress.accept("reading member status");
     try (GrpcControlPlane user = new GrpcControlPlane(unnamed(), access, time)) {
       user.authenticate();
-      return run(ClusterLook.take(urls, access, time), watch, conns, progress);
+      return run(ClusterStatusSample.take(urls, access, time), watch, conns, progress);
     } catch (ClusterException e) {
       String reason = e.getMessage() + "; remaining checks skipped";
       return List.of(StateChecks.health(CLUSTER, Verdict.FAIL, reason));
@@ -80,27 +80,28 @@ public final class ClusterChecks {
     return urls.stream().map(Endpoint::of).toList();
   }
 
-  private List<Check> run(ClusterLook look, Duration watch, int conns, Consumer<String> progress)
+  private List<Check> run(
+      ClusterStatusSample sample, Duration watch, int conns, Consumer<String> progress)
       throws ClusterException, InterruptedException {
-    List<Check> checks = new ArrayList<>(new StateChecks(look).all());
-    if (look.answering().isEmpty()) {
+    List<Check> checks = new ArrayList<>(new StateChecks(sample).all());
+    if (sample.responding().isEmpty()) {
       return checks;
     }
     // Skip unresponsive members, or every later request would wait for a timeout.
-    try (GrpcControlPlane control = new GrpcControlPlane(look.answering(), access, time)) {
+    try (GrpcControlPlane control = new GrpcControlPlane(sample.responding(), access, time)) {
       control.authenticate();
       Optional<String> proxy = GrpcProxies.among(control.links());
       if (proxy.isPresent()) {
         return List.of(
             StateChecks.members(Verdict.FAIL, proxy.get() + "; remaining checks skipped"));
       }
-      checks.addAll(ask(look, control, watch, conns, progress));
+      checks.addAll(ask(sample, control, watch, conns, progress));
     }
     return checks;
   }
 
   private List<Check> ask(
-      ClusterLook look,
+      ClusterStatusSample sample,
       GrpcControlPlane control,
       Duration watch,
       int conns,
@@ -110,27 +111,32 @@ public final class ClusterChecks {
     Check permission = permission(control);
     checks.add(permission);
     List<Check> lifeChecks = new ArrayList<>();
-    Map<String, Lifetime> lifetimes = lifetimes(look, conns, lifeChecks);
+    Map<String, Lifetime> lifetimes = lifetimes(sample, conns, lifeChecks);
     progress.accept("watching the leader");
     checks.add(new LeaderWatch(control, watch, time).check(lifetimes));
     progress.accept("waiting for members to apply committed entries");
     checks.add(lag(CaughtUp.await(control, time)));
-    checks.add(new QuorumCheck(look.snapshot(), lifetimes).check(control));
+    checks.add(new QuorumCheck(sample.snapshot(), lifetimes).check(control));
     checks.addAll(lifeChecks);
     boolean mayAsk = permission.verdict() != Verdict.FAIL;
     checks.addAll(
-        ways(look, control, progress).stream()
-            .map(way -> mayAsk ? way : unknownIfFailed(way))
+        networkChecks(sample, control, progress).stream()
+            .map(networkCheck -> mayAsk ? networkCheck : unknownIfFailed(networkCheck))
             .toList());
     return checks;
   }
 
   /** Downgrades a failure that may be due to missing permissions rather than the network. */
-  private static Check unknownIfFailed(Check way) {
-    return way.verdict() == Verdict.FAIL
+  private static Check unknownIfFailed(Check networkCheck) {
+    return networkCheck.verdict() == Verdict.FAIL
         ? new Check(
-            way.topic(), way.subject(), Verdict.UNKNOWN, way.found(), way.limit(), way.source())
-        : way;
+            networkCheck.topic(),
+            networkCheck.subject(),
+            Verdict.UNKNOWN,
+            networkCheck.found(),
+            networkCheck.limit(),
+            networkCheck.source())
+        : networkCheck;
   }
 
   private Check permission(GrpcControlPlane control) {
@@ -168,11 +174,11 @@ public final class ClusterChecks {
   }
 
   /** Reads each member's metrics since startup, and adds the checks based on them. */
-  private Map<String, Lifetime> lifetimes(ClusterLook look, int conns, List<Check> checks)
+  private Map<String, Lifetime> lifetimes(ClusterStatusSample sample, int conns, List<Check> checks)
       throws InterruptedException {
     LifetimeReader reader = new LifetimeReader(access, time);
     Map<String, Lifetime> lifetimes = new LinkedHashMap<>();
-    for (Endpoint member : look.answering()) {
+    for (Endpoint member : sample.responding()) {
       String name = member.member();
       try {
         Lifetime lifetime = reader.read(member.uri().resolve("/metrics"));
@@ -191,7 +197,8 @@ public final class ClusterChecks {
   }
 
   /** Checks the round trip and clock offset of each member. */
-  private List<Check> ways(ClusterLook look, GrpcControlPlane control, Consumer<String> progress)
+  private List<Check> networkChecks(
+      ClusterStatusSample sample, GrpcControlPlane control, Consumer<String> progress)
       throws InterruptedException {
     HttpClient client =
         HttpClient.newBuilder()
@@ -204,12 +211,12 @@ public final class ClusterChecks {
     DriverSettings settings = new DriverSettings(RoundTripProbe.TIMEOUT, access, control.tokens());
     try (Driver driver = Drivers.open(DriverKind.LEAN, settings)) {
       MemberChecks members = new MemberChecks(driver, client, time);
-      for (Endpoint member : look.answering()) {
+      for (Endpoint member : sample.responding()) {
         progress.accept("measuring the round trip to " + member.member());
         checks.add(members.roundTrip(member));
       }
       progress.accept("checking the members' clocks");
-      checks.addAll(clocks(members, look.answering()));
+      checks.addAll(clocks(members, sample.responding()));
     }
     return checks;
   }
@@ -219,11 +226,11 @@ public final class ClusterChecks {
       throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(endpoints.size());
     try {
-      List<Callable<Check>> looks = new ArrayList<>();
-      endpoints.forEach(member -> looks.add(() -> members.clock(member)));
+      List<Callable<Check>> tasks = new ArrayList<>();
+      endpoints.forEach(member -> tasks.add(() -> members.clock(member)));
       List<Check> clocks = new ArrayList<>();
-      for (Future<Check> look : threads.invokeAll(looks)) {
-        clocks.add(look.get());
+      for (Future<Check> result : threads.invokeAll(tasks)) {
+        clocks.add(result.get());
       }
       return clocks;
     } catch (ExecutionException e) {

@@ -33,12 +33,12 @@ public final class JoinCheck {
    * A new member may not serve until its first attempt to publish itself times out, after five
    * seconds plus two election timeouts.
    */
-  private static final Duration ETCD_WAITS = Duration.ofSeconds(7);
+  private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(7);
 
   /** A factor on the transfer time, because the member also writes and rereads the file. */
-  private static final double TIMES = 2;
+  private static final double TRANSFER_FACTOR = 2;
 
-  private static final double MUCH_FREE = 0.3;
+  private static final double DEFRAG_THRESHOLD = 0.3;
 
   private JoinCheck() {}
 
@@ -64,9 +64,9 @@ public final class JoinCheck {
   }
 
   static Check of(MemberStatus member, long bytes, double seconds) {
-    double expected = TIMES * seconds + ETCD_WAITS.toSeconds();
+    double expected = TRANSFER_FACTOR * seconds + PUBLISH_TIMEOUT.toSeconds();
     boolean late = expected > KUBEADM.toSeconds();
-    boolean free = member.freeBytes() > MUCH_FREE * member.dbSizeBytes();
+    boolean free = member.freeBytes() > DEFRAG_THRESHOLD * member.dbSizeBytes();
     String from = member.name() + (member.leader() ? " (the leader)" : "");
     // a tiny database says nothing about the transfer rate
     String read =
@@ -89,7 +89,7 @@ public final class JoinCheck {
                 member.freeBytes() / BYTES_PER_MB)
             : "";
     return check(
-        late || (free && expected > 2 * ETCD_WAITS.toSeconds()) ? Verdict.WARN : Verdict.PASS,
+        late || (free && expected > 2 * PUBLISH_TIMEOUT.toSeconds()) ? Verdict.WARN : Verdict.PASS,
         found + advice);
   }
 

@@ -20,9 +20,9 @@ final class LeaderWatch {
   private static final Duration POLL = Duration.ofMillis(250);
 
   /** The leader change threshold of the alert in etcd's monitoring mixin. */
-  private static final int MANY = 4;
+  private static final int ALERT_CHANGES = 4;
 
-  private static final Duration MANY_WITHIN = Duration.ofMinutes(15);
+  private static final Duration ALERT_WINDOW = Duration.ofMinutes(15);
 
   private final ControlPlane control;
   private final Duration span;
@@ -90,7 +90,7 @@ final class LeaderWatch {
   private static boolean often(Lifetime lifetime) {
     double changes = lifetime.value(LifetimeChecks.LEADER_CHANGES).orElse(0);
     double spans =
-        lifetime.age().map(age -> (double) age.toMillis() / MANY_WITHIN.toMillis()).orElse(1.0);
-    return changes >= MANY && changes / Math.max(1, spans) >= MANY;
+        lifetime.age().map(age -> (double) age.toMillis() / ALERT_WINDOW.toMillis()).orElse(1.0);
+    return changes >= ALERT_CHANGES && changes / Math.max(1, spans) >= ALERT_CHANGES;
   }
 }

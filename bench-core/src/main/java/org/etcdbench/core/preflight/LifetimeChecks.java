@@ -18,7 +18,7 @@ import org.etcdbench.core.result.member.Check.Verdict;
  */
 final class LifetimeChecks {
   /** The minimum sample size, which puts ten observations above the 99th percentile. */
-  static final long ENOUGH = 1_000;
+  static final long MIN_SAMPLES = 1_000;
 
   static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
 
@@ -60,7 +60,7 @@ final class LifetimeChecks {
       long count = histogram.orElseThrow().count();
       String of = count + " " + what + " since the member started" + ago(lifetime);
       Optional<Quantile> p99 = histogram.orElseThrow().quantile(0.99);
-      if (count < ENOUGH || p99.isEmpty()) {
+      if (count < MIN_SAMPLES || p99.isEmpty()) {
         return check(member, Verdict.UNKNOWN, "only " + of + ", too few to estimate p99");
       }
       double limitSec = limitMs / 1e3;

@@ -28,7 +28,7 @@ public final class MachineChecks {
   /** Files that the generator needs besides its connections. */
   public static final int SPARE_FILES = 256;
 
-  static final String OURS = "etcd-bench";
+  static final String OWN_SOURCE = "etcd-bench";
   private static final String FSYNC_LIMIT = "p99 < 10 ms";
   private static final String FAQ = "etcd FAQ: 'failed to send out heartbeat on time'";
   private static final Duration CPU_SPAN = Duration.ofSeconds(1);
@@ -119,7 +119,7 @@ public final class MachineChecks {
         verdict,
         found,
         "other processes <= 20%, steal <= 2%",
-        OURS);
+        OWN_SOURCE);
   }
 
   /** Checks that the open file limit allows {@code conns} more connections. */
@@ -129,10 +129,10 @@ public final class MachineChecks {
         : openFiles(conns, Verdict.UNKNOWN, "not reported by this operating system");
   }
 
-  static Check openFiles(int conns, long most, long open) {
+  static Check openFiles(int conns, long max, long open) {
     long needed = open + conns + SPARE_FILES;
     return openFiles(
-        conns, needed <= most ? Verdict.PASS : Verdict.FAIL, open + " open files, limit " + most);
+        conns, needed <= max ? Verdict.PASS : Verdict.FAIL, open + " open files, limit " + max);
   }
 
   private static Check openFiles(int conns, Verdict verdict, String found) {

@@ -38,7 +38,7 @@ public final class MemberChecks {
   public Check roundTrip(Endpoint member) throws InterruptedException {
     try {
       return roundTrip(member, roundTrips.measure(member));
-    } catch (RoundTripProbe.NoAnswerException e) {
+    } catch (RoundTripProbe.NoResponseException e) {
       return roundTrip(member, Verdict.FAIL, String.valueOf(e.getMessage()));
     }
   }
@@ -67,7 +67,7 @@ public final class MemberChecks {
         verdict,
         found,
         "p50 <= 10 ms, connect <= 2 s",
-        MachineChecks.OURS);
+        MachineChecks.OWN_SOURCE);
   }
 
   /** Checks the member's clock against the local clock. Takes just over a second. */

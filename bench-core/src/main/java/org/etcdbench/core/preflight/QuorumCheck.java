@@ -29,7 +29,7 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
   private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
 
   /** A member's first syncs create its files, and take longer. */
-  private static final int FEWEST_SYNCS = 50;
+  private static final int MIN_SYNCS = 50;
 
   Check check(ControlPlane control) throws InterruptedException {
     Optional<MemberStatus> leader =
@@ -48,7 +48,7 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
     if (!unknown.isEmpty()) {
       return check(
           Check.Verdict.UNKNOWN,
-          "fewer than " + FEWEST_SYNCS + " WAL syncs are known of " + SlowMembers.list(unknown));
+          "fewer than " + MIN_SYNCS + " WAL syncs are known of " + SlowMembers.list(unknown));
     }
     Optional<RoundTrips> measured = control.roundTrips(leader.get().name());
     if (measured.isEmpty()) {
@@ -91,7 +91,7 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
   }
 
   private Optional<MetricReading.Histogram> syncs(String member) {
-    return lifetime(member).histogram(WAL_FSYNC).filter(syncs -> syncs.count() >= FEWEST_SYNCS);
+    return lifetime(member).histogram(WAL_FSYNC).filter(syncs -> syncs.count() >= MIN_SYNCS);
   }
 
   private MemberTiming timing(String member, double roundTripMs) {

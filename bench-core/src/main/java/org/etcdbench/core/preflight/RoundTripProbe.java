@@ -31,14 +31,14 @@ public final class RoundTripProbe {
 
   private static final int BATCH = 500;
   private static final Duration BATCH_LIMIT = Duration.ofMillis(500);
-  private static final int LEAST = 20;
-  private static final int MOST_BATCHES = 10;
+  private static final int MIN_BATCH = 20;
+  private static final int MAX_BATCHES = 10;
 
   /** Batches count as steady if their medians differ by at most this fraction. */
   private static final double STEADY = 0.1;
 
   /** Twice {@link #TIMEOUT}, so that the driver's more precise failure comes first. */
-  private static final long PATIENCE_SECONDS = 2 * TIMEOUT.toSeconds();
+  private static final long WAIT_SECONDS = 2 * TIMEOUT.toSeconds();
 
   private static final byte[] ABSENT = "/etcd-bench/preflight".getBytes(StandardCharsets.US_ASCII);
 
@@ -57,10 +57,10 @@ public final class RoundTripProbe {
   record Measured(long connectNs, Finding roundTrip) {}
 
   /** Thrown when a member does not respond. */
-  static final class NoAnswerException extends Exception {
+  static final class NoResponseException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    NoAnswerException(String message) {
+    NoResponseException(String message) {
       super(message);
     }
   }
@@ -69,7 +69,7 @@ public final class RoundTripProbe {
    * Warms up for a second, then measures batches until the median is steady or the time limit is
    * reached. Returns the figures of the last batch.
    */
-  Measured measure(Endpoint endpoint) throws NoAnswerException, InterruptedException {
+  Measured measure(Endpoint endpoint) throws NoResponseException, InterruptedException {
     try (Connection connection = driver.connect(endpoint)) {
       long connectingNs = time.nanoTime();
       await(connection.ready().toCompletableFuture());
@@ -79,7 +79,7 @@ public final class RoundTripProbe {
       while (time.nanoTime() - startedNs < WARM_UP.toNanos()) {
         last = batch(connection, request, startedNs);
       }
-      for (int i = 0; i < MOST_BATCHES && !overdue(startedNs); i++) {
+      for (int i = 0; i < MAX_BATCHES && !overdue(startedNs); i++) {
         SortedTimes next = batch(connection, request, startedNs);
         if (overdue(startedNs) && next.count() < last.count()) {
           // Prefer the previous batch to one that the time limit cut short.
@@ -106,7 +106,7 @@ public final class RoundTripProbe {
 
   /** Times at least one request, continuing until the batch is full or time runs out. */
   private SortedTimes batch(Connection connection, Request request, long measuringSinceNs)
-      throws NoAnswerException, InterruptedException {
+      throws NoResponseException, InterruptedException {
     long[] tookNs = new long[BATCH];
     long startedNs = time.nanoTime();
     int count = 0;
@@ -114,12 +114,12 @@ public final class RoundTripProbe {
       tookNs[count++] = ask(connection, request);
     } while (count < BATCH
         && !overdue(measuringSinceNs)
-        && (count < LEAST || time.nanoTime() - startedNs < BATCH_LIMIT.toNanos()));
+        && (count < MIN_BATCH || time.nanoTime() - startedNs < BATCH_LIMIT.toNanos()));
     return new SortedTimes(Arrays.copyOf(tookNs, count));
   }
 
   private long ask(Connection connection, Request request)
-      throws NoAnswerException, InterruptedException {
+      throws NoResponseException, InterruptedException {
     CompletableFuture<Long> took = new CompletableFuture<>();
     connection.loop().execute(() -> connection.submit(request, new Stopwatch(took)));
     return await(took);
@@ -145,20 +145,20 @@ public final class RoundTripProbe {
       if (outcome == Outcome.MISSING_KEY || outcome == Outcome.REJECTED) {
         took.complete(time.nanoTime() - startNs);
       } else {
-        took.completeExceptionally(new NoAnswerException(message));
+        took.completeExceptionally(new NoResponseException(message));
       }
     }
   }
 
   private static <T> T await(CompletableFuture<T> future)
-      throws NoAnswerException, InterruptedException {
+      throws NoResponseException, InterruptedException {
     try {
-      return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return future.get(WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      throw new NoAnswerException(String.valueOf(cause.getMessage()));
+      throw new NoResponseException(String.valueOf(cause.getMessage()));
     } catch (TimeoutException e) {
-      throw new NoAnswerException("no response within " + PATIENCE_SECONDS + " s");
+      throw new NoResponseException("no response within " + WAIT_SECONDS + " s");
     }
   }
 }

@@ -23,7 +23,7 @@ import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHealth;
 
 /** Checks the members' reported status, failing wherever a run would refuse to start. */
-record StateChecks(ClusterLook look) {
+record StateChecks(ClusterStatusSample sample) {
   /** The source cited for limits that a run also enforces. */
   static final String REFUSAL = "required by etcd-bench run";
 
@@ -41,9 +41,9 @@ record StateChecks(ClusterLook look) {
 
   List<Check> health() {
     List<Check> checks = new ArrayList<>();
-    for (int i = 0; i < look.endpoints().size(); i++) {
-      MemberHealth health = look.health().get(i);
-      MemberStatus status = look.snapshot().members().get(i);
+    for (int i = 0; i < sample.endpoints().size(); i++) {
+      MemberHealth health = sample.health().get(i);
+      MemberStatus status = sample.snapshot().members().get(i);
       boolean answered = status.answered();
       // a member may serve reads and still refuse its status to this user
       String problem = health.healthy() ? String.join("; ", status.errors()) : health.error();
@@ -53,7 +53,7 @@ record StateChecks(ClusterLook look) {
               : problem + (answered ? "" : "; remaining checks of this member skipped");
       checks.add(
           health(
-              look.endpoints().get(i).member(),
+              sample.endpoints().get(i).member(),
               health.healthy() && answered ? Verdict.PASS : Verdict.FAIL,
               found));
     }
@@ -76,17 +76,18 @@ record StateChecks(ClusterLook look) {
 
   /** Whether the endpoints and the member list name the same members. */
   Check members() {
-    Optional<List<MemberEntry>> listed = look.snapshot().listed();
+    Optional<List<MemberEntry>> listed = sample.snapshot().listed();
     if (listed.isEmpty()) {
       return members(Verdict.UNKNOWN, "cannot retrieve the member list");
     }
-    List<String> wrong = new ArrayList<>(strangers(listed.orElseThrow()));
+    List<String> wrong = new ArrayList<>(invalidEndpoints(listed.orElseThrow()));
     List<String> unnamed = new ArrayList<>();
-    Set<String> named = look.endpoints().stream().map(Endpoint::member).collect(Collectors.toSet());
+    Set<String> named =
+        sample.endpoints().stream().map(Endpoint::member).collect(Collectors.toSet());
     for (MemberEntry entry : listed.orElseThrow()) {
       // The health check covers the members that the user specified.
       if (!named.contains(entry.name())) {
-        Optional<String> missing = look.fitness().missing(entry);
+        Optional<String> missing = sample.fitness().missing(entry);
         missing.ifPresent(wrong::add);
         if (missing.isEmpty()) {
           unnamed.add(entry.name());
@@ -109,30 +110,31 @@ record StateChecks(ClusterLook look) {
   }
 
   /** Describes endpoints that are duplicates or belong to another cluster. */
-  private List<String> strangers(List<MemberEntry> listed) {
+  private List<String> invalidEndpoints(List<MemberEntry> listed) {
     Set<String> ids = listed.stream().map(MemberEntry::id).collect(Collectors.toSet());
     Map<String, MemberStatus> seen = new HashMap<>();
-    List<String> strangers = new ArrayList<>();
-    for (MemberStatus member : look.snapshot().members()) {
+    List<String> invalidEndpoints = new ArrayList<>();
+    for (MemberStatus member : sample.snapshot().members()) {
       if (member.answered()) {
         MemberStatus same = seen.putIfAbsent(member.id(), member);
         if (same != null) {
-          strangers.add(same.endpoint() + " and " + member.endpoint() + " are the same member");
+          invalidEndpoints.add(
+              same.endpoint() + " and " + member.endpoint() + " are the same member");
         }
         if (!ids.contains(member.id())) {
-          strangers.add(member.endpoint() + " belongs to another cluster");
+          invalidEndpoints.add(member.endpoint() + " belongs to another cluster");
         }
       }
     }
-    return strangers;
+    return invalidEndpoints;
   }
 
   Check alarms() {
-    Optional<String> raised = look.fitness().alarms();
+    Optional<String> raised = sample.fitness().alarms();
     if (raised.isPresent()) {
       return alarms(Verdict.FAIL, raised.get());
     }
-    return look.snapshot().alarms() == null
+    return sample.snapshot().alarms() == null
         ? alarms(Verdict.UNKNOWN, "cannot retrieve the alarms")
         : alarms(Verdict.PASS, "no active alarms");
   }
@@ -142,11 +144,12 @@ record StateChecks(ClusterLook look) {
   }
 
   Check versions() {
-    List<MemberStatus> answered = look.snapshot().answered();
+    List<MemberStatus> answered = sample.snapshot().answered();
     if (answered.isEmpty()) {
       return versions(Verdict.UNKNOWN, "no member is responding");
     }
-    return look.fitness()
+    return sample
+        .fitness()
         .versions()
         .map(mixed -> versions(Verdict.FAIL, mixed))
         .orElseGet(() -> versions(Verdict.PASS, "etcd " + answered.get(0).version()));
@@ -157,7 +160,7 @@ record StateChecks(ClusterLook look) {
   }
 
   List<Check> quotas() {
-    return look.snapshot().answered().stream().map(StateChecks::quota).toList();
+    return sample.snapshot().answered().stream().map(StateChecks::quota).toList();
   }
 
   static Check quota(MemberStatus member) {
@@ -181,7 +184,7 @@ record StateChecks(ClusterLook look) {
   }
 
   Check sharedHost() {
-    Optional<SharedHost> shared = SharedHosts.among(look.endpoints());
+    Optional<SharedHost> shared = SharedHosts.among(sample.endpoints());
     return new Check(
         Topic.SHARED_HOST,
         ClusterChecks.CLUSTER,

@@ -81,12 +81,12 @@ final class ThreadRecorder {
 
   void errorText(String heading, String text) {
     String full = heading + text;
-    boolean known = errorTexts.containsKey(full) || isRoom(heading);
+    boolean known = errorTexts.containsKey(full) || reserveErrorText(heading);
     errorTexts.merge(known ? full : heading + OTHER_TEXTS, 1L, Long::sum);
   }
 
   /** Reserves room for another distinct message; returns false at the heading's limit. */
-  private boolean isRoom(String heading) {
+  private boolean reserveErrorText(String heading) {
     return kinds.merge(heading, 1, (before, one) -> Math.min(before + one, MAX_ERROR_TEXTS + 1))
         <= MAX_ERROR_TEXTS;
   }

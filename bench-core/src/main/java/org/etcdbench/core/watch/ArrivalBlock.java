@@ -21,27 +21,27 @@ final class ArrivalBlock {
   private final AtomicInteger complete = new AtomicInteger();
 
   /** Per watcher: a bitmap of received writes, accessed only by that watcher's thread. */
-  private volatile long @Nullable [][] had;
+  private volatile long @Nullable [][] received;
 
   ArrivalBlock(int watchers) {
     this.watchers = watchers;
-    this.had = new long[watchers][];
+    this.received = new long[watchers][];
   }
 
   /** Records an event; returns how many watchers now have the write, or 0 for a duplicate. */
   int add(int watcher, int write) {
-    if (hadBefore(watcher, write)) {
+    if (checkDuplicate(watcher, write)) {
       return 0;
     }
     int count = counts.incrementAndGet(write) & ~EXPECTED;
     if (count == watchers && complete.incrementAndGet() == WRITES) {
-      had = null;
+      received = null;
     }
     return count;
   }
 
-  private boolean hadBefore(int watcher, int write) {
-    long[][] all = had;
+  private boolean checkDuplicate(int watcher, int write) {
+    long[][] all = received;
     if (all == null) {
       return true;
     }

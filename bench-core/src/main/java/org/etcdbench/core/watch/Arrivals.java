@@ -23,10 +23,10 @@ final class Arrivals {
     int index = Math.toIntExact(write / ArrivalBlock.WRITES);
     AtomicReferenceArray<@Nullable ArrivalBlock> known = blocks;
     ArrivalBlock block = index < known.length() ? known.get(index) : null;
-    return block == null ? made(index) : block;
+    return block == null ? allocate(index) : block;
   }
 
-  private synchronized ArrivalBlock made(int index) {
+  private synchronized ArrivalBlock allocate(int index) {
     if (index >= blocks.length()) {
       AtomicReferenceArray<@Nullable ArrivalBlock> more = new AtomicReferenceArray<>(2 * index);
       for (int i = 0; i < blocks.length(); i++) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class CatchUpDriver implements Driver {
   private final Driver driver;
   private final Duration timeout;
-  private final LongAdder disordered = new LongAdder();
+  private final LongAdder outOfOrder = new LongAdder();
 
   /** Wraps a driver and takes ownership of it. The timeout applies to a whole catch-up. */
   public CatchUpDriver(Driver driver, Duration timeout) {
@@ -70,12 +70,12 @@ public final class CatchUpDriver implements Driver {
         .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
         .whenCompleteAsync(
             (all, failure) -> {
-              connection.loop().execute(() -> tell(completion, failure));
+              connection.loop().execute(() -> report(completion, failure));
               watch.close();
             });
   }
 
-  private static void tell(Completion completion, @Nullable Throwable failure) {
+  private static void report(Completion completion, @Nullable Throwable failure) {
     if (failure == null) {
       completion.succeeded();
     } else if (failure instanceof TimeoutException) {
@@ -97,7 +97,7 @@ public final class CatchUpDriver implements Driver {
     @Override
     public void received(int watcher, long revision, byte[] mark) {
       if (revision <= last) {
-        disordered.increment();
+        outOfOrder.increment();
       }
       last = revision;
       if (--left == 0) {
@@ -113,11 +113,11 @@ public final class CatchUpDriver implements Driver {
 
   @Override
   public Optional<String> brokenPromises() {
-    return disordered.sum() == 0
+    return outOfOrder.sum() == 0
         ? Optional.empty()
         : Optional.of(
             "watchers that were catching up received "
-                + disordered.sum()
+                + outOfOrder.sum()
                 + " duplicate or out-of-order events");
   }
 

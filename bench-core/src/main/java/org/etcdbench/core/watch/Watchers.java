@@ -40,8 +40,8 @@ public final class Watchers implements AutoCloseable {
   private final Arrivals arrivals;
   private final List<WatcherGroup> groups = new ArrayList<>();
   private final AtomicLong marked = new AtomicLong();
-  private final LongAdder doubled = new LongAdder();
-  private final LongAdder disordered = new LongAdder();
+  private final LongAdder duplicates = new LongAdder();
+  private final LongAdder outOfOrder = new LongAdder();
   private final AtomicReference<@Nullable String> lost = new AtomicReference<>();
   private List<WatchConnection> connections = List.of();
   private long missing;
@@ -145,9 +145,9 @@ public final class Watchers implements AutoCloseable {
     }
     int rank = arrivals.add(watcher, write);
     if (rank == 0) {
-      doubled.increment();
+      duplicates.increment();
     } else if (!inOrder) {
-      disordered.increment();
+      outOfOrder.increment();
     }
     for (int row = 0; row < ranks.length; row++) {
       if (ranks[row] == rank) {
@@ -190,16 +190,16 @@ public final class Watchers implements AutoCloseable {
 
   /** Describes any missing, duplicated or out-of-order events. */
   public Optional<String> brokenPromises() {
-    if (missing + doubled.sum() + disordered.sum() == 0) {
+    if (missing + duplicates.sum() + outOfOrder.sum() == 0) {
       return Optional.empty();
     }
     return Optional.of(
         "watch events were not delivered correctly: "
             + missing
             + " missing, "
-            + doubled.sum()
+            + duplicates.sum()
             + " duplicated and "
-            + disordered.sum()
+            + outOfOrder.sum()
             + " out of order"
             + (missing == 0
                 ? ""

@@ -68,13 +68,14 @@ public final class Crew implements AutoCloseable {
         () ->
             notices.came(CLASH)
                 || (notices.came(hello(seat.index()))
-                    && IntStream.range(0, fewest()).allMatch(i -> notices.came(hello(i)))),
+                    && IntStream.range(0, minExpectedWorkers())
+                        .allMatch(i -> notices.came(hello(i)))),
         patience);
     for (int other : came().toArray()) {
-      Optional<String> objection = own.objection(helloOf(other));
-      if (objection.isPresent()) {
+      Optional<String> incompatibility = own.incompatibility(helloOf(other));
+      if (incompatibility.isPresent()) {
         throw new IllegalArgumentException(
-            name(other) + " " + objection.get() + ": this must be the same for all workers");
+            name(other) + " " + incompatibility.get() + ": this must be the same for all workers");
       }
     }
     String absent =
@@ -113,7 +114,7 @@ public final class Crew implements AutoCloseable {
     return IntStream.range(0, MOST).filter(i -> notices.came(hello(i)));
   }
 
-  private int fewest() {
+  private int minExpectedWorkers() {
     return came().map(i -> helloOf(i).workers()).min().orElse(seat.workers());
   }
 

@@ -23,7 +23,7 @@ public record Hello(int workers, String version, String work, String host) {
   }
 
   /** Describes how the other worker is incompatible; empty if it is compatible. */
-  Optional<String> objection(Hello other) {
+  Optional<String> incompatibility(Hello other) {
     if (!version.equals(other.version)) {
       return Optional.of("runs " + other.version + ", not " + version);
     }

@@ -21,10 +21,10 @@ import org.etcdbench.core.time.Time;
  */
 public final class Round {
   /** The start delay, which lets coordination traffic finish before the load. */
-  private static final Duration RUN_UP = Duration.ofMillis(250);
+  private static final Duration START_DELAY = Duration.ofMillis(250);
 
   /** The timeout for a live worker; longer than any warm-up, connect or response wait. */
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration WORKER_TIMEOUT = Duration.ofMinutes(15);
 
   private final Crew crew;
   private final Board board;
@@ -53,7 +53,7 @@ public final class Round {
     board.send(prefix + "order", PackedJson.pack(order));
     for (int i = 1; i < crew.seat().workers(); i++) {
       String ready = of("ready", i);
-      if (!notices.await(() -> notices.came(ready) || crew.lost().isPresent(), PATIENCE)) {
+      if (!notices.await(() -> notices.came(ready) || crew.lost().isPresent(), WORKER_TIMEOUT)) {
         crew.lose(crew.name(i) + " did not become ready");
       }
     }
@@ -87,7 +87,7 @@ public final class Round {
                 .orElseThrow(
                     () -> new ClusterException(crew.lost().orElse("the load never started")))
                 .seenNs()
-            + RUN_UP.toNanos();
+            + START_DELAY.toNanos();
     if (!first) {
       board.post(of("seen", crew.seat().index()), "");
     }
@@ -143,7 +143,7 @@ public final class Round {
   Optional<WorkerReport> awaitReport(int index) throws ClusterException, InterruptedException {
     String report = of("report", index);
     BooleanSupplier settled = () -> notices.came(report) || crew.gone(index) || crew.gone(0);
-    notices.await(() -> settled.getAsBoolean() || crew.lost().isPresent(), PATIENCE);
+    notices.await(() -> settled.getAsBoolean() || crew.lost().isPresent(), WORKER_TIMEOUT);
     // After a loss, give the surviving workers time to stop.
     notices.await(settled, Board.TTL);
     if (notices.came(report) && !notices.gone(report)) {

@@ -123,7 +123,7 @@ public final class Team {
     if (all.size() < share.workers() || last.values().stream().anyMatch(WorkerReport::lateWrites)) {
       limits.lateWrites().expect();
     }
-    return Merge.of(
+    return ResultMerger.of(
         all,
         Thread.interrupted()
             ? Optional.of(StopReason.interrupted())

@@ -66,7 +66,8 @@ class CaptureIT {
   }
 
   /** Captures the members' activity for the duration of the load. */
-  private static Seen look(List<Endpoint> members, Access access, Runnable load) throws Exception {
+  private static CapturedActivity observe(List<Endpoint> members, Access access, Runnable load)
+      throws Exception {
     Thread looking = Thread.currentThread();
     CompletableFuture<Void> done = new CompletableFuture<>();
     Capture capture =
@@ -83,13 +84,16 @@ class CaptureIT {
                     });
               }
             });
-    Seen seen = capture.look(settings(LONG, 1 << 30));
+    CapturedActivity activity = capture.observe(settings(LONG, 1 << 30));
     done.join();
-    return seen;
+    return activity;
   }
 
-  private static KeySet set(Seen seen, String path) {
-    return seen.sets().stream().filter(set -> set.path().equals(path)).findFirst().orElseThrow();
+  private static KeySet set(CapturedActivity activity, String path) {
+    return activity.sets().stream()
+        .filter(set -> set.path().equals(path))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static String value(int bytes) {
@@ -98,7 +102,7 @@ class CaptureIT {
 
   @ParameterizedTest
   @EachEtcdVersion
-  void givesTheRatesAndSizesOfAKnownLoadBack(String version) throws Exception {
+  void reproducesTheRatesAndSizesOfAKnownLoad(String version) throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(
                 EtcdForTests.settings(EtcdForTests.version(version), workRoot), Time.SYSTEM);
@@ -111,8 +115,8 @@ class CaptureIT {
       one.putAll(users, value(100));
       long before = one.revision();
 
-      Seen seen =
-          look(
+      CapturedActivity activity =
+          observe(
               cluster.endpoints(),
               Access.OPEN,
               () -> {
@@ -128,19 +132,26 @@ class CaptureIT {
               });
 
       assertThat(one.revision()).as("only the load wrote").isEqualTo(before + 1000);
-      List<SetLoad> loads = LoadShares.of(seen);
+      List<SetLoad> loads = LoadShares.of(activity);
       assertThat(loads).hasSize(3);
-      assertLoad(loads, "/users/*", seen, 400, 0, 0, 100);
-      assertLoad(loads, "/registry/leases", seen, 0, 400, 0, 870);
-      assertLoad(loads, "/registry/pods", seen, 100, 0, 100, 10_000);
+      assertLoad(loads, "/users/*", activity, 400, 0, 0, 100);
+      assertLoad(loads, "/registry/leases", activity, 0, 400, 0, 870);
+      assertLoad(loads, "/registry/pods", activity, 100, 0, 100, 10_000);
       assertThat(
-              loads.stream().mapToDouble(load -> load.of(Operation.RANGE)).sum() * seen.seconds())
+              loads.stream().mapToDouble(load -> load.of(Operation.RANGE)).sum()
+                  * activity.seconds())
           .isCloseTo(100, TOLERANCE);
-      assertThat(set(seen, "/registry/leases").sampled()).contains(ValueSizes.of(sizes(100, 870)));
-      assertThat(seen.calls().orElseThrow().answerBytes(seen.writes().orElseThrow()).orElseThrow())
+      assertThat(set(activity, "/registry/leases").sampled())
+          .contains(ValueSizes.of(sizes(100, 870)));
+      assertThat(
+              activity
+                  .calls()
+                  .orElseThrow()
+                  .answerBytes(activity.writes().orElseThrow())
+                  .orElseThrow())
           .as("bytes of an answer to a read")
           .isBetween(870.0, 1000.0);
-      assertThat(ProfileText.of(seen, loads))
+      assertThat(ProfileText.of(activity, loads))
           .contains("registry-leases")
           .doesNotContain("node", "default", "somebody", "pod1");
     }
@@ -157,16 +168,16 @@ class CaptureIT {
   private static void assertLoad(
       List<SetLoad> loads,
       String path,
-      Seen seen,
+      CapturedActivity activity,
       int puts,
       int txns,
       int deletes,
       int valueBytes) {
     SetLoad load =
         loads.stream().filter(one -> one.set().path().equals(path)).findFirst().orElseThrow();
-    assertThat(load.of(Operation.PUT) * seen.seconds()).as("puts").isCloseTo(puts, TOLERANCE);
-    assertThat(load.of(Operation.TXN) * seen.seconds()).as("txns").isCloseTo(txns, TOLERANCE);
-    assertThat(load.of(Operation.DELETE) * seen.seconds())
+    assertThat(load.of(Operation.PUT) * activity.seconds()).as("puts").isCloseTo(puts, TOLERANCE);
+    assertThat(load.of(Operation.TXN) * activity.seconds()).as("txns").isCloseTo(txns, TOLERANCE);
+    assertThat(load.of(Operation.DELETE) * activity.seconds())
         .as("deletes")
         .isCloseTo(deletes, TOLERANCE);
     assertThat(KeyData.of(load.set()).valueSizeBytes()).isEqualTo(valueBytes);
@@ -192,11 +203,11 @@ class CaptureIT {
                 }
               });
 
-      Seen seen = capture.look(settings(LONG, 900_000));
+      CapturedActivity activity = capture.observe(settings(LONG, 900_000));
 
       load.join();
-      assertThat(seen.length()).isLessThan(LONG);
-      assertThat(seen.remarks())
+      assertThat(activity.length()).isLessThan(LONG);
+      assertThat(activity.remarks())
           .hasSize(1)
           .first()
           .asString()
@@ -209,7 +220,7 @@ class CaptureIT {
   }
 
   @Test
-  void readsWhatAUserMayReadAndSaysWhoMayReadNothing() throws Exception {
+  void readsPermittedKeysAndReportsAUserWithoutAny() throws Exception {
     LocalSecurity security = new LocalSecurity(false, true, workRoot.resolve("access"));
     try (LocalClusters clusters =
             LocalClusters.prepare(
@@ -221,8 +232,8 @@ class CaptureIT {
       raw.put("/registry/pods/default/a", "1");
       raw.put("/secret/of/others", "1");
 
-      Seen seen =
-          look(
+      CapturedActivity activity =
+          observe(
               cluster.endpoints(),
               as("reader"),
               () -> {
@@ -230,12 +241,12 @@ class CaptureIT {
                 raw.put("/secret/of/others", "2");
               });
 
-      assertThat(seen.sets()).extracting(KeySet::path).containsExactly("/registry/pods");
-      assertThat(set(seen, "/registry/pods").updated()).isEqualTo(1);
-      assertThat(seen.remarks())
+      assertThat(activity.sets()).extracting(KeySet::path).containsExactly("/registry/pods");
+      assertThat(set(activity, "/registry/pods").updated()).isEqualTo(1);
+      assertThat(activity.remarks())
           .contains("The etcd user can read only some keys; the other keys are omitted");
       assertThatExceptionOfType(NotPermittedException.class)
-          .isThrownBy(() -> look(cluster.endpoints(), as("nobody"), () -> {}))
+          .isThrownBy(() -> observe(cluster.endpoints(), as("nobody"), () -> {}))
           .withMessageStartingWith("user nobody is not permitted to read any key: ");
     }
   }
@@ -245,27 +256,27 @@ class CaptureIT {
   }
 
   @Test
-  void readsTheKeysOfALearnerThatDoesNotTellWhatIsWritten() throws Exception {
+  void readsKeysFromALearnerThatRejectsWatches() throws Exception {
     try (LocalClusters clusters = clusters();
         Cluster cluster = clusters.open(1, "learner");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
       raw.put("/a/b/c", "1");
       try (LearnerProcess learner =
           LearnerProcess.join(EtcdForTests.any(), workRoot, cluster.endpoints().get(0))) {
-        Seen seen =
+        CapturedActivity activity =
             capture(List.of(learner.endpoint()), Access.OPEN, what -> {})
-                .look(settings(Duration.ofSeconds(1), 1 << 20));
+                .observe(settings(Duration.ofSeconds(1), 1 << 20));
 
-        assertThat(set(seen, "/a/b").keys()).isEqualTo(1);
-        assertThat(seen.writes()).isEmpty();
-        assertThat(seen.remarks().toString())
+        assertThat(set(activity, "/a/b").keys()).isEqualTo(1);
+        assertThat(activity.writes()).isEmpty();
+        assertThat(activity.remarks().toString())
             .contains("Cannot watch writes: ", "not supported for learner");
       }
     }
   }
 
   @Test
-  void goesOnAtALaterRevisionWhenHistoryIsCompacted() throws Exception {
+  void resumesAtALaterRevisionAfterCompaction() throws Exception {
     try (LocalClusters clusters = clusters();
         Cluster cluster = clusters.open(1, "compacted");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0));

@@ -80,23 +80,23 @@ class ClientCallsTest {
     assertThat(ClientCalls.of(List.of(busy("m1", 0), silent), 2).orElseThrow().complete())
         .isFalse();
     assertThat(ClientCalls.of(List.of(busy("m1", 0)), 3).orElseThrow().complete()).isFalse();
-    assertThat(ClientCalls.whySilent(silent)).isEqualTo("Connection refused");
+    assertThat(ClientCalls.missingReason(silent)).isEqualTo("Connection refused");
     assertThat(ClientCalls.of(List.of(silent), 1)).isEmpty();
   }
 
   /** Excludes 100 write responses of 35 bytes each, and 55 kB sent to the capture's own watch. */
   @Test
-  void findsHowLargeAnswersToReadsAre() {
+  void estimatesTheReadResponseSize() {
     ClientCalls calls = ClientCalls.of(List.of(busy("m1", 100)), 1).orElseThrow();
 
-    assertThat(calls.answerBytes(new Writes(100, 10, 55_000, 100)).orElseThrow())
+    assertThat(calls.answerBytes(new WriteTotals(100, 10, 55_000, 100)).orElseThrow())
         .isCloseTo(1000, Offset.offset(1e-6));
   }
 
   @Test
-  void doesNotTakeForReadsWhatOthersWereToldOfChanges() {
+  void doesNotCountOtherClientsWatchEventsAsReads() {
     ClientCalls calls = ClientCalls.of(List.of(busy("m1", 300)), 1).orElseThrow();
 
-    assertThat(calls.answerBytes(new Writes(100, 10, 55_000, 100))).isEmpty();
+    assertThat(calls.answerBytes(new WriteTotals(100, 10, 55_000, 100))).isEmpty();
   }
 }

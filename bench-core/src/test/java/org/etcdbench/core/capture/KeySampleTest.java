@@ -46,7 +46,7 @@ class KeySampleTest {
   }
 
   @Test
-  void choosesTheSameKeysWhenItIsPutTogether() {
+  void choosesTheSameKeysWhenMerged() {
     KeySample together = of(0, 3000);
     together.add(of(3000, 10_000));
 

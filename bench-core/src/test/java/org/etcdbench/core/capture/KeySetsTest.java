@@ -73,8 +73,8 @@ class KeySetsTest {
     "/etcd-bench/20261224T100000Z-mine-3fa2/leases/00000042, /etcd-bench/*/leases",
     "/etcd-bench/20261224T100000Z-mine-3fa2/00000042, /etcd-bench/*/*"
   })
-  void namesKeysOfOurRunsAsTheirProfileDoes(String key, String path) {
-    sets.of(bytes(key)).has(bytes(key));
+  void namesBenchmarkKeysAsTheirProfileDoes(String key, String path) {
+    sets.of(bytes(key)).addKey(bytes(key));
 
     assertThat(paths()).isEqualTo(path);
     assertThat(sets.all().get(0).keySizeBytes()).isEqualTo(8);
@@ -89,11 +89,11 @@ class KeySetsTest {
   void putsManyObjectsIntoOneSetAndForgetsNoneOfThem() {
     for (int i = 0; i < 1000; i++) {
       byte[] key = bytes("/users/u" + i);
-      sets.of(key).has(key);
+      sets.of(key).addKey(key);
       sets.of(key).changed(key, new KeyChange(KeyChange.Kind.UPDATED, 10, false));
     }
     byte[] kind = bytes("/users/admins/u1");
-    sets.of(kind).has(kind);
+    sets.of(kind).addKey(kind);
 
     assertThat(paths()).isEqualTo("/users/* /users/admins");
     assertThat(sets.all().get(0).keys()).isEqualTo(1000);
@@ -106,7 +106,7 @@ class KeySetsTest {
   void putsManyFirstLevelsIntoOneSetWithAllBelowThem() {
     for (int i = 0; i < 100; i++) {
       byte[] key = bytes("tenant" + i + "/pods/x");
-      sets.of(key).has(key);
+      sets.of(key).addKey(key);
     }
 
     assertThat(paths()).isEqualTo("*");
@@ -120,7 +120,7 @@ class KeySetsTest {
         IntStream.range(0, 676)
             .mapToObj(i -> "acme" + (char) ('a' + i / 26) + (char) ('a' + i % 26))
             .toList();
-    names.forEach(name -> sets.of(bytes("/customers/" + name + "/orders")).has(bytes(name)));
+    names.forEach(name -> sets.of(bytes("/customers/" + name + "/orders")).addKey(bytes(name)));
 
     assertThat(paths()).isEqualTo("/customers/*");
     assertThat(sets.all().get(0).keys()).isEqualTo(676);

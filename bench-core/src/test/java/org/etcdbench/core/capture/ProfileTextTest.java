@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the profile generated from a one-minute capture. */
 class ProfileTextTest {
-  private static final Writes WRITES = new Writes(1980, 40, 900_000, 1980);
+  private static final WriteTotals WRITES = new WriteTotals(1980, 40, 900_000, 1980);
 
   private final KeySet leases = Sets.of("/registry/leases", 100, 0, 600, 0, 870);
   private final KeySet pods = Sets.of("/registry/pods", 50, 30, 120, 24, 10_000);
@@ -26,9 +26,9 @@ class ProfileTextTest {
     return new ClientCalls(ranges, puts, txns, 0.25, 12, new ClientCalls.Sent(0, 0, 0, 0), true);
   }
 
-  private static Seen seen(
-      String place, List<KeySet> sets, @Nullable Writes writes, @Nullable ClientCalls calls) {
-    return new Seen(
+  private static CapturedActivity activity(
+      String place, List<KeySet> sets, @Nullable WriteTotals writes, @Nullable ClientCalls calls) {
+    return new CapturedActivity(
         "3 members of etcd 3.5.16",
         place,
         Instant.parse("2026-12-24T10:00:00Z"),
@@ -40,8 +40,8 @@ class ProfileTextTest {
         false);
   }
 
-  private static String text(Seen seen) {
-    return ProfileText.of(seen, LoadShares.of(seen));
+  private static String text(CapturedActivity activity) {
+    return ProfileText.of(activity, LoadShares.of(activity));
   }
 
   private static JsonNode profile(String text) throws Exception {
@@ -56,9 +56,10 @@ class ProfileTextTest {
 
   @Test
   void hasTheRatesAndSizesOfWhatWasSeen() throws Exception {
-    Seen seen = seen("etcd-1", List.of(leases, pods, secrets), WRITES, calls(5, 0, 12.5));
+    CapturedActivity activity =
+        activity("etcd-1", List.of(leases, pods, secrets), WRITES, calls(5, 0, 12.5));
 
-    JsonNode profile = profile(text(seen));
+    JsonNode profile = profile(text(activity));
 
     assertThat(calls(profile))
         .containsExactly(
@@ -77,7 +78,7 @@ class ProfileTextTest {
 
   @Test
   void marksEachFigureAsMeasuredSampledOrAssumed() {
-    assertThat(text(seen("etcd-1", List.of(leases, pods, secrets), WRITES, calls(5, 0, 12.5))))
+    assertThat(text(activity("etcd-1", List.of(leases, pods, secrets), WRITES, calls(5, 0, 12.5))))
         .contains(
             "# m3 does not answer\n",
             "# /registry/leases: 100 keys, 10 updates/s (measured)\n",
@@ -88,11 +89,12 @@ class ProfileTextTest {
   }
 
   @Test
-  void sharesOutWhatMembersCountWhereNobodyTellsOfChanges() throws Exception {
+  void apportionsCountersWhenWritesCannotBeWatched() throws Exception {
     KeySet unwatched = Sets.of("/registry/leases", 100, 0, 0, 0, 870);
-    Seen seen = seen("etcd-1", List.of(unwatched, secrets), null, calls(13.04, 1.304, 0));
+    CapturedActivity activity =
+        activity("etcd-1", List.of(unwatched, secrets), null, calls(13.04, 1.304, 0));
 
-    assertThat(calls(profile(text(seen))))
+    assertThat(calls(profile(text(activity))))
         .containsExactly(
             "{\"keys\":\"registry-secrets\",\"operation\":\"put\",\"rate\":1.2,"
                 + "\"key-size\":24,\"key-space\":1204,\"value-size\":3000}",
@@ -103,10 +105,10 @@ class ProfileTextTest {
   }
 
   @Test
-  void takesWhatKubernetesWritesForTransactionsWhereNoMemberCounts() {
+  void assumesTransactionsForKubernetesKeysWithoutMetrics() {
     KeySet users = Sets.of("/users/*", 100, 0, 60, 0, 10);
 
-    assertThat(text(seen("etcd-1", List.of(leases, users), WRITES, null)))
+    assertThat(text(activity("etcd-1", List.of(leases, users), WRITES, null)))
         .contains("keys: registry-leases, operation: txn, rate: 10,")
         .contains("keys: users, operation: put, rate: 1,")
         .contains("# The choice of put or txn for each prefix is assumed\n");
@@ -119,18 +121,18 @@ class ProfileTextTest {
       sets.add(Sets.of("/registry/kind" + i, 10, 0, 6 + i, 0, 100));
     }
 
-    String text = text(seen("etcd-1", sets, WRITES, null));
+    String text = text(activity("etcd-1", sets, WRITES, null));
     List<String> calls = calls(profile(text));
 
-    assertThat(calls).hasSize(LoadShares.MOST_SETS + 1);
+    assertThat(calls).hasSize(LoadShares.MAX_SETS + 1);
     // Each merged set has 6 to 21 writes per minute.
-    assertThat(calls.get(LoadShares.MOST_SETS))
+    assertThat(calls.get(LoadShares.MAX_SETS))
         .contains("\"keys\":\"others-16-prefixes\"", "\"rate\":3.6", "\"key-space\":160");
     assertThat(text).doesNotContain("Omitted");
   }
 
   @Test
-  void staysAProfileWhateverAPlaceAndKeysAreCalled() throws Exception {
+  void staysValidWithUnusualHostAndKeyNames() throws Exception {
     KeySet yes = Sets.of("/yes", 1, 0, 60, 0, 10);
     KeySet number = Sets.of("#123456", 1, 0, 59, 0, 10);
     KeySet power = Sets.of("#12e456", 1, 0, 59, 0, 10);
@@ -139,7 +141,8 @@ class ProfileTextTest {
     JsonNode profile =
         profile(
             text(
-                seen("a\": {b} # 'c\n- d", List.of(yes, number, power, same, pods), WRITES, null)));
+                activity(
+                    "a\": {b} # 'c\n- d", List.of(yes, number, power, same, pods), WRITES, null)));
 
     assertThat(profile.at("/description").asText()).contains("a\": {b} # 'c\n- d, captured on");
     assertThat(profile.at("/scenarios/0/mix").findValues("keys"))
@@ -165,7 +168,9 @@ class ProfileTextTest {
 
     JsonNode profile =
         profile(
-            text(seen("etcd-1", List.of(leases, servers, events), WRITES, calls(2.94, 0, 12.2))));
+            text(
+                activity(
+                    "etcd-1", List.of(leases, servers, events), WRITES, calls(2.94, 0, 12.2))));
 
     assertThat(profile.at("/api-servers").asInt()).isEqualTo(2);
     assertThat(profile.findValuesAsText("operation")).containsExactly("txn", "create-leased");
@@ -178,22 +183,24 @@ class ProfileTextTest {
     KeySet tiny = Sets.of("/registry/flags", 5, 0, 60, 0, 3);
     KeySet compaction = new KeySet("#d5fcbd");
     byte[] key = "compact_rev_key".getBytes(StandardCharsets.UTF_8);
-    compaction.has(key);
+    compaction.addKey(key);
     compaction.changed(key, new KeyChange(KeyChange.Kind.UPDATED, 5, false));
 
     JsonNode profile =
         profile(
-            text(seen("etcd-1", List.of(servers, tiny, compaction), WRITES, calls(2.94, 0, 1.2))));
+            text(
+                activity(
+                    "etcd-1", List.of(servers, tiny, compaction), WRITES, calls(2.94, 0, 1.2))));
 
     assertThat(profile.findValuesAsText("keys")).containsExactly("registry-flags");
     assertThat(profile.findValuesAsText("value-size")).containsExactly("24");
   }
 
   @Test
-  void keysThatTransactionsCreateAndNobodyDeletesAreNotPut() throws Exception {
+  void undeletedKeysCreatedByTransactionsAreNotPut() throws Exception {
     KeySet growing = Sets.of("/registry/jobs", 10, 60, 0, 0, 100);
 
-    JsonNode profile = profile(text(seen("etcd-1", List.of(growing), WRITES, calls(0, 0, 1))));
+    JsonNode profile = profile(text(activity("etcd-1", List.of(growing), WRITES, calls(0, 0, 1))));
 
     assertThat(profile.findValuesAsText("operation")).containsExactly("txn");
   }

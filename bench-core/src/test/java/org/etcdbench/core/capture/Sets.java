@@ -13,7 +13,7 @@ final class Sets {
   static KeySet of(String path, int keys) {
     KeySet set = new KeySet(path);
     for (int i = 0; i < keys; i++) {
-      set.has((path + "/" + (100_000 + i)).getBytes(StandardCharsets.UTF_8));
+      set.addKey((path + "/" + (100_000 + i)).getBytes(StandardCharsets.UTF_8));
     }
     return set;
   }
@@ -24,7 +24,7 @@ final class Sets {
     change(set, Kind.CREATED, created, valueBytes);
     change(set, Kind.UPDATED, updated, valueBytes);
     change(set, Kind.DELETED, deleted, 0);
-    set.hasValues(Collections.nCopies(Math.min(keys, KeySample.SIZE), valueBytes));
+    set.addValueSizes(Collections.nCopies(Math.min(keys, KeySample.SIZE), valueBytes));
     return set;
   }
 

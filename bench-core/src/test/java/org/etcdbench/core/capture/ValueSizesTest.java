@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ValueSizesTest {
   @Test
-  void saysHowLargeMostAreAndTheLargest() {
+  void reportsPercentilesAndMaximum() {
     List<Integer> sizes = IntStream.rangeClosed(1, 100).map(i -> 101 - i).boxed().toList();
 
     assertThat(ValueSizes.of(sizes)).isEqualTo(new ValueSizes(100, 50.5, 50, 90, 100));

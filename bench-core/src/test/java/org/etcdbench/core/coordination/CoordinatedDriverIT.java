@@ -114,7 +114,7 @@ class CoordinatedDriverIT {
   }
 
   @Test
-  void saysWhichLeaseIsTheShortest() {
+  void reportsTheMinimumLeaseTtl() {
     CoordinatedLoad load = new CoordinatedLoad(cluster, DriverKind.LEAN, Duration.ofSeconds(1));
 
     assertThatThrownBy(() -> load.run(Operation.GRANT, 1, 1, requests(1)))

@@ -9,7 +9,7 @@ class GrantedLeasesTest {
   private static final long TTL_NS = 1000;
 
   @Test
-  void remembersAllThatCanStillBeThere() {
+  void retainsUnexpiredLeases() {
     GrantedLeases leases = new GrantedLeases(TTL_NS, 0);
     LongStream.range(0, 5000).forEach(id -> leases.add(id, id / 5));
 
@@ -17,7 +17,7 @@ class GrantedLeasesTest {
   }
 
   @Test
-  void forgetsThoseThatHaveEnded() {
+  void dropsExpiredLeases() {
     GrantedLeases leases = new GrantedLeases(TTL_NS, 0);
     LongStream.range(0, 10).forEach(id -> leases.add(id, id * TTL_NS / 2));
 

@@ -64,7 +64,7 @@ class MassExpiryIT {
   }
 
   /** Collects each lease's expiry time and delay. */
-  private static final class Seen implements MassExpiry.Ends {
+  private static final class Expirations implements MassExpiry.Ends {
     final Queue<Long> atNs = new ConcurrentLinkedQueue<>();
     final Queue<Long> lateNs = new ConcurrentLinkedQueue<>();
     final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -84,8 +84,8 @@ class MassExpiryIT {
     }
   }
 
-  private static Seen end(int count, DriverKind kind) throws Exception {
-    Seen seen = new Seen();
+  private static Expirations end(int count, DriverKind kind) throws Exception {
+    Expirations seen = new Expirations();
     BrokenPromises broken = new BrokenPromises();
     try (Driver driver = Drivers.open(kind, new DriverSettings(Duration.ofSeconds(10)));
         Connection connection = driver.connect(leader)) {
@@ -113,7 +113,7 @@ class MassExpiryIT {
 
   @Test
   void reportsALeaseThatEndsBeforeItsTime() throws Exception {
-    Seen seen = new Seen();
+    Expirations seen = new Expirations();
     BrokenPromises broken = new BrokenPromises();
 
     revokeTheOnlyLease("/early/", Duration.ofMinutes(59), seen, broken);
@@ -125,7 +125,7 @@ class MassExpiryIT {
 
   @Test
   void measuresHowLongAfterItsTimeALeaseEnds() throws Exception {
-    Seen seen = new Seen();
+    Expirations seen = new Expirations();
     BrokenPromises broken = new BrokenPromises();
 
     revokeTheOnlyLease("/late/", Duration.ofMinutes(62), seen, broken);
@@ -136,7 +136,7 @@ class MassExpiryIT {
 
   @Test
   void countsALeaseAsLeftUntilItsEndIsReported() throws Exception {
-    Seen seen = new Seen();
+    Expirations seen = new Expirations();
 
     revokeTheOnlyLease("/last/", Duration.ofHours(1), seen, new BrokenPromises());
 
@@ -145,7 +145,7 @@ class MassExpiryIT {
 
   /** Revokes a lease of one hour when a manual clock shows this time since its last renewal. */
   private static void revokeTheOnlyLease(
-      String prefix, Duration after, Seen seen, BrokenPromises broken) throws Exception {
+      String prefix, Duration after, Expirations seen, BrokenPromises broken) throws Exception {
     ManualTime time = new ManualTime();
     try (RawEtcd raw = new RawEtcd(leader);
         Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(10)));
@@ -180,13 +180,13 @@ class MassExpiryIT {
   @Test
   @TimingTest
   void isSeenThroughJetcdToo() throws Exception {
-    Seen seen = end(100, DriverKind.JETCD);
+    Expirations seen = end(100, DriverKind.JETCD);
 
     assertThat(seen.lateNs).allMatch(late -> late < TimeUnit.SECONDS.toNanos(4));
   }
 
   @Test
-  void givesBackWhatDidNotEnd() throws Exception {
+  void revokesUnexpiredLeases() throws Exception {
     try (RawEtcd raw = new RawEtcd(leader);
         Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(10)));
         Connection connection = driver.connect(leader)) {
@@ -196,7 +196,7 @@ class MassExpiryIT {
               connection.coordinator(),
               Duration.ofHours(1),
               "/kept/",
-              new Seen(),
+              new Expirations(),
               new BrokenPromises(),
               Time.SYSTEM)) {
         expiry.holdMore(50);

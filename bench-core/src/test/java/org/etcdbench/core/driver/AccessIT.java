@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class AccessIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final List<DriverKind> DRIVERS = List.of(DriverKind.LEAN, DriverKind.JETCD);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration WAIT_LIMIT = Duration.ofSeconds(20);
 
   @Parameter String ofEtcd;
 
@@ -123,7 +123,7 @@ class AccessIT {
   }
 
   @Test
-  void letsInWhoHasAllThatIsNeeded() throws Exception {
+  void connectsWithValidCredentials() throws Exception {
     try (Cluster opened = existing(as("bench", "of bench")).open(1, "r1")) {
       assertThat(opened.control().statuses()).allMatch(MemberStatus::answered);
       for (DriverKind kind : DRIVERS) {
@@ -149,11 +149,11 @@ class AccessIT {
   }
 
   @Test
-  void tellsOfAnUnknownAuthority() throws Exception {
+  void reportsAnUnknownAuthority() throws Exception {
     Path other = directory.resolve("strangers").resolve("ca.crt");
     Access access = over(new Tls(other, tls().cert(), tls().key(), false, null));
 
-    Refusals.letsNobodyIn(
+    Refusals.assertRefused(
         member(),
         access,
         "issued by CN=etcd-bench local authority",
@@ -161,16 +161,16 @@ class AccessIT {
   }
 
   @Test
-  void tellsOfAnAuthorityThatJavaDoesNotTrust() throws Exception {
-    Refusals.letsNobodyIn(
+  void reportsAnAuthorityThatJavaDoesNotTrust() throws Exception {
+    Refusals.assertRefused(
         member(), Access.OPEN, "is not signed by a CA that Java trusts", "--cacert");
   }
 
   @Test
-  void tellsWhichNamesTheCertificateHas() throws Exception {
+  void listsTheCertificateNames() throws Exception {
     Tls named = new Tls(tls().caCert(), tls().cert(), tls().key(), false, "etcd.example.org");
 
-    Refusals.letsNobodyIn(
+    Refusals.assertRefused(
         member(),
         over(named),
         "valid for localhost, 127.0.0.1, 0:0:0:0:0:0:0:1, not for etcd.example.org");
@@ -192,7 +192,7 @@ class AccessIT {
   }
 
   @Test
-  void connectsToAnybodyIfToldNotToCheck() throws Exception {
+  void connectsWhenVerificationIsDisabled() throws Exception {
     Tls anybody = new Tls(null, tls().cert(), tls().key(), true, null);
     Access access = new Access(TlsFiles.read(anybody), new Credentials("bench", "of bench"));
     ExistingClusters unchecked = existing(access);
@@ -202,19 +202,19 @@ class AccessIT {
   }
 
   @Test
-  void tellsThatTheMemberDemandsACertificate() throws Exception {
-    Refusals.letsNobodyIn(
+  void reportsAMissingClientCertificate() throws Exception {
+    Refusals.assertRefused(
         member(),
         over(new Tls(tls().caCert(), null, null, false, null)),
         "requires a client certificate; specify --cert and --key");
   }
 
   @Test
-  void tellsThatTheMemberDoesNotAcceptOurCertificate() throws Exception {
+  void reportsARejectedClientCertificate() throws Exception {
     Path cert = directory.resolve("strangers").resolve("client.crt");
     Path key = directory.resolve("strangers").resolve("client.key");
 
-    Refusals.letsNobodyIn(
+    Refusals.assertRefused(
         member(),
         over(new Tls(tls().caCert(), cert, key, false, null)),
         "does not accept the client certificate in " + cert,
@@ -222,21 +222,21 @@ class AccessIT {
   }
 
   @Test
-  void tellsThatTheMemberSpeaksTls() throws Exception {
+  void reportsThatTheMemberRequiresTls() throws Exception {
     Endpoint open = new Endpoint("m1", URI.create("http://127.0.0.1:" + member().uri().getPort()));
 
-    Refusals.letsNobodyIn(open, Access.OPEN, "try an https:// URL");
+    Refusals.assertRefused(open, Access.OPEN, "try an https:// URL");
   }
 
   @Test
-  void tellsThatTheMemberSpeaksNoTls() throws Exception {
+  void reportsThatTheMemberDoesNotUseTls() throws Exception {
     try (LocalClusters plain =
             LocalClusters.prepare(
                 EtcdForTests.settings(etcd, directory.resolve("plain")), Time.SYSTEM);
         Cluster open = plain.open(1, "plain")) {
       int port = open.endpoints().get(0).uri().getPort();
 
-      Refusals.letsNobodyIn(
+      Refusals.assertRefused(
           new Endpoint("m1", URI.create("https://127.0.0.1:" + port)),
           cluster.access(),
           "does not use TLS; try an http:// URL");
@@ -244,10 +244,10 @@ class AccessIT {
   }
 
   @Test
-  void tellsOfACertificateThatHasExpired() throws Exception {
+  void reportsAnExpiredCertificate() throws Exception {
     OpenSsl.expired(temp, "127.0.0.1");
     try (ExpiredServer server = new ExpiredServer(temp)) {
-      Refusals.letsNobodyIn(
+      Refusals.assertRefused(
           server.endpoint(),
           over(new Tls(temp.resolve("ca.crt"), null, null, false, null)),
           "has expired: CN=expired was valid until 2020-01-02T00:00:00Z");
@@ -255,7 +255,7 @@ class AccessIT {
   }
 
   @Test
-  void tellsOfAWrongPasswordAndAnUnknownUserWithoutThePassword() {
+  void reportsBadCredentialsWithoutRevealingThePassword() {
     for (Access access : List.of(as("bench", "wrong pass"), as("nobody", "wrong pass"))) {
       String user = access.user().orElseThrow().user();
 
@@ -268,7 +268,7 @@ class AccessIT {
   }
 
   @Test
-  void tellsThatThereMustBeAUser() throws Exception {
+  void reportsThatAuthenticationIsRequired() throws Exception {
     Access nobody = new Access(cluster.access().tls(), null);
 
     assertThatThrownBy(() -> existing(nobody).open(1, "r1"))
@@ -287,7 +287,7 @@ class AccessIT {
   }
 
   @Test
-  void tellsThatThereAreNoUsers() throws Exception {
+  void reportsThatAuthenticationIsDisabled() throws Exception {
     try (Cluster open = strangers.open(1, "nousers")) {
       Access access = new Access(open.access().tls(), new Credentials("bench", "of bench"));
 
@@ -317,7 +317,7 @@ class AccessIT {
   @EnumSource(
       value = DriverKind.class,
       names = {"LEAN", "JETCD"})
-  void tellsOfEachRequestWhoseTokenWasLostAndGoesOnWithANewOne(DriverKind kind) throws Exception {
+  void reportsRejectedTokensAndContinuesWithANewOne(DriverKind kind) throws Exception {
     try (Driver driver = driver(kind, cluster);
         Connection connection = DriverContract.ready(driver, member())) {
       assertThat(Answer.to(connection, DriverContract.PUT).outcome()).isEqualTo(Outcome.OK);
@@ -339,7 +339,7 @@ class AccessIT {
     List<Answer> answers = new ArrayList<>();
     do {
       answers.add(Answer.to(connection, DriverContract.PUT));
-      assertThat(sinceNs(startNs)).isLessThan(PATIENCE);
+      assertThat(sinceNs(startNs)).isLessThan(WAIT_LIMIT);
     } while (answers.get(answers.size() - 1).outcome() != Outcome.OK);
     return answers;
   }
@@ -367,7 +367,7 @@ class AccessIT {
   }
 
   @Test
-  void controlPlaneTellsWhatEachMemberSays() throws Exception {
+  void controlPlaneReportsEachMembersResponse() throws Exception {
     Access stranger = over(new Tls(tls().caCert(), null, null, false, null));
     try (GrpcControlPlane control =
         new GrpcControlPlane(List.of(member()), stranger, Time.SYSTEM)) {

@@ -84,7 +84,7 @@ abstract class DriverContract {
   }
 
   @Test
-  void tellsNoSuccessWithinSubmit() throws Exception {
+  void neverReportsSuccessWithinSubmit() throws Exception {
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, endpoint())) {
       assertThat(Answer.to(connection, PUT).outcome()).isEqualTo(Outcome.OK);

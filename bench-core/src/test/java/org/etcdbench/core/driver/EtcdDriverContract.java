@@ -52,7 +52,7 @@ abstract class EtcdDriverContract extends DriverContract {
   private static final byte[] WATCHED = "watched".getBytes(StandardCharsets.UTF_8);
 
   /** Allows for a paused member to recover on a busy machine. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration WAIT_LIMIT = Duration.ofSeconds(20);
 
   /** Injected by JUnit, which also passes it to the lifecycle methods. */
   @Parameter String ofEtcd;
@@ -219,7 +219,7 @@ abstract class EtcdDriverContract extends DriverContract {
 
   @ParameterizedTest
   @CsvSource({"24", "300", "40000"})
-  void tellsEachWatcherOfEachWriteInTheirOrder(int valueSize) throws Exception {
+  void deliversEachWriteToEachWatcherInOrder(int valueSize) throws Exception {
     Received received = new Received(3);
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, follower);
@@ -236,7 +236,7 @@ abstract class EtcdDriverContract extends DriverContract {
   }
 
   @Test
-  void tellsWatchersWhatWasWrittenBeforeThemIfTheyAsk() throws Exception {
+  void replaysWritesFromAPastRevision() throws Exception {
     Received received = new Received(2);
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, follower);
@@ -305,14 +305,14 @@ abstract class EtcdDriverContract extends DriverContract {
   private static void awaitServed(Connection connection) throws Exception {
     long resumedNs = Time.SYSTEM.nanoTime();
     while (Answer.to(connection, PUT).outcome() != Outcome.OK) {
-      assertThat(sinceNs(resumedNs)).isLessThan(PATIENCE);
+      assertThat(sinceNs(resumedNs)).isLessThan(WAIT_LIMIT);
     }
   }
 
   @Test
   void failsWhatASilentMemberHasNotAnsweredWhenItIsClosed() throws Exception {
     ProcessHandle process = EtcdProcesses.member(workRoot, follower.member());
-    try (Driver driver = driver(PATIENCE)) {
+    try (Driver driver = driver(WAIT_LIMIT)) {
       Connection connection = ready(driver, follower);
       EtcdProcesses.pause(process);
       try {

@@ -34,13 +34,13 @@ class EventLoopsTest {
             .scenarios()
             .get(0);
 
-    assertThat(EventLoops.of(scenario, EventLoops.most(cpus, OptionalInt.empty(), besideMembers)))
+    assertThat(EventLoops.of(scenario, EventLoops.max(cpus, OptionalInt.empty(), besideMembers)))
         .isEqualTo(loops);
   }
 
   @ParameterizedTest
   @CsvSource({"4, 1, 1", "9, 2, 2", "16, 9, 9", "64, 36, 16"})
   void useEveryCoreThatThePinnedGeneratorHasToItself(int cpus, int ownCores, int loops) {
-    assertThat(EventLoops.most(cpus, OptionalInt.of(ownCores), true)).isEqualTo(loops);
+    assertThat(EventLoops.max(cpus, OptionalInt.of(ownCores), true)).isEqualTo(loops);
   }
 }

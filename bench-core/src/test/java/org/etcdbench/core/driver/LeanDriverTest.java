@@ -91,7 +91,7 @@ class LeanDriverTest {
   }
 
   @Test
-  void understandsAnotherGrpcThanThatOfEtcd() throws Exception {
+  void worksWithAGrpcJavaServer() throws Exception {
     Server server = Store.start(null);
     try (Driver driver = driver(Peer.ALL_STREAMS)) {
       assertPutsAndFinds(driver, at(server.getPort()));

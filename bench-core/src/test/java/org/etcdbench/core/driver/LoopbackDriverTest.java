@@ -23,7 +23,7 @@ class LoopbackDriverTest extends DriverContract {
   }
 
   @Test
-  void needsNobodyToListen() throws Exception {
+  void needsNoServer() throws Exception {
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, endpoint())) {
       assertThat(Answer.to(connection, PUT).outcome()).isEqualTo(Outcome.OK);
@@ -40,11 +40,11 @@ class LoopbackDriverTest extends DriverContract {
   }
 
   @Test
-  void carriesAClientAsFarAsItGoesWithoutDeepeningTheStack() throws Exception {
+  void chainsRequestsWithoutGrowingTheStack() throws Exception {
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, endpoint())) {
       CompletableFuture<String> ended = new CompletableFuture<>();
-      Again again = new Again(connection, ended);
+      Resubmitter again = new Resubmitter(connection, ended);
 
       connection.loop().execute(() -> connection.submit(PUT, again));
 
@@ -53,12 +53,12 @@ class LoopbackDriverTest extends DriverContract {
   }
 
   /** Sends a million requests, each from the previous one's completion callback. */
-  private static final class Again implements Completion {
+  private static final class Resubmitter implements Completion {
     private final Connection connection;
     private final CompletableFuture<String> ended;
     private int left = 1_000_000;
 
-    Again(Connection connection, CompletableFuture<String> ended) {
+    Resubmitter(Connection connection, CompletableFuture<String> ended) {
       this.connection = connection;
       this.ended = ended;
     }

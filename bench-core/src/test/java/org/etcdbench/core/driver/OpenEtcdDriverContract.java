@@ -41,7 +41,7 @@ abstract class OpenEtcdDriverContract extends EtcdDriverContract {
 
   @ParameterizedTest
   @EnumSource
-  void tellsAMissingKey(Consistency consistency) throws Exception {
+  void reportsAMissingKey(Consistency consistency) throws Exception {
     byte[] none = "no such key".getBytes(StandardCharsets.UTF_8);
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, endpoint())) {
@@ -53,7 +53,7 @@ abstract class OpenEtcdDriverContract extends EtcdDriverContract {
   }
 
   @Test
-  void sendsEachRequestOnceAndToNobodyButThePinnedMember() throws Exception {
+  void sendsEachRequestOnceAndOnlyToThePinnedMember() throws Exception {
     List<RawEtcd> members = members().stream().map(this::raw).toList();
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, members().get(1))) {
@@ -99,7 +99,7 @@ abstract class OpenEtcdDriverContract extends EtcdDriverContract {
     "1700000,etcdserver: request is too large",
     "2097152,received message larger than max"
   })
-  void tellsInTheMembersWordsThatAValueIsTooLarge(int valueSize, String words) throws Exception {
+  void reportsTheMembersErrorForAnOversizedValue(int valueSize, String words) throws Exception {
     try (Driver driver = driver(TIMEOUT);
         Connection connection = ready(driver, endpoint())) {
       Answer answer = Answer.to(connection, RequestSamples.put(KEY, new byte[valueSize]));

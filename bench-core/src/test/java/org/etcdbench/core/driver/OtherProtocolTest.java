@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 class OtherProtocolTest {
 
   @Test
-  void isOfAMetricsPortWhereHttp1Answers() throws Exception {
+  void suggestsAMetricsPortForAnHttp1Response() throws Exception {
     try (Http1Server server = new Http1Server(null)) {
-      Refusals.letsNobodyIn(
+      Refusals.assertRefused(
           server.endpoint("http"),
           Access.OPEN,
           "the server responded with HTTP/1",
@@ -23,13 +23,13 @@ class OtherProtocolTest {
 
   @Test
   @SystemTest
-  void isOfAProxyWhereTlsAnswersWithoutHttp2() throws Exception {
+  void suggestsAProxyForTlsWithoutHttp2() throws Exception {
     Certificates certificates = Certificates.shared();
     Access trusting = new Access(certificates.client(), null);
     for (ApplicationProtocolConfig protocols :
         List.of(ApplicationProtocolConfig.DISABLED, Certificates.protocols("http/1.1"))) {
       try (Http1Server server = new Http1Server(certificates.server(protocols))) {
-        Refusals.letsNobodyIn(
+        Refusals.assertRefused(
             server.endpoint("https"),
             trusting,
             "the server supports TLS but not HTTP/2",
@@ -40,7 +40,7 @@ class OtherProtocolTest {
 
   /** Timing decides whether the client receives the TLS alert. */
   @Test
-  void mayBeOfAProxyWhereTheTlsHandshakeIsBrokenOff() throws Exception {
+  void suggestsAProxyForAnAbortedHandshake() throws Exception {
     Certificates certificates = Certificates.shared();
     ApplicationProtocolConfig strict =
         new ApplicationProtocolConfig(
@@ -49,20 +49,20 @@ class OtherProtocolTest {
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
             "http/1.1");
     try (Http1Server server = new Http1Server(certificates.server(strict))) {
-      Refusals.letsNobodyIn(
+      Refusals.assertRefused(
           server.endpoint("https"), new Access(certificates.client(), null), "proxy", "HTTP/2");
     }
   }
 
   /** The configured proxy does not exist, so any response proves a direct connection. */
   @Test
-  void isReachedDirectlyWhateverJavaIsToldOfProxies() throws Exception {
+  void ignoresJavaProxyProperties() throws Exception {
     try (Http1Server server = new Http1Server(null);
         Proxies proxies = new Proxies()) {
       proxies.set("https.proxyHost", "127.0.0.1");
       proxies.set("https.proxyPort", "1");
       proxies.set("http.nonProxyHosts", "");
-      Refusals.letsNobodyIn(
+      Refusals.assertRefused(
           server.endpoint("http"), Access.OPEN, "the server responded with HTTP/1");
     }
   }

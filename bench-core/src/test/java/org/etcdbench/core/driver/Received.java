@@ -12,7 +12,7 @@ import org.etcdbench.core.workload.WriteMark;
 
 /** Records all watch events. */
 final class Received implements WatchListener {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration WAIT_LIMIT = Duration.ofSeconds(30);
 
   /** One received put event. */
   record Write(long revision, long index, long dueNs, long sentNs) {}
@@ -41,7 +41,7 @@ final class Received implements WatchListener {
 
   /** Waits for {@code count} events per watcher, and asserts their order and that no more came. */
   synchronized void assertReceives(int count) throws InterruptedException {
-    long deadlineNs = Time.SYSTEM.nanoTime() + PATIENCE.toNanos();
+    long deadlineNs = Time.SYSTEM.nanoTime() + WAIT_LIMIT.toNanos();
     while (writes.stream().anyMatch(of -> of.size() < count)) {
       long leftMs = (deadlineNs - Time.SYSTEM.nanoTime()) / 1_000_000;
       assertThat(leftMs).as("%s of %s", writes.stream().map(List::size), count).isPositive();

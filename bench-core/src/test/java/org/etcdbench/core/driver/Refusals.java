@@ -22,7 +22,7 @@ final class Refusals {
   private Refusals() {}
 
   /** Asserts that both drivers and the control plane fail with these phrases. */
-  static void letsNobodyIn(Endpoint member, Access access, String... words) throws Exception {
+  static void assertRefused(Endpoint member, Access access, String... words) throws Exception {
     for (DriverKind kind : List.of(DriverKind.LEAN, DriverKind.JETCD)) {
       try (Driver driver = Drivers.open(kind, new DriverSettings(TIMEOUT, access, Tokens.NONE));
           Connection connection = driver.connect(member)) {

@@ -7,28 +7,28 @@ import org.junit.jupiter.api.Test;
 /** Tests that drivers and the control plane explain a TCP reset like a normal close. */
 class ResetTest {
   @Test
-  void inPlaceOfTheTlsHandshakeIsOfAMemberWithoutTls() throws Exception {
+  void resetDuringTheHandshakeSuggestsAPlaintextMember() throws Exception {
     try (ResettingServer server = new ResettingServer(null)) {
-      Refusals.letsNobodyIn(
+      Refusals.assertRefused(
           server.endpoint("https"), Access.OPEN, "does not use TLS; try an http:// URL");
     }
   }
 
   @Test
-  void inPlaceOfHttp2IsOfAMemberThatExpectsTls() throws Exception {
+  void resetBeforeHttp2SuggestsATlsMember() throws Exception {
     try (ResettingServer server = new ResettingServer(null)) {
-      Refusals.letsNobodyIn(
+      Refusals.assertRefused(
           server.endpoint("http"), Access.OPEN, "expects TLS", "try an https:// URL");
     }
   }
 
   @Test
-  void rightAfterTheTlsHandshakeIsOfAMemberThatDemandsACertificate() throws Exception {
+  void resetAfterTheHandshakeSuggestsAMissingCertificate() throws Exception {
     Certificates certificates = Certificates.shared();
     TlsMaterial trusting = certificates.client();
     try (ResettingServer server =
         new ResettingServer(certificates.server(Certificates.protocols("h2")))) {
-      Refusals.letsNobodyIn(
+      Refusals.assertRefused(
           server.endpoint("https"),
           new Access(trusting, null),
           "requires a client certificate; specify --cert and --key");

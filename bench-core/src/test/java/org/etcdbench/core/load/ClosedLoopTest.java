@@ -60,7 +60,7 @@ class ClosedLoopTest {
   }
 
   @Test
-  void measuresSoManyRequestsInAWindowThatIsBusyThroughout() {
+  void measuresTheRequestedCountWithAllClientsBusy() {
     LoopResult result = run(FakeDriver.answeringAfter(time, LATENCY), HUNDRED);
 
     assertThat(ok(result).count()).isEqualTo(100);
@@ -137,7 +137,7 @@ class ClosedLoopTest {
   }
 
   @Test
-  void tellsHowManyWereNeverAnswered() {
+  void countsUnansweredRequests() {
     LoopResult result = run(FakeDriver.neverAnswering(time), HUNDRED);
 
     assertThat(result.stopped())
@@ -166,7 +166,7 @@ class ClosedLoopTest {
   }
 
   @Test
-  void stopsWhenTheClusterIsNotWhatItWas() {
+  void stopsOnAClusterProblem() {
     Supplier<Optional<String>> lostAfterASecond =
         () -> Optional.of("m2 was lost").filter(how -> time.passed().toMillis() >= 1000);
 
@@ -197,7 +197,7 @@ class ClosedLoopTest {
   }
 
   @Test
-  void goesWithoutItsClientsWhenItIsInterruptedAgain() {
+  void abandonsClientsOnASecondInterrupt() {
     time.after(Duration.ofMillis(100), () -> Thread.currentThread().interrupt());
     time.after(Duration.ofMillis(200), () -> Thread.currentThread().interrupt());
 
@@ -230,7 +230,7 @@ class ClosedLoopTest {
   }
 
   @Test
-  void paysNoAttentionToTheDepthOfTheStackInRealTimeEither() {
+  void doesNotOverflowTheStackInRealTime() {
     int most = CLIENTS * 200 / 20 * 2;
     IterationLength length = new IterationLength.Time(Duration.ofMillis(200));
     ExecutorService loop = Executors.newSingleThreadExecutor();
@@ -269,7 +269,7 @@ class ClosedLoopTest {
   }
 
   @Test
-  void fewClientsAreLookedAfterTenTimesASecondWhichStillStopsThemAndCountsThem() {
+  void slowPollingStillStopsAndSamplesAFewClients() {
     List<Long> looksMs = new ArrayList<>();
 
     LoopResult result =

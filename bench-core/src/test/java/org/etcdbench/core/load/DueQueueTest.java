@@ -13,7 +13,7 @@ class DueQueueTest {
   private final DueQueue queue = new DueQueue();
 
   @Test
-  void givesBackWhatItWasGivenInOrderHoweverMuchWaits() {
+  void preservesOrderWhileGrowing() {
     List<Long> taken = new ArrayList<>();
     long next = 0;
     for (int round = 0; round < 100; round++) {

@@ -11,7 +11,7 @@ class InFlightSamplerTest {
   private static final Duration MEAN_INTERVAL = Duration.ofMillis(5);
 
   @Test
-  void hasNothingToSayOfNothing() {
+  void isEmptyWithoutSamples() {
     assertThat(new InFlightSampler(0, MEAN_INTERVAL).result()).isEmpty();
   }
 
@@ -38,7 +38,7 @@ class InFlightSamplerTest {
   }
 
   @Test
-  void tellsHowLateItWasLookedAt() {
+  void reportsTheSamplingDelay() {
     InFlightSampler sampler = new InFlightSampler(START_NS, MEAN_INTERVAL);
     for (int i = 0; i < 10; i++) {
       sampler.sample(sampler.nextNs() + (i % 2 == 0 ? 100 : 300), 1);

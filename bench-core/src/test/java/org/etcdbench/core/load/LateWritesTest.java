@@ -79,21 +79,21 @@ class LateWritesTest {
 
   @ParameterizedTest
   @CsvSource({"OK, false", "REJECTED, false", "TIMEOUT, true", "UNAVAILABLE, true", "FAILED, true"})
-  void expectsThemAfterFailuresThatDoNotSayThatNothingWasWritten(Outcome outcome, boolean late) {
+  void expectsLateWritesAfterAmbiguousFailures(Outcome outcome, boolean late) {
     run(false, Scenarios.put(3, 1), endingWith(outcome));
     assertThat(lateWrites.expected()).isEqualTo(late);
   }
 
   @ParameterizedTest
   @CsvSource({"OK, false", "REJECTED, false", "TIMEOUT, true", "UNAVAILABLE, true"})
-  void expectsThemOfOpenLoadsToo(Outcome outcome, boolean late) {
+  void expectsLateWritesFromOpenLoads(Outcome outcome, boolean late) {
     run(true, Scenarios.put(3, 1), endingWith(outcome));
     assertThat(lateWrites.expected()).isEqualTo(late);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void expectsThemWhereRequestsNeverEnded(boolean open) {
+  void expectsLateWritesFromUnfinishedRequests(boolean open) {
     run(open, Scenarios.put(3, 1), FakeDriver.neverAnswering(time));
     assertThat(lateWrites.expected()).isTrue();
   }

@@ -40,7 +40,7 @@ class OpenLoadTruthIT {
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
       names = {"LOOPBACK", "OTHER"})
-  void showsItToThoseTooThatCouldNotBeSentBecauseOfIt(DriverKind kind) throws Exception {
+  void includesAStallInTheLatencyOfQueuedRequests(DriverKind kind) throws Exception {
     StalledServer server = new StalledServer(PER_SEC, LENGTH, FROM, STALL, 8);
 
     StalledServer.Measured measured = server.measure(kind);

@@ -114,7 +114,7 @@ class OpenLoopTest {
   }
 
   @Test
-  void tellsWhichSucceededAfterTheWindow() {
+  void countsSuccessesAfterTheWindow() {
     LoopResult result = run(FakeDriver.answeringAfter(time, LATENCY), 100, SECOND);
 
     // Requests due in the last 5 ms complete after the window.
@@ -247,7 +247,7 @@ class OpenLoopTest {
   }
 
   @Test
-  void stopsWhenTheClusterIsNotWhatItWas() {
+  void stopsOnAClusterProblem() {
     LoopResult result =
         run(
                 FakeDriver.answeringAfter(time, LATENCY),
@@ -284,7 +284,7 @@ class OpenLoopTest {
   }
 
   @Test
-  void goesWithoutAnswersWhenItIsInterruptedAgain() {
+  void abandonsResponsesOnASecondInterrupt() {
     time.after(Duration.ofMillis(100), () -> Thread.currentThread().interrupt());
     time.after(Duration.ofMillis(200), () -> Thread.currentThread().interrupt());
 
@@ -298,16 +298,16 @@ class OpenLoopTest {
   @Test
   void sharesOutSlotsOverConnections() {
     AtomicInteger most = new AtomicInteger();
-    AtomicInteger underWay = new AtomicInteger();
+    AtomicInteger inFlight = new AtomicInteger();
     FakeDriver driver =
         new FakeDriver(
             FakeDriver.loopOf(time),
             (request, completion) -> {
-              most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
+              most.accumulateAndGet(inFlight.incrementAndGet(), Math::max);
               time.after(
                   Duration.ofMillis(50),
                   () -> {
-                    underWay.decrementAndGet();
+                    inFlight.decrementAndGet();
                     completion.succeeded();
                   });
             });
@@ -318,7 +318,7 @@ class OpenLoopTest {
   }
 
   @Test
-  void countsRequestsUnderWayApartFromWhatItRecords() {
+  void samplesRequestsInFlightIndependently() {
     LoopResult result = run(FakeDriver.answeringAfter(time, LATENCY), 100, Duration.ofSeconds(4));
 
     // 1000/s x 5 ms

@@ -277,7 +277,7 @@ class ShortWindowsTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {10, 50, 200, 1000, 5000})
-  void requestsUnderWayAreThoseThatWereRecordedThoughAStallWentUnseen(double perSec) {
+  void inFlightCheckToleratesAnUnsampledStall(double perSec) {
     assertThat(share(Code.LITTLES_LAW, () -> open(perSec, 0))).isLessThan(0.01);
   }
 
@@ -293,7 +293,7 @@ class ShortWindowsTest {
   }
 
   @Test
-  void aGeneratorThatHardlyPausesIsNotBlamedForTwoLooks() {
+  void aGeneratorIsNotBlamedForTwoLateSamples() {
     assertThat(share(Code.GENERATOR_LIMITED, () -> pausing(0.005))).isLessThan(0.01);
     assertThat(share(Code.GENERATOR_LIMITED, () -> pausing(0.3))).isGreaterThan(0.9);
   }

@@ -23,25 +23,25 @@ class ClusterWatchTest {
   }
 
   /** Triggers one poll and waits for it to finish. */
-  private void look() {
+  private void poll() {
     time.letAnotherThreadGoOn();
   }
 
   @Test
-  void hasNothingToSayWhileAllIsWell() {
-    look();
-    look();
+  void reportsNothingForAHealthyCluster() {
+    poll();
+    poll();
 
     assertThat(watch.trouble()).isEmpty();
     assertThat(watch.leaderChanges()).isEmpty();
   }
 
   @Test
-  void tellsAtOnceWhoIsGone() {
+  void reportsAnExitedMemberImmediately() {
     time.awaitAnotherThreadsSleep();
     cluster.kill("m2", "its process ended with 137");
 
-    look();
+    poll();
 
     assertThat(watch.trouble())
         .contains(
@@ -51,14 +51,14 @@ class ClusterWatchTest {
   }
 
   @Test
-  void takesAMemberForLostThatIsSilentThreeTimesInARow() {
+  void declaresAMemberLostAfterThreeMissedPolls() {
     time.awaitAnotherThreadsSleep();
     cluster.silence("m3", true);
-    look();
-    look();
+    poll();
+    poll();
     assertThat(watch.trouble()).isEmpty();
 
-    look();
+    poll();
 
     assertThat(watch.trouble())
         .contains(
@@ -72,25 +72,25 @@ class ClusterWatchTest {
   void forgivesAMemberThatAnswersAgain() {
     time.awaitAnotherThreadsSleep();
     cluster.silence("m3", true);
-    look();
-    look();
+    poll();
+    poll();
     cluster.silence("m3", false);
-    look();
+    poll();
     cluster.silence("m3", true);
-    look();
-    look();
+    poll();
+    poll();
 
     assertThat(watch.trouble()).isEmpty();
   }
 
   @Test
-  void tellsEachChangeOfTheLeader() {
+  void reportsEachLeaderChange() {
     time.awaitAnotherThreadsSleep();
     cluster.lead("m2", 3);
-    look();
-    look();
+    poll();
+    poll();
     cluster.lead("m1", 4);
-    look();
+    poll();
 
     assertThat(watch.leaderChanges())
         .containsExactly(
@@ -102,21 +102,21 @@ class ClusterWatchTest {
   void doesNotTakeANewTermForANewLeader() {
     time.awaitAnotherThreadsSleep();
     cluster.lead("m1", 9);
-    look();
+    poll();
 
     assertThat(watch.leaderChanges()).isEmpty();
   }
 
   @Test
-  void tellsWhenAMemberWasSilentAndWhoLedMeanwhile() {
+  void reportsUnresponsivePeriodsWithTheirLeaderChanges() {
     time.awaitAnotherThreadsSleep();
-    look();
+    poll();
     cluster.silence("m1", true);
-    look();
+    poll();
     cluster.lead("m2", 3);
-    look();
+    poll();
     cluster.silence("m1", false);
-    look();
+    poll();
 
     assertThat(watch.silences())
         .containsExactly(
@@ -134,10 +134,10 @@ class ClusterWatchTest {
   }
 
   @Test
-  void tellsOfASilenceThatIsNotOver() {
+  void reportsAnOngoingUnresponsivePeriod() {
     time.awaitAnotherThreadsSleep();
     cluster.silence("m3", true);
-    look();
+    poll();
 
     assertThat(watch.silences()).singleElement().matches(silence -> !silence.over());
     assertThat(watch.trouble()).isEmpty();
@@ -148,7 +148,7 @@ class ClusterWatchTest {
     time.awaitAnotherThreadsSleep();
     cluster.complain("etcdserver: no leader", "memberID:10276657743932975437  alarm:NOSPACE ");
     cluster.grow(17 << 20);
-    look();
+    poll();
 
     assertThat(watch.trouble())
         .contains(
@@ -161,7 +161,7 @@ class ClusterWatchTest {
   void recognizesAnAlarmWithoutAMemberId() {
     time.awaitAnotherThreadsSleep();
     cluster.complain("alarm:CORRUPT ");
-    look();
+    poll();
 
     assertThat(watch.trouble()).map(Trouble::kind).contains(Trouble.Kind.ALARM);
   }
@@ -170,7 +170,7 @@ class ClusterWatchTest {
   void tellsOtherAlarmsApart() {
     time.awaitAnotherThreadsSleep();
     cluster.complain("memberID:18446744073709551615 alarm:CORRUPT ");
-    look();
+    poll();
 
     assertThat(watch.trouble()).map(Trouble::kind).contains(Trouble.Kind.ALARM);
     assertThat(watch.trouble())
@@ -183,20 +183,20 @@ class ClusterWatchTest {
   void doesNotTakeOtherComplaintsForAlarms() {
     time.awaitAnotherThreadsSleep();
     cluster.complain("etcdserver: no leader");
-    look();
+    poll();
 
     assertThat(watch.trouble()).isEmpty();
   }
 
   @Test
-  void stopsBeforeTheQuotaOfTheMembersThatItKnowsItOf() {
+  void stopsBeforeAKnownQuota() {
     time.awaitAnotherThreadsSleep();
     cluster.grow(700 * MIB);
-    look();
+    poll();
     assertThat(watch.trouble()).isEmpty();
 
     cluster.grow(950 * MIB);
-    look();
+    poll();
 
     assertThat(watch.trouble())
         .contains(
@@ -206,19 +206,19 @@ class ClusterWatchTest {
   }
 
   @Test
-  void looksTheMoreOftenTheLessRoomThereIs() {
+  void pollsFasterAsHeadroomShrinks() {
     time.awaitAnotherThreadsSleep();
     assertThat(time.anotherSleepsFor()).hasSeconds(1);
     cluster.grow(750 * MIB);
-    look();
+    poll();
     assertThat(time.anotherSleepsFor()).hasSeconds(1);
 
     cluster.grow(850 * MIB);
-    look();
+    poll();
     assertThat(time.anotherSleepsFor()).hasMillis(500);
 
     cluster.grow(950 * MIB - 1);
-    look();
+    poll();
     assertThat(time.anotherSleepsFor()).hasMillis(20);
     assertThat(watch.room())
         .contains(
@@ -231,18 +231,18 @@ class ClusterWatchTest {
   }
 
   @Test
-  void doesNotTakeAMemberForLostTheSoonerForLookingMoreOften() {
+  void fasterPollingDoesNotDeclareAMemberLostSooner() {
     time.awaitAnotherThreadsSleep();
     cluster.grow(950 * MIB - 1);
-    look();
+    poll();
     cluster.silence("m3", true);
     for (int i = 0; i < 100; i++) {
-      look();
+      poll();
     }
     assertThat(watch.trouble()).isEmpty();
 
     for (int i = 0; i < 60 && watch.trouble().isEmpty(); i++) {
-      look();
+      poll();
     }
     assertThat(watch.trouble()).map(Trouble::kind).contains(Trouble.Kind.MEMBER_LOST);
   }

@@ -101,7 +101,7 @@ class CpuQuotasTest {
   }
 
   @Test
-  void tellsWhoWasHeldUpTogetherAndForHowLong() throws IOException {
+  void reportsThrottlingPerSharedLimit() throws IOException {
     file("proc/self/mountinfo", V2);
     file("proc/self/cgroup", "0::/all\n");
     file("proc/17/cgroup", "0::/all\n");

@@ -27,7 +27,7 @@ class CpuWaitsTest {
     thread(17, 18, "2600 100 9");
     thread(17, 19, "5 7 1");
 
-    assertThat(waits.since("m1")).contains(new CpuWaits.Spent(605, 37));
+    assertThat(waits.since("m1")).contains(new CpuWaits.SchedulerTimes(605, 37));
     assertThat(waits.since("m2")).as("it had ended").isEmpty();
     assertThat(waits.since("m3")).isEmpty();
   }

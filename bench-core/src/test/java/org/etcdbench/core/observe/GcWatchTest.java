@@ -62,7 +62,7 @@ class GcWatchTest {
     "Shenandoah Pauses, true",
     "Shenandoah Cycles, false",
   })
-  void takesNoCycleThatRunsBesideTheProcessForAPause(String collector, boolean pauses) {
+  void ignoresConcurrentCycles(String collector, boolean pauses) {
     assertThat(GcWatch.pauses(collector)).isEqualTo(pauses);
   }
 }

@@ -37,7 +37,7 @@ class GeneratorProbeTest {
   }
 
   @Test
-  void doesNotCountWhatKeepsMembersApart() throws InterruptedException {
+  void excludesRelayThreads() throws InterruptedException {
     AtomicBoolean over = new AtomicBoolean();
     Thread relay =
         new Thread(

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JvmArgumentsTest {
 
   @Test
-  void leavesOutOurOwnAndKeepsTheOrderOfTheRest() {
+  void dropsLauncherOptionsAndPreservesOrder() {
     assertThat(
             JvmArguments.shown(
                 List.of(

@@ -19,7 +19,7 @@ class MachineProbeTest {
   @TempDir private Path directory;
 
   @Test
-  void tellsWhatWasUsedAndWhatTheHostTook() throws IOException {
+  void reportsBusyAndStealTime() throws IOException {
     MachineProbe probe =
         MachineProbe.start(stat("cpu  100 0 100 700 50 0 50 0 0 0\n" + cpus(2)), 2);
     stat("cpu  120 0 110 850 55 0 55 10 0 0\n" + cpus(2));
@@ -34,8 +34,7 @@ class MachineProbeTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 64})
-  void saysNothingOfAMachineOfWhichThisProcessMayUseOtherCpusThanAll(int usable)
-      throws IOException {
+  void refusesWhenUsableCpusDifferFromTheMachines(int usable) throws IOException {
     Path stat = stat("cpu  100 0 100 700 50 0 50 0 0 0\n" + cpus(12));
 
     assertThatThrownBy(() -> MachineProbe.start(stat, usable))
@@ -58,7 +57,7 @@ class MachineProbeTest {
   }
 
   @Test
-  void saysNothingOfNoTime() throws IOException {
+  void reportsZeroForAnEmptyInterval() throws IOException {
     MachineProbe probe =
         MachineProbe.start(stat("cpu  100 0 100 700 50 0 50 0 0 0\n" + cpus(1)), 1);
 
@@ -66,7 +65,7 @@ class MachineProbeTest {
   }
 
   @Test
-  void saysThatAFileIsNotWhatItShouldBe() throws IOException {
+  void rejectsAMalformedFile() throws IOException {
     Path stat = stat("intr 1 2 3\n");
 
     assertThatThrownBy(() -> MachineProbe.start(stat, 1))

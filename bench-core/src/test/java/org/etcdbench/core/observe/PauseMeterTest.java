@@ -58,7 +58,7 @@ class PauseMeterTest {
   }
 
   @Test
-  void countsEachLookThatAPauseHeldUpWithItsOwnDelay() {
+  void recordsEachSampleThatAPauseDelayed() {
     PauseMeter meter = Wakes.meter(0, 500 * US, 35 * MS, 0, 20 * US);
 
     // One sample was 35 ms late, which also delayed those due 10, 20 and 30 ms later.
@@ -74,7 +74,7 @@ class PauseMeterTest {
   }
 
   @Test
-  void takesTheQuantilesOfAllLooks() {
+  void computesQuantilesOverAllSamples() {
     long[] late = new long[2000];
     for (int i = 0; i < late.length; i++) {
       late[i] = (i + 1) * US;
@@ -86,7 +86,7 @@ class PauseMeterTest {
   }
 
   @Test
-  void tellsTheLongestDelaySinceItWasAskedBefore() {
+  void reportsTheLongestDelaySinceThePreviousCall() {
     PauseMeter meter = Wakes.meter(3 * MS, 7 * MS, 5 * MS);
 
     assertThat(meter.longestSinceNs()).isEqualTo(7 * MS);
@@ -95,7 +95,7 @@ class PauseMeterTest {
   }
 
   @Test
-  void saysNothingWithoutLooks() {
+  void isEmptyWithoutSamples() {
     assertThat(Wakes.meter().hiccups()).isEqualTo(new Hiccups(0, 0, 0, 0, 0, 0, 0));
   }
 

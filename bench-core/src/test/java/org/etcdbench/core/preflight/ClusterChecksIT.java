@@ -120,7 +120,7 @@ class ClusterChecksIT {
 
   /** One version suffices, because AccessIT covers access control on each version. */
   @Test
-  void looksIntoASecuredClusterAndNamesWhatAUserMayNot() throws Exception {
+  void checksASecuredClusterAndReportsMissingPermissions() throws Exception {
     LocalSecurity security = new LocalSecurity(true, true, workRoot.resolve("tls"));
     try (LocalClusters clusters =
             LocalClusters.prepare(
@@ -135,9 +135,9 @@ class ClusterChecksIT {
       List<Check> checks = check(urls(cluster), reader);
       assertThat(one(checks, Topic.PERMISSION, "cluster").verdict()).isEqualTo(Verdict.FAIL);
       assertThat(one(checks, Topic.HEALTH, "m1").verdict()).isEqualTo(Verdict.PASS);
-      Check way = one(checks, Topic.ROUND_TRIP, "m1");
-      assertThat(way.verdict()).isEqualTo(Verdict.UNKNOWN);
-      assertThat(way.found()).contains("permission denied");
+      Check networkCheck = one(checks, Topic.ROUND_TRIP, "m1");
+      assertThat(networkCheck.verdict()).isEqualTo(Verdict.UNKNOWN);
+      assertThat(networkCheck.found()).contains("permission denied");
 
       List<Check> strange = check(urls(cluster), Access.OPEN);
       assertThat(strange).anyMatch(check -> check.topic() == Topic.HEALTH);

@@ -15,7 +15,7 @@ class JoinCheckTest {
   }
 
   @Test
-  void reckonsHowLongANewMemberTakes() {
+  void estimatesTheJoinTime() {
     Check check = JoinCheck.of(member(412_000_000, 400_000_000), 412_000_000, 4);
 
     assertThat(check.verdict()).isEqualTo(Verdict.PASS);

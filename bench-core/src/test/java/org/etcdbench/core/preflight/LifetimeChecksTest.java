@@ -95,7 +95,7 @@ class LifetimeChecksTest {
   }
 
   @Test
-  void doesNotJudgeByAHandful() {
+  void givesNoVerdictOnFewSamples() {
     Check check = LifetimeChecks.walFsync("m1", wal(999, new Bucket(0.008, 999)));
 
     assertThat(check.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -104,7 +104,7 @@ class LifetimeChecksTest {
   }
 
   @Test
-  void saysThatAMemberDoesNotTell() {
+  void reportsMissingMetrics() {
     assertThat(
             List.of(
                 LifetimeChecks.walFsync("m1", SILENT),

@@ -53,7 +53,7 @@ class StateChecksTest {
             .map(m -> new MemberHealth(m.endpoint(), m.answered(), 1_500_000, error(m)))
             .toList();
     return new StateChecks(
-        new ClusterLook(
+        new ClusterStatusSample(
             endpoints, health, snapshot, Fitness.of(snapshot, endpoints, facts, Set.of())));
   }
 
@@ -73,7 +73,7 @@ class StateChecksTest {
   }
 
   @Test
-  void hasNothingAgainstAHealthyCluster() throws Exception {
+  void passesAHealthyCluster() throws Exception {
     List<Check> checks = healthy().all();
 
     assertThat(checks)
@@ -117,7 +117,9 @@ class StateChecksTest {
     Fitness fitness = Fitness.of(snapshot, List.of(M1), MemberFacts.NONE, Set.of());
 
     Check check =
-        new StateChecks(new ClusterLook(List.of(M1), health, snapshot, fitness)).health().get(0);
+        new StateChecks(new ClusterStatusSample(List.of(M1), health, snapshot, fitness))
+            .health()
+            .get(0);
 
     assertThat(check.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(check.found()).startsWith("user reader is not permitted");
@@ -189,7 +191,7 @@ class StateChecksTest {
   }
 
   @Test
-  void saysThatItDoesNotKnowWhatItMayNotAsk() throws Exception {
+  void reportsUnknownWithoutPermission() throws Exception {
     StateChecks checks =
         checks(
             new ClusterSnapshot(
@@ -214,10 +216,11 @@ class StateChecksTest {
   @Test
   void warnsOfAMachineThatIsShared() throws Exception {
     Endpoint here = new Endpoint("m1", URI.create("http://127.0.0.1:2379"));
-    ClusterLook away = healthy().look();
+    ClusterStatusSample away = healthy().sample();
     Check check =
         new StateChecks(
-                new ClusterLook(List.of(here), away.health(), away.snapshot(), away.fitness()))
+                new ClusterStatusSample(
+                    List.of(here), away.health(), away.snapshot(), away.fitness()))
             .sharedHost();
 
     assertThat(check.verdict()).isEqualTo(Verdict.WARN);
@@ -225,14 +228,14 @@ class StateChecksTest {
   }
 
   @Test
-  void knowsASilentMemberByWhereTheListSaysThatItIs() {
+  void identifiesAnUnresponsiveMemberByItsUrl() {
     List<MemberEntry> listed =
         List.of(
             new MemberEntry("id-m1", "one", List.of(), List.of("http://elsewhere:1"), false),
             new MemberEntry("x", "two", List.of(), List.of("http://203.0.113.2:2379"), false));
 
     assertThat(
-            ClusterLook.named(
+            ClusterStatusSample.named(
                 List.of(M1.uri(), M2.uri(), URI.create("http://203.0.113.3:2379")),
                 List.of(
                     member(M1, "3.5.16"),

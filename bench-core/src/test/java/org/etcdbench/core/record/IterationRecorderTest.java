@@ -23,7 +23,7 @@ class IterationRecorderTest {
   private final IterationRecorder recorder = new IterationRecorder();
 
   @Test
-  void keepsNothingOfNothing() {
+  void isEmptyWithoutRequests() {
     IterationRecording recording = recorder.finish();
 
     assertThat(recording.outcomes()).isEmpty();
@@ -173,7 +173,7 @@ class IterationRecorderTest {
   }
 
   @Test
-  void addsUpTheFailuresWords() throws InterruptedException {
+  void countsErrorMessages() throws InterruptedException {
     recorder.errorText("no leader");
     Thread other =
         new Thread(
@@ -265,7 +265,7 @@ class IterationRecorderTest {
   }
 
   @Test
-  void handsOverWhatIsLongFinishedWhileItGoesOn() {
+  void handsOverFinishedSecondsWhileRecording() {
     for (int second = 0; second < 200; second++) {
       recorder.record(Outcome.OK, second * NS_PER_S, NS_PER_MS, NS_PER_MS, 0);
       recorder.collect();

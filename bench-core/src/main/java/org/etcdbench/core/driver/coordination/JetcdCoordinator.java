@@ -130,7 +130,7 @@ public final class JetcdCoordinator implements Coordinator {
     CompletableFuture<Void> created = new CompletableFuture<>();
     WatchOption option =
         WatchOption.builder().isPrefix(true).withNoPut(true).withCreateNotify(true).build();
-    Consumer<WatchResponse> told =
+    Consumer<WatchResponse> listener =
         response -> {
           created.complete(null);
           response.getEvents().forEach(event -> deleted.accept(text(event.getKeyValue().getKey())));
@@ -139,7 +139,7 @@ public final class JetcdCoordinator implements Coordinator {
         watches.watch(
             bytes(prefix),
             option,
-            told,
+            listener,
             failure -> {
               if (!created.completeExceptionally(failure)) {
                 failed.accept(failure);

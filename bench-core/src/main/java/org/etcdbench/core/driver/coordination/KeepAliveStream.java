@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class KeepAliveStream {
   private final Channel channel;
   private final Duration timeout;
-  private final Map<Long, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<Void>> inFlight = new ConcurrentHashMap<>();
   private @Nullable StreamObserver<LeaseKeepAliveRequest> requests;
 
   KeepAliveStream(Channel channel, Duration timeout) {
@@ -33,7 +33,7 @@ final class KeepAliveStream {
   /** Renews a lease, or joins a renewal that is already in flight. */
   CompletableFuture<Void> renew(long lease) {
     CompletableFuture<Void> renewal = new CompletableFuture<>();
-    CompletableFuture<Void> earlier = underWay.putIfAbsent(lease, renewal);
+    CompletableFuture<Void> earlier = inFlight.putIfAbsent(lease, renewal);
     if (earlier != null) {
       return earlier;
     }
@@ -42,7 +42,7 @@ final class KeepAliveStream {
         .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
         .exceptionallyCompose(
             failure -> {
-              underWay.remove(lease, renewal);
+              inFlight.remove(lease, renewal);
               return CompletableFuture.failedFuture(
                   failure instanceof TimeoutException
                       ? Status.DEADLINE_EXCEEDED.asRuntimeException()
@@ -53,7 +53,7 @@ final class KeepAliveStream {
   private synchronized void send(LeaseKeepAliveRequest request) {
     StreamObserver<LeaseKeepAliveRequest> stream = requests;
     if (stream == null) {
-      stream = LeaseGrpc.newStub(channel).leaseKeepAlive(new Answers());
+      stream = LeaseGrpc.newStub(channel).leaseKeepAlive(new ResponseObserver());
       requests = stream;
     }
     stream.onNext(request);
@@ -63,11 +63,11 @@ final class KeepAliveStream {
     requests = null;
   }
 
-  private final class Answers implements StreamObserver<LeaseKeepAliveResponse> {
+  private final class ResponseObserver implements StreamObserver<LeaseKeepAliveResponse> {
     @Override
     public void onNext(LeaseKeepAliveResponse response) {
       // Remove before completing, because a callback may renew the lease again.
-      CompletableFuture<Void> renewal = underWay.remove(response.getID());
+      CompletableFuture<Void> renewal = inFlight.remove(response.getID());
       if (renewal == null) {
         return;
       }
@@ -85,7 +85,7 @@ final class KeepAliveStream {
     @Override
     public void onError(Throwable failure) {
       forget();
-      List.copyOf(underWay.values()).forEach(renewal -> renewal.completeExceptionally(failure));
+      List.copyOf(inFlight.values()).forEach(renewal -> renewal.completeExceptionally(failure));
     }
 
     @Override

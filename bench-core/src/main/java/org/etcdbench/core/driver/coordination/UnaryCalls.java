@@ -26,17 +26,17 @@ public final class UnaryCalls {
     ClientCalls.asyncUnaryCall(
         channel.newCall(method, CallOptions.DEFAULT.withDeadline(deadline)),
         request,
-        new Answered<>(answer, read));
+        new ResponseObserver<>(answer, read));
     return answer;
   }
 
   /** Waits for the status as well as for the message. */
-  private static final class Answered<R, T> implements StreamObserver<R> {
+  private static final class ResponseObserver<R, T> implements StreamObserver<R> {
     private final CompletableFuture<T> answer;
     private final Function<R, T> read;
     private @Nullable R received;
 
-    Answered(CompletableFuture<T> answer, Function<R, T> read) {
+    ResponseObserver(CompletableFuture<T> answer, Function<R, T> read) {
       this.answer = answer;
       this.read = read;
     }

@@ -61,8 +61,9 @@ final class FrameReader {
   }
 
   private void greet(ByteBuf in) throws Http2Exception {
-    if (!Greeting.isSettings(in)) {
-      throw Http2Exception.connectionError(Http2Error.PROTOCOL_ERROR, "%s", Greeting.complaint(in));
+    if (!ServerPreface.isSettings(in)) {
+      throw Http2Exception.connectionError(
+          Http2Error.PROTOCOL_ERROR, "%s", ServerPreface.describeMismatch(in));
     }
     greeted = true;
   }

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeaderBlocks {
   static final int MAX_LIST_BYTES = 16 << 10;
-  private static final int REMEMBERED = 4;
-  private static final int MAX_REMEMBERED_BYTES = 256;
+  private static final int CACHE_SIZE = 4;
+  private static final int MAX_CACHED_BYTES = 256;
 
   private record Known(ByteBuf block, ResponseHead head) {}
 
   private final DefaultHttp2HeadersDecoder decoder =
       new DefaultHttp2HeadersDecoder(true, MAX_LIST_BYTES);
-  private final @Nullable Known[] known = new Known[REMEMBERED];
+  private final @Nullable Known[] known = new Known[CACHE_SIZE];
   private int next;
 
   /** The HPACK decoder, whose state Netty's frame reader must share. */
@@ -45,20 +45,20 @@ final class HeaderBlocks {
         return one.head;
       }
     }
-    boolean lasting = onlyRefers(in, at, length);
-    if (!lasting) {
+    boolean cacheable = isFullyIndexed(in, at, length);
+    if (!cacheable) {
       forget();
     }
     ResponseHead head = ResponseHead.of(decoder.decodeHeaders(streamId, in.slice(at, length)));
-    if (lasting && length <= MAX_REMEMBERED_BYTES) {
+    if (cacheable && length <= MAX_CACHED_BYTES) {
       known[next] = new Known(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(in, at, length)), head);
-      next = (next + 1) % REMEMBERED;
+      next = (next + 1) % CACHE_SIZE;
     }
     return head;
   }
 
   /** Whether the block has only indexed fields (RFC 7541 §6.1), which leave the table unchanged. */
-  private static boolean onlyRefers(ByteBuf in, int at, int length) {
+  private static boolean isFullyIndexed(ByteBuf in, int at, int length) {
     boolean withinIndex = false;
     for (int i = at; i < at + length; i++) {
       byte one = in.getByte(i);

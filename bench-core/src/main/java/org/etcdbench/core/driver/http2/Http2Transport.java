@@ -33,7 +33,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   /** An upper bound for a GOAWAY frame without its debug data. */
   private static final int GO_AWAY_BYTES = 32;
 
-  private static final String CLOSED_WITHOUT_A_WORD =
+  private static final String CLOSED_WITHOUT_DATA =
       "the server closed the connection without sending any HTTP/2 data";
   private static final String RESET_IN_HANDSHAKE =
       "the server reset the connection during the TLS handshake";
@@ -144,8 +144,8 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   }
 
   /** Whether a call that is sent now would get a stream at once. */
-  boolean hasRoom() {
-    return !retired && !closed && wired().sender.hasRoom();
+  boolean hasCapacity() {
+    return !retired && !closed && wired().sender.hasCapacity();
   }
 
   /** The server's stream limit if it is currently reached, otherwise null. */
@@ -154,7 +154,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   }
 
   /** Whether the transport received a response or used up its stream IDs. */
-  boolean wasOfUse() {
+  boolean wasUsed() {
     return answered || streams.opened() >= peer.maxStreams();
   }
 
@@ -184,13 +184,13 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   /**
    * Detaches a finished call from its stream.
    *
-   * @param tellServer whether to send RST_STREAM because the server considers the stream open
+   * @param sendReset whether to send RST_STREAM because the server considers the stream open
    */
-  void release(UnaryCall call, boolean tellServer) {
+  void release(UnaryCall call, boolean sendReset) {
     streams.remove(call.streamId);
     wired().sender.forget(call);
     call.transport = null;
-    if (tellServer && !closed) {
+    if (sendReset && !closed) {
       FrameWriter.rstStream(wired().outbox.open(), call.streamId, Http2Error.CANCEL.code());
     }
     closeIfIdleAndRetired();
@@ -283,7 +283,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
       wired().reader.read(ctx, in);
       keep = in.isReadable() && !closed;
     } catch (Http2Exception e) {
-      breakOff(e);
+      connectionError(e);
     } finally {
       if (keep) {
         // Copy the partial frame, because the next connection needs the shared buffer.
@@ -294,7 +294,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   }
 
   /** Closes the connection after a protocol violation by the server. */
-  private void breakOff(Http2Exception e) {
+  private void connectionError(Http2Exception e) {
     String text = String.valueOf(e.getMessage());
     byte[] debugData = text.getBytes(StandardCharsets.UTF_8);
     ByteBuf out = wired().outbox.open(GO_AWAY_BYTES + debugData.length);
@@ -326,10 +326,10 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
       return goAway;
     }
     if (!established && unread != null) {
-      return Status.UNAVAILABLE.withDescription(Greeting.complaint(unread));
+      return Status.UNAVAILABLE.withDescription(ServerPreface.describeMismatch(unread));
     }
     return Status.UNAVAILABLE.withDescription(
-        established ? "the server closed the connection" : CLOSED_WITHOUT_A_WORD);
+        established ? "the server closed the connection" : CLOSED_WITHOUT_DATA);
   }
 
   @Override

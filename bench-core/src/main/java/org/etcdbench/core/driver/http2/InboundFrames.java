@@ -51,10 +51,10 @@ final class InboundFrames extends Http2FrameAdapter {
       return;
     }
     call.headers(head, endOfStream);
-    endIfOver(call);
+    releaseIfEnded(call);
   }
 
-  private void endIfOver(UnaryCall call) {
+  private void releaseIfEnded(UnaryCall call) {
     if (call.ended()) {
       transport.answered();
       transport.release(call, !call.streamClosed());
@@ -71,7 +71,7 @@ final class InboundFrames extends Http2FrameAdapter {
     }
     window.received(call, length + padding, endOfStream);
     call.data(in, at, length, endOfStream);
-    endIfOver(call);
+    releaseIfEnded(call);
   }
 
   /**

@@ -13,15 +13,15 @@ public final class Outage {
   private final Set<PinnedChannel> channels = new LinkedHashSet<>();
 
   /** Registers a disconnected channel, and returns whether it is the first. */
-  boolean goesOnFor(PinnedChannel channel) {
+  boolean register(PinnedChannel channel) {
     channels.add(channel);
     return channels.iterator().next() == channel;
   }
 
   /** Records that a channel reconnected, and makes the others redial immediately. */
-  void isOverFor(PinnedChannel channel) {
+  void reconnected(PinnedChannel channel) {
     if (channels.remove(channel)) {
-      List.copyOf(channels).forEach(PinnedChannel::dialAtOnce);
+      List.copyOf(channels).forEach(PinnedChannel::dialNow);
     }
   }
 

@@ -34,7 +34,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
   private final LoopBuffers buffers;
   private final Dialer dialer;
   private final Peer peer;
-  private final RedialPause pause;
+  private final ReconnectBackoff pause;
   private final Outage outage;
   private final Runnable tick = this::tick;
   private final OpenCalls calls = new OpenCalls();
@@ -45,9 +45,9 @@ public final class PinnedChannel implements Http2Transport.Owner {
   private @Nullable Http2Transport current;
 
   /** The transport that is still connecting. */
-  private @Nullable Http2Transport coming;
+  private @Nullable Http2Transport connecting;
 
-  private long comingDeadlineNs;
+  private long connectDeadlineNs;
 
   /** Null until the server's stream limit has delayed a call. */
   private volatile @Nullable Integer reachedStreamLimit;
@@ -81,7 +81,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
     this.dialer = dialer;
     this.peer = peer;
     this.outage = outage;
-    this.pause = new RedialPause(seed);
+    this.pause = new ReconnectBackoff(seed);
   }
 
   /** Creates a channel that reconnects independently of others. */
@@ -123,7 +123,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
     call.deadlineNs = ticks.deadlineNs();
     calls.add(call);
     Http2Transport transport = current;
-    if (transport != null && waiting.isEmpty() && transport.hasRoom()) {
+    if (transport != null && waiting.isEmpty() && transport.hasCapacity()) {
       transport.send(call);
     } else {
       waiting.add(call);
@@ -144,13 +144,13 @@ public final class PinnedChannel implements Http2Transport.Owner {
       return;
     }
     Http2Transport transport = new Http2Transport(peer, buffers, this);
-    coming = transport;
-    comingDeadlineNs = ticks.deadlineNs();
+    connecting = transport;
+    connectDeadlineNs = ticks.deadlineNs();
     dialer.dial(loop, transport, cause -> transport.close(Status.UNAVAILABLE.withCause(cause)));
   }
 
   /** Skips the remaining backoff, because another channel has reached the server. */
-  void dialAtOnce() {
+  void dialNow() {
     if (redial != null && redial.cancel(false)) {
       dial();
     }
@@ -163,7 +163,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
    */
   private void goDown(Status why, boolean reached) {
     down = why;
-    boolean first = outage.goesOnFor(this);
+    boolean first = outage.register(this);
     long grownNs = pause.nextNs();
     long pauseNs = first && !reached ? pause.shortestNs() : grownNs;
     redial = loop.schedule(this::dial, pauseNs, TimeUnit.NANOSECONDS);
@@ -179,23 +179,23 @@ public final class PinnedChannel implements Http2Transport.Owner {
 
   @Override
   public void established(Http2Transport transport) {
-    coming = null;
+    connecting = null;
     current = transport;
     down = null;
-    outage.isOverFor(this);
+    outage.reconnected(this);
     roomMade();
   }
 
   @Override
   public void retired(Http2Transport transport, Status why) {
     retired.add(transport);
-    if (transport != current && transport != coming) {
+    if (transport != current && transport != connecting) {
       return;
     }
     current = null;
-    coming = null;
-    if (transport.wasOfUse()) {
-      pause.beginAgain();
+    connecting = null;
+    if (transport.wasUsed()) {
+      pause.reset();
       dial();
     } else {
       // Back off, or a server that rejects every connection would cause a busy loop.
@@ -206,12 +206,12 @@ public final class PinnedChannel implements Http2Transport.Owner {
   @Override
   public void lost(Http2Transport transport, Status why) {
     retired.remove(transport);
-    if (!closed && (transport == current || transport == coming)) {
-      boolean reached = transport == current && !transport.wasOfUse();
+    if (!closed && (transport == current || transport == connecting)) {
+      boolean reached = transport == current && !transport.wasUsed();
       current = null;
-      coming = null;
-      if (transport.wasOfUse()) {
-        pause.beginAgain();
+      connecting = null;
+      if (transport.wasUsed()) {
+        pause.reset();
       }
       goDown(why, reached);
     }
@@ -220,7 +220,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
   @Override
   public void roomMade() {
     Http2Transport transport = current;
-    while (transport != null && !waiting.isEmpty() && transport.hasRoom()) {
+    while (transport != null && !waiting.isEmpty() && transport.hasCapacity()) {
       transport.send(waiting.remove());
     }
   }
@@ -250,8 +250,8 @@ public final class PinnedChannel implements Http2Transport.Owner {
         ended(call);
       }
     }
-    if (coming != null && ticks.passed(comingDeadlineNs)) {
-      coming.close(SILENT);
+    if (connecting != null && ticks.passed(connectDeadlineNs)) {
+      connecting.close(SILENT);
     }
   }
 
@@ -268,11 +268,11 @@ public final class PinnedChannel implements Http2Transport.Owner {
     if (current != null) {
       all.add(current);
     }
-    if (coming != null) {
-      all.add(coming);
+    if (connecting != null) {
+      all.add(connecting);
     }
     current = null;
-    coming = null;
+    connecting = null;
     all.forEach(transport -> transport.close(CLOSED));
     failWaiting(CLOSED);
   }

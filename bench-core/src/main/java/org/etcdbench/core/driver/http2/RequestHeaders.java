@@ -97,7 +97,7 @@ final class RequestHeaders {
 
   private byte[] make(KvMethod method) {
     ByteBuf block = Unpooled.buffer();
-    boolean lasting = !limitChanged;
+    boolean cacheable = !limitChanged;
     if (limitChanged) {
       // Signal size 0 first, which clears the peer's table.
       integer(block, TABLE_SIZE_UPDATE, 5, 0);
@@ -105,18 +105,18 @@ final class RequestHeaders {
       limitChanged = false;
     }
     block.writeByte(METHOD_POST).writeByte(scheme);
-    lasting &= write(block, new Field(4, ":path", method.path()));
+    cacheable &= write(block, new Field(4, ":path", method.path()));
     for (Field field : common) {
-      lasting &= write(block, field);
+      cacheable &= write(block, field);
     }
     if (token != null) {
-      lasting &= write(block, new Field(0, "token", token));
+      cacheable &= write(block, new Field(0, "token", token));
     }
     ByteBuf frame = Unpooled.buffer();
     FrameWriter.header(
         frame, block.readableBytes(), Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, 0);
     byte[] bytes = ByteBufUtil.getBytes(frame.writeBytes(block));
-    if (lasting) {
+    if (cacheable) {
       frames.put(method, bytes);
     }
     return bytes;
@@ -152,13 +152,13 @@ final class RequestHeaders {
 
   /** Encodes a prefixed integer (RFC 7541 §5.1). */
   private static void integer(ByteBuf out, int pattern, int prefixBits, int value) {
-    int most = (1 << prefixBits) - 1;
-    if (value < most) {
+    int max = (1 << prefixBits) - 1;
+    if (value < max) {
       out.writeByte(pattern | value);
       return;
     }
-    out.writeByte(pattern | most);
-    int rest = value - most;
+    out.writeByte(pattern | max);
+    int rest = value - max;
     while (rest >= 0x80) {
       out.writeByte((rest & 0x7f) | 0x80);
       rest >>>= 7;

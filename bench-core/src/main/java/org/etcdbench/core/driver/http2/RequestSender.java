@@ -37,7 +37,7 @@ final class RequestSender {
   }
 
   /** Whether a call would get a stream and not wait behind others for the connection's window. */
-  boolean hasRoom() {
+  boolean hasCapacity() {
     return streams.open() < maxStreams && connectionWindow > 0;
   }
 

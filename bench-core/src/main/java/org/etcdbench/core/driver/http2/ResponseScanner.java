@@ -49,7 +49,7 @@ final class ResponseScanner {
   private @Nullable PageEnd page;
 
   /** Also extracts this response's pagination state into {@code end}. */
-  void tell(PageEnd end) {
+  void collectPageEnd(PageEnd end) {
     page = end;
   }
 

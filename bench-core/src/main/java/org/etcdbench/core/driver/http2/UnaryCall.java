@@ -57,7 +57,7 @@ public abstract class UnaryCall {
   /** Resets the call for a page request, and collects its pagination state in {@code end}. */
   protected final void askPage(RequestShape range, byte[] from, PageEnd end) {
     ask(range, from, NONE);
-    scanner.tell(end);
+    scanner.collectPageEnd(end);
   }
 
   /**
@@ -118,7 +118,7 @@ public abstract class UnaryCall {
   final void headers(ResponseHead head, boolean endOfStream) {
     closedByServer = endOfStream;
     if (endOfStream) {
-      end(judged(started ? head.asTrailers() : head.asWhole()));
+      end(finalStatus(started ? head.asTrailers() : head.asWhole()));
     } else if (started) {
       end(Status.INTERNAL.withDescription("Received headers twice"));
     } else if (!head.informational()) {
@@ -130,7 +130,7 @@ public abstract class UnaryCall {
   }
 
   /** Returns the trailers' status, or an error if it is OK but the response is incomplete. */
-  Status judged(Status trailers) {
+  Status finalStatus(Status trailers) {
     if (!trailers.isOk() || scanner.complete()) {
       return trailers;
     }

@@ -83,7 +83,7 @@ public abstract class WatchCall extends UnaryCall {
   }
 
   @Override
-  final Status judged(Status trailers) {
+  final Status finalStatus(Status trailers) {
     return trailers.isOk() ? ENDED : trailers;
   }
 

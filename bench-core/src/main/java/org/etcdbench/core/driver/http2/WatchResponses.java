@@ -14,7 +14,7 @@ final class WatchResponses {
   private static final int PREFIX_BYTES = 5;
 
   /** Members fragment responses that exceed the request size limit. */
-  private static final int LARGEST_BYTES = ResponseScanner.MAX_MESSAGE_BYTES;
+  private static final int MAX_MESSAGE_BYTES = ResponseScanner.MAX_MESSAGE_BYTES;
 
   // WatchResponse fields. etcd sends the watch ID before the events.
   private static final int WATCH_ID = 2;
@@ -63,7 +63,7 @@ final class WatchResponses {
         int missing = Math.min(missing(), end - at);
         begun.writeBytes(in, at, missing);
         at += missing;
-        if (begun.readableBytes() == PREFIX_BYTES && size(begun, 0) > LARGEST_BYTES) {
+        if (begun.readableBytes() == PREFIX_BYTES && size(begun, 0) > MAX_MESSAGE_BYTES) {
           over =
               Status.RESOURCE_EXHAUSTED.withDescription(
                   "a response of " + size(begun, 0) + " bytes is too large");

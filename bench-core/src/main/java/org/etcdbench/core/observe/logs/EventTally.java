@@ -34,7 +34,7 @@ final class EventTally {
   /** Returns whether the line begins a new event. */
   boolean add(LogLine line) {
     Sample sample = line.sample();
-    boolean begins = !isOfTheRound(line);
+    boolean begins = !continuesRound(line);
     if (begins) {
       peersOfRound.clear();
       count++;
@@ -52,7 +52,7 @@ final class EventTally {
     return begins;
   }
 
-  private boolean isOfTheRound(LogLine line) {
+  private boolean continuesRound(LogLine line) {
     return kind == Kind.LATE_HEARTBEAT
         && lastLineOfRound != null
         && line.to() != null

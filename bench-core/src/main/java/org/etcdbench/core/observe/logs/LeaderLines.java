@@ -34,7 +34,7 @@ final class LeaderLines {
   /** Receives leadership events. */
   interface Receiver {
     /** Called when the member's log first shows a leader for this term. */
-    void newTerm(long term, Terms.Reason reason);
+    void newTerm(long term, RaftTerms.Reason reason);
 
     /** Reports a period without a leader, classified as an election or an outage. */
     void leaderless(LogCause.Kind kind, long fromNs, long toNs);
@@ -102,16 +102,16 @@ final class LeaderLines {
   }
 
   private void elected(long newTerm, long atNs) {
-    Terms.Reason reason =
+    RaftTerms.Reason reason =
         within(transferNs, atNs, TRANSFER_NS)
-            ? Terms.Reason.TRANSFER
-            : within(startedNs, atNs, START_NS) ? Terms.Reason.START : Terms.Reason.LOSS;
+            ? RaftTerms.Reason.TRANSFER
+            : within(startedNs, atNs, START_NS) ? RaftTerms.Reason.START : RaftTerms.Reason.LOSS;
     // a term has one leader, so the cluster kept it and only this member lost contact
     boolean sameLeader = term != null && term == newTerm;
     if (!sameLeader) {
       receiver.newTerm(newTerm, reason);
     }
-    if (reason == Terms.Reason.LOSS && (!sameLeader || lostNs != null)) {
+    if (reason == RaftTerms.Reason.LOSS && (!sameLeader || lostNs != null)) {
       long sinceNs = Math.min(atNs, Objects.requireNonNullElse(lostNs, atNs));
       boolean outage = sameLeader || atNs - sinceNs >= OUTAGE_NS;
       receiver.leaderless(

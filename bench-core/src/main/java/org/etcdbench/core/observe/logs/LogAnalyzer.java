@@ -39,7 +39,7 @@ public final class LogAnalyzer {
 
   private final LocalDate latest;
   private final MemberTally.Shared shared =
-      new MemberTally.Shared(new Terms(), new RequestTotals(), new TimelineTally());
+      new MemberTally.Shared(new RaftTerms(), new RequestTotals(), new TimelineTally());
   private final Map<String, MemberTally> members = new LinkedHashMap<>();
   private final List<LogSource> sources = new ArrayList<>();
   private final Map<String, Warning> warnings = new HashMap<>();

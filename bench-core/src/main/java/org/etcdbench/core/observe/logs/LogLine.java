@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param to the peer concerned, or null
  */
 record LogLine(Kind kind, Sample sample, @Nullable String to) {
-  private static final int LONGEST_REQUEST = 200;
+  private static final int MAX_REQUEST_CHARS = 200;
 
   /** Matches a request's ID and user header, which reports omit. Its syntax varies by release. */
   private static final Pattern HEADER =
@@ -106,6 +106,6 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
     String method = entry.text("response type");
     String kind = entry.text("prefix") + method.substring(method.lastIndexOf('/') + 1);
     String text = (kind.strip() + " " + HEADER.matcher(request).replaceFirst("").strip()).strip();
-    return text.length() <= LONGEST_REQUEST ? text : text.substring(0, LONGEST_REQUEST) + "…";
+    return text.length() <= MAX_REQUEST_CHARS ? text : text.substring(0, MAX_REQUEST_CHARS) + "…";
   }
 }

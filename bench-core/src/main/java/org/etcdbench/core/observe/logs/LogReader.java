@@ -55,7 +55,7 @@ final class LogReader {
 
   private final String source;
   private final Receiver receiver;
-  private final Map<List<String>, Begun> begun = new LinkedHashMap<>();
+  private final Map<List<String>, PartialLine> begun = new LinkedHashMap<>();
   private LocalDate latest;
   private boolean sawEtcd;
   private long number;
@@ -65,7 +65,7 @@ final class LogReader {
   private @Nullable Long firstUnknown;
 
   /** The parts of a line that a container runtime split. */
-  private record Begun(Envelope first, StringBuilder text) {}
+  private record PartialLine(Envelope first, StringBuilder text) {}
 
   /** Creates a reader that places timestamps without a year in the year up to {@code latest}. */
   LogReader(String source, LocalDate latest, Receiver receiver) {
@@ -85,7 +85,7 @@ final class LogReader {
     } catch (EOFException | ZipException e) {
       failure = "the gzip data is truncated or damaged after line " + number;
     }
-    for (Begun rest : begun.values()) {
+    for (PartialLine rest : begun.values()) {
       open(rest.first().around(rest.text().toString()), false);
     }
     if (!sawEtcd) {
@@ -141,9 +141,9 @@ final class LogReader {
       return;
     }
     List<String> stream = List.of(part.member(), part.stream());
-    Begun whole =
+    PartialLine whole =
         Objects.requireNonNullElseGet(
-            begun.remove(stream), () -> new Begun(part, new StringBuilder()));
+            begun.remove(stream), () -> new PartialLine(part, new StringBuilder()));
     int room = BoundedLines.MAX_CHARS - whole.text().length();
     whole.text().append(part.payload(), 0, Math.min(room, part.payload().length()));
     if (part.partial() && begun.size() < MAX_PARTIAL_LINES) {

@@ -37,7 +37,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private static final int MAX_DELAYS = 5000;
 
   /** The cluster-wide totals that all members contribute to. */
-  record Shared(Terms terms, RequestTotals requests, TimelineTally timeline) {}
+  record Shared(RaftTerms terms, RequestTotals requests, TimelineTally timeline) {}
 
   private record Delay(long fromNs, long toNs) {}
 
@@ -202,7 +202,7 @@ final class MemberTally implements LeaderLines.Receiver {
   }
 
   @Override
-  public void newTerm(long term, Terms.Reason reason) {
+  public void newTerm(long term, RaftTerms.Reason reason) {
     counts.merge(LogCount.LEADER_CHANGES, 1L, Long::sum);
     if (shared.terms().add(term, reason) && timed) {
       shared.timeline().count(LogCount.LEADER_CHANGES, nowNs, 0);

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.etcdbench.core.observe.metrics.Tracked.Kind;
+import org.etcdbench.core.observe.metrics.TrackedMetric.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ final class Catalog {
   private static final String SUM = "_sum";
   private static final String COUNT = "_count";
 
-  private static final List<Tracked> ALL =
+  private static final List<TrackedMetric> ALL =
       Stream.of(
               histograms(
                   "etcd_disk_wal_fsync_duration_seconds",
@@ -118,7 +118,7 @@ final class Catalog {
   }
 
   /** The metric and component that a sample name identifies. */
-  record Series(Tracked metric, Part part) {}
+  record Series(TrackedMetric metric, Part part) {}
 
   /** Looks up a sample name; null if it is not tracked. */
   static @Nullable Series series(String name) {
@@ -131,13 +131,13 @@ final class Catalog {
     return series != null && (!zero || series.metric().zeros());
   }
 
-  static List<Tracked> all() {
+  static List<TrackedMetric> all() {
     return ALL;
   }
 
   private static Map<String, Series> byName() {
     Map<String, Series> byName = new HashMap<>();
-    for (Tracked metric : ALL) {
+    for (TrackedMetric metric : ALL) {
       if (metric.kind() == Kind.HISTOGRAM) {
         byName.put(metric.name() + BUCKET, new Series(metric, Part.BUCKET));
         byName.put(metric.name() + SUM, new Series(metric, Part.SUM));
@@ -149,32 +149,32 @@ final class Catalog {
     return byName;
   }
 
-  private static Stream<Tracked> histograms(String... names) {
+  private static Stream<TrackedMetric> histograms(String... names) {
     return plain(Kind.HISTOGRAM, names);
   }
 
-  private static Stream<Tracked> counters(String... names) {
+  private static Stream<TrackedMetric> counters(String... names) {
     return plain(Kind.COUNTER, names);
   }
 
-  private static Stream<Tracked> gauges(String... names) {
+  private static Stream<TrackedMetric> gauges(String... names) {
     return plain(Kind.GAUGE, names);
   }
 
-  private static Stream<Tracked> plain(Kind kind, String... names) {
-    return Arrays.stream(names).map(name -> new Tracked(name, kind, List.of(), true));
+  private static Stream<TrackedMetric> plain(Kind kind, String... names) {
+    return Arrays.stream(names).map(name -> new TrackedMetric(name, kind, List.of(), true));
   }
 
-  private static Stream<Tracked> histogram(String name, String... labels) {
-    return Stream.of(new Tracked(name, Kind.HISTOGRAM, List.of(labels), true));
+  private static Stream<TrackedMetric> histogram(String name, String... labels) {
+    return Stream.of(new TrackedMetric(name, Kind.HISTOGRAM, List.of(labels), true));
   }
 
-  private static Stream<Tracked> counter(String name, String... labels) {
-    return Stream.of(new Tracked(name, Kind.COUNTER, List.of(labels), true));
+  private static Stream<TrackedMetric> counter(String name, String... labels) {
+    return Stream.of(new TrackedMetric(name, Kind.COUNTER, List.of(labels), true));
   }
 
   /** A counter with a series for every label combination, whose zero series are dropped. */
-  private static Stream<Tracked> sparse(String name, String... labels) {
-    return Stream.of(new Tracked(name, Kind.COUNTER, List.of(labels), false));
+  private static Stream<TrackedMetric> sparse(String name, String... labels) {
+    return Stream.of(new TrackedMetric(name, Kind.COUNTER, List.of(labels), false));
   }
 }

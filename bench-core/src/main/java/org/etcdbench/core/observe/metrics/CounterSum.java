@@ -13,7 +13,7 @@ final class CounterSum {
   }
 
   /** Records a process restart, which resets the counter to 0. */
-  void anew() {
+  void reset() {
     carried += last - base;
     base = 0;
     last = 0;

@@ -27,10 +27,10 @@ final class HistogramSum {
   }
 
   /** Records a process restart, which resets all counts to 0. */
-  void anew() {
-    count.anew();
-    sum.anew();
-    buckets.values().forEach(CounterSum::anew);
+  void reset() {
+    count.reset();
+    sum.reset();
+    buckets.values().forEach(CounterSum::reset);
   }
 
   /** Records the latest scraped values. */

@@ -48,12 +48,12 @@ final class MemberSeries {
       page.counters().forEach((key, value) -> counters.put(key, new CounterSum(value)));
       page.histograms().forEach((key, value) -> histograms.put(key, new HistogramSum(value)));
     } else {
-      boolean anew = anew(before, page);
-      restarted |= anew;
-      if (anew) {
+      boolean reset = wasRestarted(before, page);
+      restarted |= reset;
+      if (reset) {
         // Include series that the new process does not export yet.
-        counters.values().forEach(CounterSum::anew);
-        histograms.values().forEach(HistogramSum::anew);
+        counters.values().forEach(CounterSum::reset);
+        histograms.values().forEach(HistogramSum::reset);
       }
       // A series that was absent from the first scrape starts at 0.
       page.counters()
@@ -63,7 +63,7 @@ final class MemberSeries {
           .forEach(
               (key, value) -> histograms.computeIfAbsent(key, k -> new HistogramSum()).next(value));
       // Rates cannot be computed across a restart.
-      if (!anew) {
+      if (!reset) {
         points.add(new PagePoint(before, page, nowNs - lastNs).at(at(nowNs), target.member()));
       }
     }
@@ -79,7 +79,7 @@ final class MemberSeries {
   }
 
   /** Detects a restart from a decreased counter or a later process start time. */
-  private boolean anew(Page before, Page page) {
+  private boolean wasRestarted(Page before, Page page) {
     return before.counters().entrySet().stream()
             .anyMatch(
                 counter ->

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.etcdbench.core.observe.metrics.Catalog.Part;
 import org.etcdbench.core.observe.metrics.Catalog.Series;
-import org.etcdbench.core.observe.metrics.Tracked.Kind;
+import org.etcdbench.core.observe.metrics.TrackedMetric.Kind;
 
 /**
  * The {@link Catalog} metrics of one scrape, by key. Series that differ only in untracked labels

@@ -59,13 +59,13 @@ final class PageClient {
   }
 
   /** A raw HTTP response. */
-  static final class Answer {
+  static final class Response {
     private final long nowNs;
     private final int status;
     private final String encoding;
     private final byte[] body;
 
-    private Answer(long nowNs, int status, String encoding, byte[] body) {
+    private Response(long nowNs, int status, String encoding, byte[] body) {
       this.nowNs = nowNs;
       this.status = status;
       this.encoding = encoding;
@@ -100,7 +100,7 @@ final class PageClient {
   }
 
   /** Fetches a page asynchronously, subject to the timeout. */
-  CompletableFuture<Answer> fetch(URI url) {
+  CompletableFuture<Response> fetch(URI url) {
     return CompletableFuture.supplyAsync(
             () -> {
               try {
@@ -113,7 +113,7 @@ final class PageClient {
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private Answer read(URI url) throws IOException {
+  private Response read(URI url) throws IOException {
     long startedNs = time.nanoTime();
     HttpURLConnection http = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
     if (http instanceof HttpsURLConnection https) {
@@ -131,7 +131,7 @@ final class PageClient {
     int status = http.getResponseCode();
     String encoding = http.getContentEncoding();
     byte[] body = body(http, status, startedNs);
-    return new Answer(time.nanoTime(), status, encoding == null ? "identity" : encoding, body);
+    return new Response(time.nanoTime(), status, encoding == null ? "identity" : encoding, body);
   }
 
   /** Reads the whole body within the timeout, so that the connection can be reused. */

@@ -3,7 +3,7 @@ package org.etcdbench.core.observe.metrics;
 /** A page is not in Prometheus' text format. */
 final class PageFormatException extends Exception {
   private static final long serialVersionUID = 1;
-  private static final int LONGEST = 80;
+  private static final int MAX_CHARS = 80;
 
   /** Names the line and what is wrong with it. */
   PageFormatException(int lineNumber, String line, String problem) {
@@ -13,7 +13,7 @@ final class PageFormatException extends Exception {
             + ": "
             + problem
             + ": "
-            + (line.length() > LONGEST ? line.substring(0, LONGEST) + "…" : line));
+            + (line.length() > MAX_CHARS ? line.substring(0, MAX_CHARS) + "…" : line));
   }
 
   /** Says what is wrong with the page as a whole. */

@@ -21,7 +21,7 @@ public final class Scraper {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Holds a few minutes of unparsed pages from a typical cluster. */
-  private static final long MOST_PENDING_BYTES = 32L << 20;
+  private static final long MAX_PENDING_BYTES = 32L << 20;
 
   private final Time time;
   private final PageClient client;
@@ -32,7 +32,7 @@ public final class Scraper {
   private boolean complete;
 
   /** A completed or failed fetch, and the member's series that it belongs to. */
-  private record Collected(MemberSeries of, CompletableFuture<PageClient.Answer> answer) {}
+  private record Collected(MemberSeries of, CompletableFuture<PageClient.Response> answer) {}
 
   /** Creates a scraper whose results follow the order of {@code targets}. */
   public Scraper(Time time, List<MetricsTarget> targets, SSLContext tls) {
@@ -64,25 +64,25 @@ public final class Scraper {
    */
   public synchronized void collect() {
     fetchAll();
-    if (pendingBytes > MOST_PENDING_BYTES) {
+    if (pendingBytes > MAX_PENDING_BYTES) {
       readPending();
     }
   }
 
   private void fetchAll() {
-    List<CompletableFuture<PageClient.Answer>> answers = new ArrayList<>();
+    List<CompletableFuture<PageClient.Response>> answers = new ArrayList<>();
     for (MetricsTarget target : targets) {
       answers.add(client.fetch(target.url()));
     }
     for (int i = 0; i < answers.size(); i++) {
-      CompletableFuture<PageClient.Answer> answer = answers.get(i);
+      CompletableFuture<PageClient.Response> answer = answers.get(i);
       pendingBytes += bytes(answer);
       pending.add(new Collected(series.get(i), answer));
     }
   }
 
   /** Waits for the response and returns its size, or 0 on failure. */
-  private static long bytes(CompletableFuture<PageClient.Answer> answer) {
+  private static long bytes(CompletableFuture<PageClient.Response> answer) {
     try {
       return answer.join().sizeBytes();
     } catch (CompletionException e) {
@@ -104,9 +104,9 @@ public final class Scraper {
     take(page.of(), page.answer());
   }
 
-  private void take(MemberSeries of, CompletableFuture<PageClient.Answer> answer) {
+  private void take(MemberSeries of, CompletableFuture<PageClient.Response> answer) {
     try {
-      PageClient.Answer done = answer.join();
+      PageClient.Response done = answer.join();
       Page page = Page.read(done.text());
       Instant now = time.now().minusNanos(time.nanoTime() - done.nowNs());
       of.accept(page, done.nowNs(), now);

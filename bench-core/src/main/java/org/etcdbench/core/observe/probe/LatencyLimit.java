@@ -15,15 +15,15 @@ public record LatencyLimit(int percentile, Duration limit) {
   /** The percentile that denotes the maximum. */
   public static final int MAX = 100;
 
-  private static final Duration SHORTEST = Duration.ofMillis(1);
-  private static final Duration LONGEST = Duration.ofMinutes(1);
+  private static final Duration MIN_LIMIT = Duration.ofMillis(1);
+  private static final Duration MAX_LIMIT = Duration.ofMinutes(1);
   private static final Pattern FORM = Pattern.compile("(?:p(\\d{1,2})|max)\\s*>\\s*(\\S+)");
 
   public LatencyLimit {
     if (percentile < 1 || percentile > MAX) {
       throw new IllegalArgumentException("percentile must be 1..100, got: " + percentile);
     }
-    if (limit.compareTo(SHORTEST) < 0 || limit.compareTo(LONGEST) > 0) {
+    if (limit.compareTo(MIN_LIMIT) < 0 || limit.compareTo(MAX_LIMIT) > 0) {
       throw new IllegalArgumentException(
           "a latency limit must be 1ms..1m, got: " + Durations.format(limit));
     }

@@ -86,8 +86,8 @@ public final class LatencyProbe implements AutoCloseable {
   private void run() {
     try {
       long dueNs = time.nanoTime();
-      for (int turn = 0; !tell(); turn++) {
-        ask(connections.get(turn % connections.size()));
+      for (int turn = 0; !reportViolation(); turn++) {
+        send(connections.get(turn % connections.size()));
         dueNs += PERIOD.toNanos();
         time.sleepUntil(dueNs);
         // Skip the probes that were missed while this process was paused.
@@ -99,7 +99,7 @@ public final class LatencyProbe implements AutoCloseable {
   }
 
   /** Sends a probe if the member is connected. Lost members are detected elsewhere. */
-  private void ask(Connection connection) {
+  private void send(Connection connection) {
     CompletableFuture<Void> ready = connection.ready().toCompletableFuture();
     if (ready.isDone() && !ready.isCompletedExceptionally()) {
       Probe probe = new Probe(connection.endpoint().member(), time);
@@ -131,10 +131,10 @@ public final class LatencyProbe implements AutoCloseable {
   }
 
   /** Reports the first exceeded limit, and returns whether there was one. */
-  private boolean tell() {
+  private boolean reportViolation() {
     long nowNs = time.nanoTime();
     Optional<String> first =
-        limits.stream().flatMap(limit -> recent.beyond(limit, nowNs).stream()).findFirst();
+        limits.stream().flatMap(limit -> recent.violation(limit, nowNs).stream()).findFirst();
     first.ifPresent(exceeded);
     return first.isPresent();
   }

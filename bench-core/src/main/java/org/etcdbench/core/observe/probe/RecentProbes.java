@@ -12,18 +12,18 @@ import java.util.Optional;
 /** A sliding window of probes for evaluating percentiles. Not thread-safe. */
 final class RecentProbes {
   /** The window size, chosen so that one probe is 1%. */
-  static final int MOST = 100;
+  static final int WINDOW_SIZE = 100;
 
   /** The minimum sample size assumed when computing a percentile. */
-  private static final int FEWEST = 10;
+  private static final int MIN_SAMPLES = 10;
 
   /** A single slow response may be noise, such as a pause of this process. */
-  private static final int FEWEST_SLOW = 2;
+  private static final int MIN_SLOW = 2;
 
   private final Deque<Probe> probes = new ArrayDeque<>();
 
   void add(Probe probe) {
-    if (probes.size() == MOST) {
+    if (probes.size() == WINDOW_SIZE) {
       probes.removeFirst();
     }
     probes.addLast(probe);
@@ -32,14 +32,16 @@ final class RecentProbes {
   /**
    * Describes how the limit is exceeded, if it is. Pending probes count with their elapsed time.
    */
-  Optional<String> beyond(LatencyLimit limit, long nowNs) {
+  Optional<String> violation(LatencyLimit limit, long nowNs) {
     long limitNs = limit.limit().toNanos();
     List<Probe> slow = probes.stream().filter(probe -> probe.tookNs(nowNs) > limitNs).toList();
     int percentile = limit.percentile();
     double tolerated =
-        Math.max(FEWEST, probes.size()) * (LatencyLimit.MAX - percentile) / (double) MOST;
-    int fewest = percentile == LatencyLimit.MAX ? 1 : FEWEST_SLOW;
-    return slow.size() > tolerated && slow.size() >= fewest
+        Math.max(MIN_SAMPLES, probes.size())
+            * (LatencyLimit.MAX - percentile)
+            / (double) WINDOW_SIZE;
+    int minSlow = percentile == LatencyLimit.MAX ? 1 : MIN_SLOW;
+    return slow.size() > tolerated && slow.size() >= minSlow
         ? Optional.of(sentence(limit, slow, nowNs))
         : Optional.empty();
   }

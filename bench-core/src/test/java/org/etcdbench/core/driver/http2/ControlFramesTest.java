@@ -63,7 +63,7 @@ class ControlFramesTest {
   }
 
   @Test
-  void tellsTheServerNoDeadlineThatItWouldKeepATimerFor() {
+  void sendsNoGrpcTimeoutHeader() {
     server.greet();
     channels.submit(RecordedCall.range());
     server.frames();
@@ -96,7 +96,7 @@ class ControlFramesTest {
   }
 
   @Test
-  void readsPaddedFramesAndHeadersThatGoOnInContinuations() {
+  void readsPaddedFramesAndContinuations() {
     server.greet();
     RecordedCall call = channels.submit(RecordedCall.put(3));
     String longText = "x".repeat(12_000);
@@ -168,7 +168,7 @@ class ControlFramesTest {
     "INADEQUATE_SECURITY, PERMISSION_DENIED",
     "HTTP_1_1_REQUIRED, UNKNOWN"
   })
-  void takesAResetStreamForTheStatusThatGrpcGivesIt(Http2Error error, String code) {
+  void mapsStreamResetsToGrpcStatuses(Http2Error error, String code) {
     server.greet();
     RecordedCall reset = channels.submit(RecordedCall.range());
     RecordedCall other = channels.submit(RecordedCall.range());
@@ -184,7 +184,7 @@ class ControlFramesTest {
   }
 
   @Test
-  void takesAResetWithAnUnknownCodeForAnInternalError() {
+  void mapsAnUnknownResetCodeToInternal() {
     server.greet();
     RecordedCall call = channels.submit(RecordedCall.range());
 
@@ -236,8 +236,7 @@ class ControlFramesTest {
     "9, 4, 1, 1, PROTOCOL_ERROR",
     "0, 0, 1, 16385, FRAME_SIZE_ERROR"
   })
-  void breaksOffWhenAFrameIsAgainstTheRules(
-      int type, int flags, int streamId, int bytes, Http2Error error) {
+  void closesOnAnInvalidFrame(int type, int flags, int streamId, int bytes, Http2Error error) {
     server.greet();
     RecordedCall call = channels.submit(RecordedCall.range());
 
@@ -247,7 +246,7 @@ class ControlFramesTest {
   }
 
   @Test
-  void breaksOffAtAHeaderBlockThatIsNone() {
+  void closesOnAMalformedHeaderBlock() {
     server.greet();
     RecordedCall call = channels.submit(RecordedCall.range());
 
@@ -278,7 +277,7 @@ class ControlFramesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n", "SSH-2.0-OpenSSH_9.2"})
-  void saysWhatAServerBeganWithThatSpeaksNoHttp2(String words) {
+  void reportsTheFirstBytesOfANonHttp2Server(String words) {
     RecordedCall call = channels.submit(RecordedCall.range());
 
     server.send(Unpooled.copiedBuffer(words, StandardCharsets.US_ASCII));
@@ -303,7 +302,7 @@ class ControlFramesTest {
   }
 
   @Test
-  void saysThatAServerClosedWithoutAWord() {
+  void reportsACloseWithoutData() {
     RecordedCall call = channels.submit(RecordedCall.range());
 
     server.disconnect();
@@ -335,7 +334,7 @@ class ControlFramesTest {
   }
 
   @Test
-  void answersItBeforeTheNextRequest() {
+  void acknowledgesADeferredPingBeforeTheNextRequest() {
     server.greet();
     channels.submit(RecordedCall.range());
     server.frames();

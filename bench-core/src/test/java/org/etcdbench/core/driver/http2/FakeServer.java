@@ -29,7 +29,7 @@ final class FakeServer implements AutoCloseable {
   static final Http2Headers TRAILERS =
       new DefaultHttp2Headers().add("grpc-status", "0").add("grpc-message", "");
 
-  private static final int LARGEST_FRAME_BYTES = 1 << 20;
+  private static final int MAX_FRAME_BYTES = 1 << 20;
 
   private final EmbeddedChannel client;
   private final EmbeddedChannel encoding = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
@@ -90,7 +90,7 @@ final class FakeServer implements AutoCloseable {
     send((w, ctx, p) -> w.writeSettings(ctx, settings, p));
     frames();
     try {
-      reader.configuration().frameSizePolicy().maxFrameSize(LARGEST_FRAME_BYTES);
+      reader.configuration().frameSizePolicy().maxFrameSize(MAX_FRAME_BYTES);
 
     } catch (Http2Exception e) {
       throw new AssertionError(e);

@@ -28,7 +28,7 @@ class FlowControlTest {
   }
 
   @Test
-  void sendsNoMoreThanTheWindowOfTheStreamAndGoesOnWhenItGrows() {
+  void respectsTheStreamWindowAndResumesWhenItGrows() {
     server.greet(settings().initialWindowSize(100)).frames();
     channels.submit(RecordedCall.put(500));
     assertThat(server.frames()).containsExactly("HEADERS 1", "DATA 1 100");
@@ -106,7 +106,7 @@ class FlowControlTest {
   }
 
   @Test
-  void queuesWhatIsMoreThanTheStreamsThatMayBeOpen() {
+  void queuesCallsBeyondTheStreamLimit() {
     server.greet(settings().maxConcurrentStreams(2)).frames();
     List<RecordedCall> calls =
         List.of(
@@ -129,7 +129,7 @@ class FlowControlTest {
   }
 
   @Test
-  void breaksOffWhenTheWindowOfTheConnectionOverflows() {
+  void closesWhenTheConnectionWindowOverflows() {
     server.greet();
     RecordedCall call = channels.submit(RecordedCall.range());
 
@@ -158,7 +158,7 @@ class FlowControlTest {
   }
 
   @Test
-  void breaksOffWhenChangedSettingsMakeAStreamsWindowOverflow() {
+  void closesWhenSettingsOverflowAStreamWindow() {
     server.greet();
     RecordedCall call = channels.submit(RecordedCall.put(70_000));
     server.windowUpdate(1, Integer.MAX_VALUE - 10);
@@ -223,7 +223,7 @@ class FlowControlTest {
   }
 
   @Test
-  void keepsNothingThatWasReadIntoHoweverTheReadsEnd() {
+  void releasesReadBuffersAfterPartialFrames() {
     server.greet();
     RecordedCall call = channels.submit(RecordedCall.range());
     server.answer(1);

@@ -32,7 +32,7 @@ class HeaderBlocksTest {
   }
 
   @Test
-  void takesNoFailureForTheSuccessThatHadItsPlaceInTheTable() throws Http2Exception {
+  void invalidatesCachedBlocksWhenTheTableChanges() throws Http2Exception {
     trailers(0, "");
     trailers(0, "");
     trailers(14, "no leader");

@@ -57,7 +57,7 @@ class PinnedChannelTest {
   }
 
   @Test
-  void triesAgainTenTimesASecondAndTellsTheLatestReason() {
+  void redialsTenTimesASecondAndReportsTheLatestError() {
     prove();
     channels.refuse(new IOException("Connection refused"));
     first.disconnect();
@@ -223,7 +223,7 @@ class PinnedChannelTest {
   }
 
   @Test
-  void doesNotRunInCirclesWithAServerThatSendsEveryConnectionAway() {
+  void backsOffWhenEveryConnectionIsRejected() {
     first.greet();
 
     first.goAway(0, 0, "");
@@ -236,7 +236,7 @@ class PinnedChannelTest {
   }
 
   @Test
-  void doesNotRunInCirclesWithAServerThatTakesCallsButAnswersNone() {
+  void backsOffWhenNoCallGetsAResponse() {
     first.greet();
     RecordedCall unanswered = submit();
 

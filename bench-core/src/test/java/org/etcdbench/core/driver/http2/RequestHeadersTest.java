@@ -72,7 +72,7 @@ class RequestHeadersTest {
   }
 
   @Test
-  void tellsTheSmallestTableWhenItShrankAndGrewInBetween() throws Http2Exception {
+  void signalsTheSmallestIntermediateTableSize() throws Http2Exception {
     assertDecodes(KvMethod.PUT);
     decoder.maxHeaderTableSize(0);
     headers.tableLimit(0);
@@ -94,7 +94,7 @@ class RequestHeadersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {16, 700, 5_000})
-  void sendsTheTokenOfItsTimeHoweverOftenItWasReplaced(int length) throws Http2Exception {
+  void sendsTheCurrentTokenAfterManyReplacements(int length) throws Http2Exception {
     assertDecodes(KvMethod.RANGE);
     for (int i = 0; i < 20; i++) {
       String token = Integer.toString(i % 10).repeat(length);

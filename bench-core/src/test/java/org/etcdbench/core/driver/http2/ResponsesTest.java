@@ -245,7 +245,7 @@ class ResponsesTest {
     "1, Can't decode compressed gRPC message as compression not configured",
     "2, gRPC frame header malformed: reserved bits not zero"
   })
-  void failWithFlagsThatNobodyAgreedOn(int flag, String text) {
+  void failWithUnsupportedFlags(int flag, String text) {
     ByteBuf framed = Responses.framed(Responses.PUT).setByte(0, flag);
 
     server.headers(1, START, false).data(1, framed, false);
@@ -267,7 +267,7 @@ class ResponsesTest {
     "12ffffffffffffffffff01, it ends within a field",
     "08ffffffffffffffffffff01, a varint is too long"
   })
-  void failWithWhatIsNoProtobuf(String hex, String how) {
+  void failWithInvalidProtobuf(String hex, String how) {
     byte[] message = HexFormat.of().parseHex(hex);
 
     server.headers(1, START, false).data(1, Responses.framed(message), false);
@@ -276,7 +276,7 @@ class ResponsesTest {
   }
 
   @Test
-  void mayHoldFieldsThatWeDoNotKnow() {
+  void mayContainUnknownFields() {
     // a fixed64, a fixed32, a long varint and a long field number
     byte[] message =
         HexFormat.of()

@@ -28,9 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TcpDialerTest {
   /** A channel whose creation fails as if file descriptors were exhausted. */
-  public static final class Unmakeable extends LocalChannel {
+  public static final class FailingChannel extends LocalChannel {
     /** Called by Netty. */
-    public Unmakeable() {
+    public FailingChannel() {
       throw new UncheckedIOException(new IOException("Too many open files"));
     }
   }
@@ -56,12 +56,12 @@ class TcpDialerTest {
   }
 
   @Test
-  void tellsOnTheLoopThatAChannelCouldNotEvenBeMade() throws Exception {
+  void reportsChannelCreationFailureOnTheLoop() throws Exception {
     onLoop(
         NioIoHandler.newFactory(),
         loop -> {
           CompletableFuture<Boolean> toldOnLoop = new CompletableFuture<>();
-          TcpDialer dialer = dialer(1, Unmakeable.class, Duration.ofSeconds(1));
+          TcpDialer dialer = dialer(1, FailingChannel.class, Duration.ofSeconds(1));
           loop.execute(
               () ->
                   dialer.dial(

@@ -121,7 +121,7 @@ class WatchCallTest implements Dialer {
   }
 
   @Test
-  void tellsTheSameHoweverResponsesAreCutIntoFrames() {
+  void deliversTheSameEventsForAnyFraming() {
     begin(0, 1);
     ByteBuf all =
         framed(
@@ -181,7 +181,7 @@ class WatchCallTest implements Dialer {
   }
 
   @Test
-  void endsWithWhatIsNoMessage() {
+  void endsOnAMalformedMessage() {
     begin(0, 1);
     server.data(1, Responses.framed(new byte[] {11 << 3 | 2, 100}), false);
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
     names = {"LOOPBACK", "OTHER"})
 class DriverFaultsIT {
   /** Long enough that a busy machine causes no timeouts. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration WAIT_LIMIT = Duration.ofSeconds(20);
 
   private static final Duration SHORT = Duration.ofSeconds(1);
   private static final byte[] KEY = "fault".getBytes(StandardCharsets.UTF_8);
@@ -51,7 +51,7 @@ class DriverFaultsIT {
 
   @BeforeEach
   void connect() throws Exception {
-    connect(PATIENCE);
+    connect(WAIT_LIMIT);
   }
 
   private void connect(Duration timeout) throws Exception {
@@ -84,7 +84,7 @@ class DriverFaultsIT {
     long sentNs = Time.SYSTEM.nanoTime();
     Ending ending = Ending.of(connection, request);
     ending.outcome();
-    assertThat(Time.SYSTEM.nanoTime() - sentNs).isLessThan(PATIENCE.toNanos());
+    assertThat(Time.SYSTEM.nanoTime() - sentNs).isLessThan(WAIT_LIMIT.toNanos());
     assertThat(server.truth().requests())
         .as("times that it was sent")
         .isLessThanOrEqualTo(mayBeSent(reply))
@@ -111,13 +111,13 @@ class DriverFaultsIT {
   private void awaitServed() throws Exception {
     long fromNs = Time.SYSTEM.nanoTime();
     while (Ending.of(connection, PUT).outcome() != Outcome.OK) {
-      assertThat(Time.SYSTEM.nanoTime() - fromNs).isLessThan(PATIENCE.toNanos());
+      assertThat(Time.SYSTEM.nanoTime() - fromNs).isLessThan(WAIT_LIMIT.toNanos());
     }
   }
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OK")
-  void classesEachStatus(Status.Code code) throws Exception {
+  void classifiesEachStatus(Status.Code code) throws Exception {
     Status status = code.toStatus().withDescription("etcdserver: naïve words");
     Outcome outcome = GrpcFailures.outcome(status.asRuntimeException());
 
@@ -134,7 +134,7 @@ class DriverFaultsIT {
     "UNKNOWN,channel closed,UNAVAILABLE",
     "RESOURCE_EXHAUSTED,etcdserver: mvcc: database space exceeded,REJECTED"
   })
-  void tellsWhatEtcdSaid(Status.Code code, String words, Outcome outcome) throws Exception {
+  void reportsEtcdsErrorMessage(Status.Code code, String words, Outcome outcome) throws Exception {
     for (Ending ending : endUnder(new Reply.Fail(code, words), Set.of(outcome))) {
       assertThat(ending.message()).contains(words);
     }
@@ -149,17 +149,17 @@ class DriverFaultsIT {
     "ENHANCE_YOUR_CALM,REJECTED",
     "INADEQUATE_SECURITY,REJECTED"
   })
-  void classesEachReset(Http2Error error, Outcome outcome) throws Exception {
+  void classifiesEachReset(Http2Error error, Outcome outcome) throws Exception {
     endUnder(new Reply.Reset(error), Set.of(outcome));
   }
 
   @Test
-  void tellsThatTheConnectionWasReset() throws Exception {
+  void reportsAConnectionReset() throws Exception {
     endUnder(new Reply.Disconnect(), Set.of(Outcome.UNAVAILABLE));
   }
 
   @Test
-  void tellsThatTheServerWentAway() throws Exception {
+  void reportsAGoAway() throws Exception {
     endUnder(new Reply.GoAway(Http2Error.NO_ERROR, false), Set.of(Outcome.UNAVAILABLE));
   }
 
@@ -187,7 +187,7 @@ class DriverFaultsIT {
 
   @ParameterizedTest
   @EnumSource
-  void takesNoGarbageForAnAnswer(Reply.Garbage garbage) throws Exception {
+  void rejectsMalformedResponses(Reply.Garbage garbage) throws Exception {
     endUnder(garbage, Set.of(Outcome.FAILED, Outcome.REJECTED, Outcome.UNAVAILABLE));
   }
 

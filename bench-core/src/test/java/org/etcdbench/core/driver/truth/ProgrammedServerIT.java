@@ -339,7 +339,7 @@ class ProgrammedServerIT {
   }
 
   @Test
-  void beginsItsCountAnewWithEachProgram() throws Exception {
+  void resetsItsCountForEachProgram() throws Exception {
     put();
     assertThat(server.truth().requests()).isEqualTo(2);
     server.use(Programs.prompt());

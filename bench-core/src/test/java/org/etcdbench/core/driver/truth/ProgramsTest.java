@@ -117,7 +117,7 @@ class ProgramsTest {
   }
 
   @Test
-  void holdsWhatIsOverdueFromItsSendingTo() {
+  void alsoHoldsOverdueResponses() {
     Program stalled = Programs.prompt().fromSend().stalled(Duration.ZERO, Duration.ofNanos(1000));
 
     assertThat(stalled.step(sent(READ_NS - 7, READ_NS)).dueNs()).isEqualTo(READ_NS + 1000);

@@ -67,7 +67,7 @@ class LogWatchTest {
         "header:<ID:7587863094096042243> put:<key:\\\"a\\\" >",
         "header:{ID:7587863094096042243  username:\\\"bench\\\"}  put:<key:\\\"a\\\" >"
       })
-  void leavesOutWhichOfItsRequestsItWas(String request) throws IOException {
+  void omitsTheRequestHeader(String request) throws IOException {
     LogWatch watch = LogWatch.start(Map.of("m1", log));
     Files.writeString(
         log,

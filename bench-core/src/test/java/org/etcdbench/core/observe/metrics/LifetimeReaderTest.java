@@ -24,7 +24,7 @@ class LifetimeReaderTest {
       """;
 
   @Test
-  void tellsAllThatWasCountedSinceTheStart() throws Exception {
+  void readsTotalsSinceStartup() throws Exception {
     Lifetime lifetime = LifetimeReader.lifetime(PAGE, Instant.ofEpochSecond(1_060));
 
     assertThat(lifetime.age()).contains(Duration.ofMillis(59_500));

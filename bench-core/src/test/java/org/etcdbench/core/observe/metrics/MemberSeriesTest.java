@@ -116,7 +116,7 @@ class MemberSeriesTest {
 
   /** Adjusting the machine's clock also shifts the reported process start time. */
   @Test
-  void takesNoClockThatWasSetForARestart() throws PageFormatException {
+  void doesNotMistakeAClockAdjustmentForARestart() throws PageFormatException {
     long started = 1_700_000_000;
     for (int n = 0; n < 4; n++) {
       long set = n < 2 ? 0 : 2;
@@ -146,7 +146,7 @@ class MemberSeriesTest {
   }
 
   @Test
-  void keepsWhatWasCountedBeforeARestartOfWhatTheNewProcessHasNotYet() throws PageFormatException {
+  void keepsSeriesThatAreAbsentAfterARestart() throws PageFormatException {
     String rare = "grpc_server_handled_total{grpc_code=\"OK\",grpc_method=\"Put\"} ";
     String syncs = "etcd_disk_wal_fsync_duration_seconds_";
     String few = syncs + "bucket{le=\"+Inf\"} 5\n" + syncs + "sum 1\n" + syncs + "count 5\n";
@@ -168,7 +168,7 @@ class MemberSeriesTest {
   }
 
   @Test
-  void refusesThePageOfAnother() {
+  void rejectsNonEtcdMetrics() {
     assertThatThrownBy(() -> Page.read("process_cpu_seconds_total 1\n"))
         .isInstanceOf(PageFormatException.class)
         .hasMessage("the response contains no etcd metrics");

@@ -32,12 +32,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScraperTest {
   private static final String PAGE = "etcd_server_has_leader 1\netcd_mvcc_put_total 7\n";
 
-  private final Queue<Answer> answers = new ArrayDeque<>();
+  private final Queue<Response> answers = new ArrayDeque<>();
   private final HttpServer server;
   private final Scraper scraper;
 
   /** A scripted HTTP response. */
-  private interface Answer {
+  private interface Response {
     void to(HttpExchange exchange) throws IOException;
   }
 
@@ -60,11 +60,11 @@ class ScraperTest {
         Access.OPEN.tls().sslContext());
   }
 
-  private static Answer text(String text) {
+  private static Response text(String text) {
     return with(200, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static Answer with(int status, byte[] body) {
+  private static Response with(int status, byte[] body) {
     return exchange -> {
       exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
       exchange.getResponseBody().write(body);
@@ -72,7 +72,7 @@ class ScraperTest {
     };
   }
 
-  private static Answer packed(byte[] body) {
+  private static Response packed(byte[] body) {
     return exchange -> {
       exchange.getResponseHeaders().set("Content-Encoding", "gzip");
       with(200, body).to(exchange);
@@ -94,7 +94,7 @@ class ScraperTest {
   }
 
   /** Scrapes a faulty response between two good ones, asserting that only that scrape fails. */
-  private String failure(Answer answer) {
+  private String failure(Response answer) {
     answers.addAll(List.of(text(PAGE), answer, text(PAGE.replace('7', '9'))));
     assertThat(scraper.scrape()).isTrue();
     assertThat(scraper.scrape()).isFalse();
@@ -144,7 +144,7 @@ class ScraperTest {
   }
 
   @Test
-  void countsAMovedPageAsAFailureAndFollowsNobody() {
+  void countsARedirectAsAFailure() {
     assertThat(
             failure(
                 exchange -> {
@@ -177,7 +177,7 @@ class ScraperTest {
   }
 
   @Test
-  void countsABrokenPackingAsAFailure() {
+  void countsCorruptGzipAsAFailure() {
     assertThat(failure(packed("etcd".getBytes(StandardCharsets.UTF_8)))).contains("GZIP");
     byte[] whole = gzip(PAGE);
     answers.add(packed(Arrays.copyOf(whole, whole.length / 2)));

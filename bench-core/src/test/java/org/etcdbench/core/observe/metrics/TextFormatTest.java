@@ -73,7 +73,7 @@ class TextFormatTest {
         "9a 1",
         "# TYPE a meter"
       })
-  void refusesWhatIsNone(String line) {
+  void rejectsMalformedLines(String line) {
     assertThatThrownBy(() -> read("ok 1\n" + line + "\n"))
         .isInstanceOf(PageFormatException.class)
         .hasMessageStartingWith("line 2: ")

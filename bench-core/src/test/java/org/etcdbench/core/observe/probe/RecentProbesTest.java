@@ -28,8 +28,8 @@ class RecentProbesTest {
     return probe;
   }
 
-  private Optional<String> beyond(String limit) {
-    return recent.beyond(LatencyLimit.parse(limit), time.nanoTime());
+  private Optional<String> violation(String limit) {
+    return recent.violation(LatencyLimit.parse(limit), time.nanoTime());
   }
 
   @Test
@@ -38,8 +38,8 @@ class RecentProbesTest {
     answer(1, 400);
     answer(49, 3);
 
-    assertThat(beyond("p99>100ms")).isEmpty();
-    assertThat(beyond("max>100ms")).isPresent();
+    assertThat(violation("p99>100ms")).isEmpty();
+    assertThat(violation("max>100ms")).isPresent();
   }
 
   @Test
@@ -48,59 +48,59 @@ class RecentProbesTest {
     answer(1, 250);
     answer(1, 101);
 
-    assertThat(beyond("p99>100ms"))
+    assertThat(violation("p99>100ms"))
         .contains(
             "2 of the last 32 probe reads exceeded stop-if p99>100ms: max 250 ms (member m1), median 3.0 ms");
   }
 
   @Test
-  void takesAnAnswerAtTheLimitForGood() {
+  void acceptsLatencyAtTheLimit() {
     answer(5, 100);
 
-    assertThat(beyond("p99>100ms")).isEmpty();
+    assertThat(violation("p99>100ms")).isEmpty();
   }
 
   @Test
-  void countsWhoeverStillWaits() {
+  void countsPendingProbes() {
     answer(10, 3);
     ask("m2");
     ask("m3");
     time.advance(Duration.ofMillis(100));
-    assertThat(recent.beyond(P99, time.nanoTime())).isEmpty();
+    assertThat(recent.violation(P99, time.nanoTime())).isEmpty();
 
     time.advance(Duration.ofMillis(1));
 
-    assertThat(recent.beyond(P99, time.nanoTime()))
+    assertThat(recent.violation(P99, time.nanoTime()))
         .hasValueSatisfying(text -> assertThat(text).contains("2 of the last 12", "101 ms"));
   }
 
   @Test
-  void takesAFailureForTheAnswerThatItIs() {
+  void timesFailuresLikeSuccesses() {
     answer(10, 3);
     ask("m2").failed(Outcome.MISSING_KEY, "the key does not exist");
     ask("m2").failed(Outcome.UNAVAILABLE, "connection refused");
     time.advance(Duration.ofSeconds(5));
 
-    assertThat(beyond("max>100ms")).isEmpty();
+    assertThat(violation("max>100ms")).isEmpty();
   }
 
   @Test
   void needsMoreThanTheShareThatAPercentileTolerates() {
     answer(5, 200);
-    assertThat(beyond("p50>100ms")).isEmpty();
+    assertThat(violation("p50>100ms")).isEmpty();
 
     answer(1, 200);
 
-    assertThat(beyond("p50>100ms")).isPresent();
+    assertThat(violation("p50>100ms")).isPresent();
   }
 
   @Test
   void forgetsWhatWasLongAgo() {
     answer(2, 200);
-    assertThat(beyond("p99>100ms")).isPresent();
+    assertThat(violation("p99>100ms")).isPresent();
 
-    answer(RecentProbes.MOST - 1, 3);
+    answer(RecentProbes.WINDOW_SIZE - 1, 3);
 
-    assertThat(beyond("p99>100ms")).isEmpty();
+    assertThat(violation("p99>100ms")).isEmpty();
   }
 }

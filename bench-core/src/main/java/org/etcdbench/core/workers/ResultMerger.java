@@ -15,8 +15,8 @@ import org.etcdbench.core.result.ScheduleResult;
 import org.jspecify.annotations.Nullable;
 
 /** Merges workers' results by summing their histograms and counts for each second. */
-final class Merge {
-  private Merge() {}
+final class ResultMerger {
+  private ResultMerger() {}
 
   /**
    * Merges each window that the first worker measured.

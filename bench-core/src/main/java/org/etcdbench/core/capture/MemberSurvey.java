@@ -22,9 +22,9 @@ import org.etcdbench.core.result.member.MemberEntry;
  * @param statuses in the order of {@code endpoints}
  * @param unnamed cluster members that the user did not specify
  */
-record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<String> unnamed) {
+record MemberSurvey(List<Endpoint> endpoints, List<MemberStatus> statuses, List<String> unnamed) {
 
-  MembersAsked {
+  MemberSurvey {
     endpoints = List.copyOf(endpoints);
     statuses = List.copyOf(statuses);
     unnamed = List.copyOf(unnamed);
@@ -35,10 +35,10 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
    *
    * @throws ClusterException if no member responds
    */
-  static MembersAsked ask(Operator operator) throws ClusterException, InterruptedException {
+  static MemberSurvey ask(Operator operator) throws ClusterException, InterruptedException {
     List<MemberStatus> statuses = operator.statuses();
     if (statuses.stream().noneMatch(MemberStatus::answered)) {
-      throw new ClusterException("no member is responding: " + whyNot(statuses));
+      throw new ClusterException("no member is responding: " + describeErrors(statuses));
     }
     List<MemberEntry> listed = listed(operator);
     operator.refuseProxy(listed);
@@ -56,7 +56,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
           new Endpoint(entry.map(MemberEntry::name).orElse(Endpoint.of(url).member()), url));
     }
     Set<String> named = endpoints.stream().map(Endpoint::member).collect(Collectors.toSet());
-    return new MembersAsked(
+    return new MemberSurvey(
         endpoints,
         statuses,
         listed.stream().map(MemberEntry::name).filter(name -> !named.contains(name)).toList());
@@ -74,7 +74,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
         .findFirst();
   }
 
-  private static String whyNot(List<MemberStatus> statuses) {
+  private static String describeErrors(List<MemberStatus> statuses) {
     return statuses.stream()
         .map(member -> member.endpoint() + ": " + String.join(", ", member.errors()))
         .collect(Collectors.joining("; "));
@@ -91,12 +91,12 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
 
   /** Chooses the member to read from, preferring a follower to minimize the impact. */
   Endpoint reader() {
-    MemberStatus least =
+    MemberStatus preferred =
         statuses.stream()
             .filter(MemberStatus::answered)
             .min(Comparator.comparing(MemberStatus::learner).thenComparing(MemberStatus::leader))
             .orElseThrow();
-    return endpoints.get(statuses.indexOf(least));
+    return endpoints.get(statuses.indexOf(preferred));
   }
 
   String role(Endpoint member) {
@@ -143,7 +143,7 @@ record MembersAsked(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
   }
 
   /** The default metrics URLs, by member name. */
-  Map<String, URI> usualMetrics() {
+  Map<String, URI> defaultMetricsUrls() {
     Map<String, URI> usual = new LinkedHashMap<>();
     endpoints.forEach(member -> usual.put(member.member(), member.uri().resolve("/metrics")));
     return usual;

@@ -11,25 +11,25 @@ import org.etcdbench.core.time.Time;
  * Runs contending clients on locks and elections. Each holder reads its key's revision, as it would
  * for a fencing token, and then releases.
  */
-final class Turns {
+final class LockContention {
   private final Time time;
   private final BrokenPromises broken;
-  private final Map<String, Line> lines = new ConcurrentHashMap<>();
+  private final Map<String, LockState> states = new ConcurrentHashMap<>();
 
-  Turns(Time time, BrokenPromises broken) {
+  LockContention(Time time, BrokenPromises broken) {
     this.time = time;
     this.broken = broken;
   }
 
   /** The acquire and release calls of a lock or election. */
-  interface Contest {
+  interface Protocol {
     CompletableFuture<Place> enter(String name, long lease);
 
     CompletableFuture<Void> leave(Place held);
   }
 
-  static Contest locks(Coordinator coordinator) {
-    return new Contest() {
+  static Protocol locks(Coordinator coordinator) {
+    return new Protocol() {
       @Override
       public CompletableFuture<Place> enter(String name, long lease) {
         return coordinator.lock(name, lease);
@@ -42,8 +42,8 @@ final class Turns {
     };
   }
 
-  static Contest elections(Coordinator coordinator) {
-    return new Contest() {
+  static Protocol elections(Coordinator coordinator) {
+    return new Protocol() {
       @Override
       public CompletableFuture<Place> enter(String name, long lease) {
         return coordinator.campaign(name, lease);
@@ -61,20 +61,21 @@ final class Turns {
    *
    * @return the handover time in nanoseconds, available after the release
    */
-  CompletableFuture<Long> take(Contest contest, Coordinator coordinator, String name, long lease) {
-    Line line = lines.computeIfAbsent(name, unknown -> new Line(name, broken));
-    long askedNs = time.nanoTime();
-    return contest
+  CompletableFuture<Long> take(
+      Protocol protocol, Coordinator coordinator, String name, long lease) {
+    LockState state = states.computeIfAbsent(name, unknown -> new LockState(name, broken));
+    long requestedNs = time.nanoTime();
+    return protocol
         .enter(name, lease)
         .thenCompose(
             held -> {
-              long tookNs = line.taken(askedNs, time.nanoTime());
+              long tookNs = state.acquired(requestedNs, time.nanoTime());
               return coordinator
                   .revision(held)
-                  .thenAccept(line::numbered)
-                  .whenComplete((known, failure) -> line.left(time.nanoTime()))
-                  .thenCompose(known -> contest.leave(held))
-                  .thenApply(left -> tookNs);
+                  .thenAccept(state::checkRevision)
+                  .whenComplete((known, failure) -> state.released(time.nanoTime()))
+                  .thenCompose(known -> protocol.leave(held))
+                  .thenApply(released -> tookNs);
             });
   }
 }

@@ -9,15 +9,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RedialPauseTest {
-  private static double nextMs(RedialPause pause) {
+class ReconnectBackoffTest {
+  private static double nextMs(ReconnectBackoff pause) {
     return pause.nextNs() / (double) TimeUnit.MILLISECONDS.toNanos(1);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
   void growsFromATenthOfASecondToAWholeOne(long seed) {
-    RedialPause pause = new RedialPause(seed);
+    ReconnectBackoff pause = new ReconnectBackoff(seed);
     for (double meanMs : new double[] {100, 150, 225, 337.5, 506.25, 759.375}) {
       assertThat(nextMs(pause)).isCloseTo(meanMs, within(meanMs / 5));
     }
@@ -27,13 +27,13 @@ class RedialPauseTest {
   }
 
   @Test
-  void beginsAgainWithAShortOne() {
-    RedialPause pause = new RedialPause(1);
+  void resetsToTheInitialDelay() {
+    ReconnectBackoff pause = new ReconnectBackoff(1);
     for (int i = 0; i < 10; i++) {
       pause.nextNs();
     }
 
-    pause.beginAgain();
+    pause.reset();
 
     assertThat(nextMs(pause)).isBetween(80.0, 120.0);
     assertThat(nextMs(pause)).isBetween(120.0, 180.0);
@@ -43,7 +43,7 @@ class RedialPauseTest {
   void scattersChannelsThatAreLostTogether() {
     assertThat(
             LongStream.range(0, 1000)
-                .mapToDouble(seed -> nextMs(new RedialPause(seed)))
+                .mapToDouble(seed -> nextMs(new ReconnectBackoff(seed)))
                 .summaryStatistics())
         .satisfies(
             all -> {

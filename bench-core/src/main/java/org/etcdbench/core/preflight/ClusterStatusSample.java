@@ -28,13 +28,13 @@ import org.etcdbench.core.time.Time;
  * @param snapshot also covers members that the user did not specify
  * @param fitness whether a run would accept the cluster
  */
-record ClusterLook(
+record ClusterStatusSample(
     List<Endpoint> endpoints,
     List<MemberHealth> health,
     ClusterSnapshot snapshot,
     Fitness fitness) {
 
-  ClusterLook {
+  ClusterStatusSample {
     endpoints = List.copyOf(endpoints);
     health = List.copyOf(health);
   }
@@ -44,7 +44,7 @@ record ClusterLook(
    *
    * @throws ClusterException if no member accepts the credentials
    */
-  static ClusterLook take(List<URI> urls, Access access, Time time)
+  static ClusterStatusSample take(List<URI> urls, Access access, Time time)
       throws ClusterException, InterruptedException {
     List<Endpoint> endpoints;
     List<MemberHealth> health;
@@ -58,7 +58,7 @@ record ClusterLook(
     }
     FactsFromMetrics facts = new FactsFromMetrics(access, time);
     ClusterSnapshot snapshot = new Snapshots(endpoints, access, time, facts, 0).take(false);
-    return new ClusterLook(
+    return new ClusterStatusSample(
         endpoints, health, snapshot, Fitness.of(snapshot, endpoints, facts, Set.of()));
   }
 
@@ -98,13 +98,13 @@ record ClusterLook(
   }
 
   /** The specified members that responded. */
-  List<Endpoint> answering() {
-    List<Endpoint> answering = new ArrayList<>();
+  List<Endpoint> responding() {
+    List<Endpoint> responding = new ArrayList<>();
     for (int i = 0; i < endpoints.size(); i++) {
       if (snapshot.members().get(i).answered()) {
-        answering.add(endpoints.get(i));
+        responding.add(endpoints.get(i));
       }
     }
-    return answering;
+    return responding;
   }
 }

@@ -11,38 +11,38 @@ import java.util.function.ToDoubleFunction;
  * and members count only the total of puts. Clients usually write one kind of key in one way, so
  * this class searches for the sets whose writes add up to that total.
  */
-final class WriteWays {
+final class WriteClassifier {
   /** The number of sets searched exhaustively. Smaller sets barely affect the sum. */
-  private static final int TRIED = 8;
+  private static final int MAX_SEARCHED_SETS = 8;
 
   /** Allows for counters not being read exactly when the watch starts and ends. */
   private static final double TOLERANCE = 0.05;
 
   /** Within this relative error, all writes are taken to use the same operation. */
-  private static final double CHANCE = 0.01;
+  private static final double RELATIVE_SLACK = 0.01;
 
   /** Additional absolute tolerance, for small counts. */
-  private static final int FEW = 3;
+  private static final int ABSOLUTE_SLACK = 3;
 
   private final List<KeySet> sets;
   private final double puts;
 
-  private WriteWays(List<KeySet> sets, double puts) {
+  private WriteClassifier(List<KeySet> sets, double puts) {
     this.sets = sets;
     this.puts = puts;
   }
 
   /** How the keys of a set may be written. */
-  private enum Way {
+  private enum Strategy {
     PUTS,
     TXNS,
     CREATED_BY_PUTS;
 
-    Writers writers() {
+    WriteMix writers() {
       return switch (this) {
-        case PUTS -> Writers.PUT;
-        case TXNS -> Writers.TXN;
-        case CREATED_BY_PUTS -> new Writers(1, false);
+        case PUTS -> WriteMix.PUT;
+        case TXNS -> WriteMix.TXN;
+        case CREATED_BY_PUTS -> new WriteMix(1, false);
       };
     }
 
@@ -57,55 +57,55 @@ final class WriteWays {
   }
 
   /** Classifies each set's writes, given the total puts that the members counted. */
-  static Map<KeySet, Writers> of(List<KeySet> sets, double puts) {
-    return new WriteWays(sets, puts).ways();
+  static Map<KeySet, WriteMix> of(List<KeySet> sets, double puts) {
+    return new WriteClassifier(sets, puts).classification();
   }
 
-  private Map<KeySet, Writers> ways() {
+  private Map<KeySet, WriteMix> classification() {
     double written = sum(KeySet::written);
     boolean mostByTxn = puts < written / 2;
-    if (Math.abs(puts - (mostByTxn ? 0 : written)) <= FEW + CHANCE * written) {
-      return all(mostByTxn ? Writers.TXN : Writers.PUT);
+    if (Math.abs(puts - (mostByTxn ? 0 : written)) <= ABSOLUTE_SLACK + RELATIVE_SLACK * written) {
+      return all(mostByTxn ? WriteMix.TXN : WriteMix.PUT);
     }
     double updatedByPuts = (puts - sum(KeySet::created)) / Math.max(1, sum(KeySet::updated));
-    Map<KeySet, Writers> ways =
-        all(new Writers(1 - Math.min(1, Math.max(0, updatedByPuts)), false));
-    ways.putAll(addedUp());
-    return ways;
+    Map<KeySet, WriteMix> classification =
+        all(new WriteMix(1 - Math.min(1, Math.max(0, updatedByPuts)), false));
+    classification.putAll(bestMatch());
+    return classification;
   }
 
   private double sum(ToDoubleFunction<KeySet> figure) {
     return sets.stream().mapToDouble(figure).sum();
   }
 
-  private Map<KeySet, Writers> all(Writers writers) {
-    Map<KeySet, Writers> ways = new HashMap<>();
-    sets.forEach(set -> ways.put(set, writers));
-    return ways;
+  private Map<KeySet, WriteMix> all(WriteMix writers) {
+    Map<KeySet, WriteMix> classification = new HashMap<>();
+    sets.forEach(set -> classification.put(set, writers));
+    return classification;
   }
 
   /** The classification of the largest sets that best matches the put count; empty if none does. */
-  private Map<KeySet, Writers> addedUp() {
+  private Map<KeySet, WriteMix> bestMatch() {
     List<KeySet> largest =
         sets.stream()
             .sorted(Comparator.comparingLong(KeySet::written).reversed())
-            .limit(TRIED)
+            .limit(MAX_SEARCHED_SETS)
             .toList();
-    Map<KeySet, Writers> best = new HashMap<>();
-    double off = FEW + TOLERANCE * sum(KeySet::written);
-    for (int code = 0; code < Math.pow(Way.values().length, largest.size()); code++) {
-      Map<KeySet, Writers> ways = new HashMap<>();
+    Map<KeySet, WriteMix> best = new HashMap<>();
+    double off = ABSOLUTE_SLACK + TOLERANCE * sum(KeySet::written);
+    for (int code = 0; code < Math.pow(Strategy.values().length, largest.size()); code++) {
+      Map<KeySet, WriteMix> classification = new HashMap<>();
       double sum = 0;
       int rest = code;
       for (KeySet set : largest) {
-        Way way = Way.values()[rest % Way.values().length];
-        rest /= Way.values().length;
-        sum += way.puts(set);
-        ways.put(set, way.writers());
+        Strategy strategy = Strategy.values()[rest % Strategy.values().length];
+        rest /= Strategy.values().length;
+        sum += strategy.puts(set);
+        classification.put(set, strategy.writers());
       }
       if (Math.abs(sum - puts) < off) {
         off = Math.abs(sum - puts);
-        best = ways;
+        best = classification;
       }
     }
     return best;

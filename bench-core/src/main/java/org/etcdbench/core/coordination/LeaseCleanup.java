@@ -11,16 +11,16 @@ import org.etcdbench.core.time.Time;
  * Waits for lease revocations, even when interrupted. The total wait is bounded, because leases
  * expire anyway.
  */
-final class Farewell {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+final class LeaseCleanup {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** The shorter timeout that applies after an interrupt. */
-  private static final Duration HURRY = Duration.ofSeconds(5);
+  private static final Duration INTERRUPTED_TIMEOUT = Duration.ofSeconds(5);
 
   private final Time time;
-  private long leftNs = PATIENCE.toNanos();
+  private long leftNs = TIMEOUT.toNanos();
 
-  Farewell(Time time) {
+  LeaseCleanup(Time time) {
     this.time = time;
   }
 
@@ -34,7 +34,7 @@ final class Farewell {
         waits = false;
       } catch (InterruptedException e) {
         interrupted = true;
-        leftNs = Math.min(leftNs, HURRY.toNanos());
+        leftNs = Math.min(leftNs, INTERRUPTED_TIMEOUT.toNanos());
       } catch (ExecutionException | TimeoutException e) {
         waits = false;
       } finally {

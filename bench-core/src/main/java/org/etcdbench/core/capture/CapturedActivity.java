@@ -18,24 +18,24 @@ import org.jspecify.annotations.Nullable;
  * @param callsOrNull null if no member reported metrics
  * @param remarks one sentence for each gap or deviation from the settings
  */
-record Seen(
+record CapturedActivity(
     String cluster,
     String place,
     Instant from,
     Duration length,
     List<KeySet> sets,
-    @Nullable Writes writesOrNull,
+    @Nullable WriteTotals writesOrNull,
     @Nullable ClientCalls callsOrNull,
     List<String> remarks,
     boolean interrupted) {
 
-  Seen {
+  CapturedActivity {
     sets = List.copyOf(sets);
     remarks = List.copyOf(remarks);
   }
 
   /** Totals of all changes; empty if writes could not be watched. */
-  Optional<Writes> writes() {
+  Optional<WriteTotals> writes() {
     return Optional.ofNullable(writesOrNull);
   }
 

@@ -14,7 +14,7 @@ import org.etcdbench.core.time.Time;
 /** A pool of leases for the clients of one connection. Thread-safe. */
 // Revocations and background renewals are best effort.
 @SuppressWarnings("FutureReturnValueIgnored")
-final class Sessions {
+final class LeasePool {
   private final Coordinator coordinator;
   private final Time time;
   private final long ttlSeconds;
@@ -23,7 +23,7 @@ final class Sessions {
   /** The time of the last grant or renewal, by lease ID. */
   private final Map<Long, Long> renewedNs = new HashMap<>();
 
-  Sessions(Coordinator coordinator, Time time, long ttlSeconds) {
+  LeasePool(Coordinator coordinator, Time time, long ttlSeconds) {
     this.coordinator = coordinator;
     this.time = time;
     this.ttlSeconds = ttlSeconds;
@@ -35,7 +35,7 @@ final class Sessions {
         .grant(ttlSeconds)
         .thenAccept(
             lease -> {
-              giveBack(granted(lease), true);
+              release(granted(lease), true);
               if (lease.ttlSeconds() != ttlSeconds) {
                 throw new IllegalStateException(
                     "the cluster's minimum lease TTL is "
@@ -52,8 +52,7 @@ final class Sessions {
     return take()
         .thenCompose(
             lease ->
-                work.apply(lease)
-                    .whenComplete((done, failure) -> giveBack(lease, failure == null)));
+                work.apply(lease).whenComplete((done, failure) -> release(lease, failure == null)));
   }
 
   private CompletableFuture<Long> take() {
@@ -72,7 +71,7 @@ final class Sessions {
   }
 
   /** Returns a lease to the pool, or revokes it after a failure to remove any leftover keys. */
-  private void giveBack(long lease, boolean good) {
+  private void release(long lease, boolean good) {
     synchronized (this) {
       if (good) {
         free.push(lease);

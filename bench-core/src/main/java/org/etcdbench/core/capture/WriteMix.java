@@ -6,8 +6,8 @@ package org.etcdbench.core.capture;
  * @param txnShare the share of updates that are transactions, 0..1; the others are puts
  * @param createByTxn whether they create keys in transactions too, as Kubernetes does
  */
-record Writers(double txnShare, boolean createByTxn) {
-  static final Writers PUT = new Writers(0, false);
+record WriteMix(double txnShare, boolean createByTxn) {
+  static final WriteMix PUT = new WriteMix(0, false);
 
-  static final Writers TXN = new Writers(1, true);
+  static final WriteMix TXN = new WriteMix(1, true);
 }

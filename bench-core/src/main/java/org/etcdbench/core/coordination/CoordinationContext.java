@@ -9,16 +9,16 @@ import org.etcdbench.core.time.Time;
  * @param ttl the lease TTL, in whole seconds
  * @param membersGoOn whether the cluster outlives the load, so that leases must be revoked
  */
-record Terms(
+record CoordinationContext(
     Duration ttl,
     boolean membersGoOn,
-    Turns turns,
+    LockContention contention,
     BrokenPromises broken,
-    Farewell farewell,
+    LeaseCleanup cleanup,
     Time time) {
 
-  Terms(Duration ttl, boolean membersGoOn, BrokenPromises broken, Time time) {
-    this(ttl, membersGoOn, new Turns(time, broken), broken, new Farewell(time), time);
+  CoordinationContext(Duration ttl, boolean membersGoOn, BrokenPromises broken, Time time) {
+    this(ttl, membersGoOn, new LockContention(time, broken), broken, new LeaseCleanup(time), time);
   }
 
   long ttlSeconds() {

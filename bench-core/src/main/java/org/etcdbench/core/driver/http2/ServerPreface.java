@@ -6,13 +6,13 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.nio.charset.StandardCharsets;
 
 /** The first bytes of a server: a SETTINGS frame, if it speaks HTTP/2 (RFC 9113 §3.4). */
-final class Greeting {
+final class ServerPreface {
   private static final int MAX_SHOWN_TEXT = 120;
   private static final int MAX_SHOWN_BYTES = 16;
   private static final int TLS_ALERT = 0x15;
   private static final int TLS_MAJOR_VERSION = 3;
 
-  private Greeting() {}
+  private ServerPreface() {}
 
   /** Whether the input starts with a SETTINGS frame. Requires a complete frame header. */
   static boolean isSettings(ByteBuf in) {
@@ -23,7 +23,7 @@ final class Greeting {
   }
 
   /** Describes the likely protocol of a server that did not start with SETTINGS. */
-  static String complaint(ByteBuf in) {
+  static String describeMismatch(ByteBuf in) {
     int at = in.readerIndex();
     if (in.readableBytes() >= 2
         && in.getByte(at) == TLS_ALERT

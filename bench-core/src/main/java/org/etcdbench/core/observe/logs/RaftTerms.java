@@ -4,7 +4,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Counts raft terms that had a leader, deduplicated across the members' logs. */
-final class Terms {
+final class RaftTerms {
   /** Older terms beyond this limit are evicted, and may be counted twice. */
   private static final int MAX_TERMS = 100_000;
 

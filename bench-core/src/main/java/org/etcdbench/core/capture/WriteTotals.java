@@ -8,4 +8,4 @@ package org.etcdbench.core.capture;
  * @param sentBytes the total size of the watch responses
  * @param answers the number of watch responses
  */
-record Writes(long revisions, long busiestSecond, long sentBytes, long answers) {}
+record WriteTotals(long revisions, long busiestSecond, long sentBytes, long answers) {}

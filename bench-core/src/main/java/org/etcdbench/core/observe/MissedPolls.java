@@ -8,10 +8,10 @@ import java.util.Map;
 import org.etcdbench.core.result.MemberStatus;
 
 /** Tracks the periods in which members did not respond. Thread-safe. */
-final class Silences {
+final class MissedPolls {
 
   /** An ongoing period without responses. */
-  private record Open(Instant from, int questions, String reason, int changesBefore) {}
+  private record Open(Instant from, int polls, String reason, int changesBefore) {}
 
   private final Map<String, Open> open = new HashMap<>();
   private final List<Silence> over = new ArrayList<>();
@@ -38,9 +38,9 @@ final class Silences {
     Open after =
         before == null
             ? new Open(asked, 1, reason, leaderChanges.size())
-            : new Open(before.from(), before.questions() + 1, reason, before.changesBefore());
+            : new Open(before.from(), before.polls() + 1, reason, before.changesBefore());
     open.put(status.name(), after);
-    return after.questions();
+    return after.polls();
   }
 
   private static Silence silence(

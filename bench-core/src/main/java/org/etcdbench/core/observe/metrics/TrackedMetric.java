@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param labels the labels that distinguish its series, sorted by name
  * @param zeros whether to keep series whose value is zero
  */
-record Tracked(String name, Kind kind, List<String> labels, boolean zeros) {
+record TrackedMetric(String name, Kind kind, List<String> labels, boolean zeros) {
 
   enum Kind {
     COUNTER,
