@@ -9,6 +9,7 @@ import java.util.OptionalDouble;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Operation;
 
 /** Describes captured activity, and whether each figure is measured or assumed. */
@@ -56,9 +57,9 @@ final class ActivityText {
         ? rate
         : rate
             + " ("
-            + Figures.bytes(Math.round(activity.perSec(sum(activity, KeySet::writtenBytes))))
+            + Units.bytes(Math.round(activity.perSec(sum(activity, KeySet::writtenBytes))))
             + "/s, up to "
-            + Figures.count(all.busiestSecond())
+            + Units.number(all.busiestSecond())
             + " writes in one second)";
   }
 
@@ -104,7 +105,7 @@ final class ActivityText {
     long watches = activity.calls().map(ClientCalls::watches).orElse(0L);
     double leases = activity.calls().map(ClientCalls::leasesPerSec).orElse(0.0);
     return Stream.of(
-            watches == 0 ? "" : Figures.count(watches) + (watches == 1 ? " watch" : " watches"),
+            watches == 0 ? "" : Units.number(watches) + (watches == 1 ? " watch" : " watches"),
             leases == 0 ? "" : Figures.rate(leases) + " new leases/s")
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(", "));
@@ -117,7 +118,7 @@ final class ActivityText {
     return Figures.rate(calls.rangesPerSec())
         + " reads/s"
         + (answer.isPresent()
-            ? ", mean response size " + Figures.bytes(Math.round(answer.getAsDouble()))
+            ? ", mean response size " + Units.bytes(Math.round(answer.getAsDouble()))
             : "")
         + " (measured); the keys read and the number of keys per read are assumed";
   }

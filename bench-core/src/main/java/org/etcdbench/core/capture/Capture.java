@@ -11,6 +11,7 @@ import org.etcdbench.core.cluster.MemberAddress;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.reading.MemberData;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.time.Time;
 
@@ -95,7 +96,7 @@ public final class Capture {
             key -> {
               sets.of(key).addKey(key);
               if (keys.incrementAndGet() % REPORT_KEYS == 0) {
-                progress.accept(Figures.count(keys.get()) + " keys read");
+                progress.accept(Units.number(keys.get()) + " keys read");
               }
             });
     List<String> remarks = new ArrayList<>();

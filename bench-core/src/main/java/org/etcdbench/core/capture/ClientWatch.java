@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.reading.DataWatch;
 import org.etcdbench.core.cluster.reading.MemberData;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.time.Time;
@@ -110,8 +111,7 @@ final class ClientWatch {
     } else if (ended.isPresent()) {
       remarks.add("The watch on writes ended" + after + ": " + ended.get());
     } else if (bytes >= maxBytes) {
-      remarks.add(
-          "Reached the size limit" + after + ": clients had written " + Figures.bytes(bytes));
+      remarks.add("Reached the size limit" + after + ": clients had written " + Units.bytes(bytes));
     } else {
       report(length, bytes);
       return length.compareTo(limit) < 0;
@@ -127,7 +127,7 @@ final class ClientWatch {
               + " of "
               + limit.toSeconds()
               + " s, "
-              + Figures.bytes(bytes)
+              + Units.bytes(bytes)
               + " written");
     }
   }

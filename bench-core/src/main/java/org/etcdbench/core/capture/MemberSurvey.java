@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.MemberEntry;
 
@@ -112,7 +113,7 @@ record MemberSurvey(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
 
   /** Describes the cluster size and etcd versions. */
   String text() {
-    int members = size();
+
     String versions =
         statuses.stream()
             .filter(MemberStatus::answered)
@@ -120,7 +121,7 @@ record MemberSurvey(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
             .distinct()
             .sorted()
             .collect(Collectors.joining(" and "));
-    return members + (members == 1 ? " member" : " members") + " running etcd " + versions;
+    return Units.count(size(), "member") + " running etcd " + versions;
   }
 
   /** Describes member errors, unresponsive members and members that were not specified. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 
 /** Describes key sets, and whether each figure is measured, sampled or assumed. */
 final class SetText {
@@ -39,7 +40,7 @@ final class SetText {
   }
 
   static String keys(long count) {
-    return Figures.count(count) + (count == 1 ? " key" : " keys");
+    return Units.number(count) + (count == 1 ? " key" : " keys");
   }
 
   /** Describes a set's value sizes. */
@@ -48,9 +49,9 @@ final class SetText {
     if (set.written() > 0) {
       known.add(
           "mean "
-              + Figures.count(Math.round((double) set.writtenBytes() / set.written()))
+              + Units.number(Math.round((double) set.writtenBytes() / set.written()))
               + " ("
-              + Figures.count(set.written())
+              + Units.number(set.written())
               + " writes, measured)");
     }
     set.sampled()
@@ -58,11 +59,11 @@ final class SetText {
             sizes ->
                 known.add(
                     "median "
-                        + Figures.count(sizes.median())
+                        + Units.number(sizes.median())
                         + ", p90 "
-                        + Figures.count(sizes.p90())
+                        + Units.number(sizes.p90())
                         + ", largest "
-                        + Figures.count(sizes.largest())
+                        + Units.number(sizes.largest())
                         + " ("
                         + keys(sizes.count())
                         + ", sampled)"));
@@ -79,7 +80,7 @@ final class SetText {
         .limit(MAX_IDLE)
         .map(
             set ->
-                set.path() + " (" + keys(set.keys()) + ", about " + Figures.bytes(bytes(set)) + ")")
+                set.path() + " (" + keys(set.keys()) + ", about " + Units.bytes(bytes(set)) + ")")
         .collect(Collectors.joining(", ", "", more));
   }
 
@@ -87,7 +88,7 @@ final class SetText {
   static List<String> table(CapturedActivity activity) {
     List<String> lines = new ArrayList<>();
     for (KeySet set : bySize(activity)) {
-      lines.add(line(Figures.count(set.keys()), Figures.bytes(bytes(set)), set.path()));
+      lines.add(line(Units.number(set.keys()), Units.bytes(bytes(set)), set.path()));
     }
     if (!lines.isEmpty()) {
       lines.add(0, line("keys", "bytes", "prefix"));

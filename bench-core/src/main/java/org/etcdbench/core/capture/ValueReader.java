@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.reading.MemberData;
+import org.etcdbench.core.internal.Units;
 
 /** Samples the value sizes of each key set. */
 final class ValueReader {
@@ -27,7 +28,7 @@ final class ValueReader {
           if (bytes >= maxBytes) {
             return Optional.of(
                 "Sampled fewer values than planned: reached the size limit after "
-                    + Figures.bytes(bytes));
+                    + Units.bytes(bytes));
           }
           try {
             List<Integer> sizes =

@@ -1,5 +1,6 @@
 package org.etcdbench.core.load;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import org.etcdbench.core.time.Time;
 
@@ -38,16 +39,6 @@ final class Collector {
   /** Stops the collector and waits for its thread to exit. */
   void close() {
     thread.interrupt();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Uninterruptibles.joinUninterruptibly(thread);
   }
 }

@@ -72,21 +72,8 @@ final class OpenLoop implements WindowedLoop {
    *
    * @param spans the windows to measure: ordered, disjoint and starting at 0
    * @param maxInFlight at least one per connection
+   * @param watch observes the load and may stop it, which drops unsent requests
    */
-  OpenLoop(
-      Time time,
-      Workload workload,
-      RequestNumbers numbers,
-      List<Connection> connections,
-      Schedule schedule,
-      List<OpenWindow.Span> spans,
-      int maxInFlight,
-      Limits limits) {
-    this(
-        time, workload, numbers, connections, schedule, spans, maxInFlight, limits, LoadWatch.NONE);
-  }
-
-  /** Creates a load that {@code watch} observes and may stop, which drops unsent requests. */
   OpenLoop(
       Time time,
       Workload workload,

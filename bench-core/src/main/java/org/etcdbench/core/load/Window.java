@@ -24,14 +24,10 @@ final class Window {
   private volatile long closedNs = UNSET;
   private volatile boolean cutOff;
 
-  Window(int clients, IterationLength length) {
-    this(clients, length, Duration.ZERO);
-  }
-
   /**
-   * Creates a window that suits throttled members, which complete requests in bursts. It opens and
-   * closes on whole rounds of requests, because cutting a burst would omit the other clients'
-   * waiting time.
+   * Creates a window. Throttled members complete requests in bursts, so with a settling time the
+   * window opens and closes on whole rounds of requests, because cutting a burst would omit the
+   * other clients' waiting time.
    *
    * @param settling time for queues to form before a timed window opens; zero for an ordinary
    *     window

@@ -46,7 +46,7 @@ class ClosedLoopTest {
             RequestNumbers.inBlocks(),
             driver.connections(2, new Endpoint("m1", URI.create("http://localhost:1"))),
             CLIENTS,
-            new Window(CLIENTS, length),
+            new Window(CLIENTS, length, Duration.ZERO),
             new Limits(TIMEOUT, Duration.ofSeconds(10), clusterStop))
         .run()
         .get(0);

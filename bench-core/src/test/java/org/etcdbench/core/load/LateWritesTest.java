@@ -49,7 +49,7 @@ class LateWritesTest {
         RequestNumbers.inBlocks(),
         connections,
         1,
-        new Window(1, new IterationLength.Time(LENGTH)),
+        new Window(1, new IterationLength.Time(LENGTH), Duration.ZERO),
         limits);
   }
 
@@ -63,7 +63,8 @@ class LateWritesTest {
         Schedule.of(load, 1),
         List.of(new OpenWindow.Span(0, LENGTH.toNanos())),
         load.maxInFlight(),
-        limits);
+        limits,
+        LoadWatch.NONE);
   }
 
   private FakeDriver endingWith(Outcome outcome) {

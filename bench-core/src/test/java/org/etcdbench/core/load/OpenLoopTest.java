@@ -69,7 +69,8 @@ class OpenLoopTest {
             Schedule.of(new OpenLoad(CONNS, rate, arrival, maxInFlight), 7),
             spans,
             maxInFlight,
-            new Limits(TIMEOUT, Duration.ofMinutes(1), clusterStop))
+            new Limits(TIMEOUT, Duration.ofMinutes(1), clusterStop),
+            LoadWatch.NONE)
         .run();
   }
 

@@ -70,6 +70,7 @@ record StalledServer(int perSec, Duration length, Duration from, Duration stall,
         Schedule.of(load, 1),
         List.of(new OpenWindow.Span(0, during.toNanos())),
         maxInFlight,
-        new Limits(TIMEOUT, Duration.ofMinutes(5), Optional::empty));
+        new Limits(TIMEOUT, Duration.ofMinutes(5), Optional::empty),
+        LoadWatch.NONE);
   }
 }

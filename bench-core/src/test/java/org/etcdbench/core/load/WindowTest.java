@@ -21,11 +21,11 @@ class WindowTest {
   private static final long START_NS = new ManualTime().nanoTime() + 999_999_500;
 
   private static Window byNumber(int clients, long count) {
-    return new Window(clients, new IterationLength.Requests(count));
+    return new Window(clients, new IterationLength.Requests(count), Duration.ZERO);
   }
 
   private static Window byTime(int clients) {
-    return new Window(clients, new IterationLength.Time(Duration.ofMillis(10)));
+    return new Window(clients, new IterationLength.Time(Duration.ofMillis(10)), Duration.ZERO);
   }
 
   /** Completes requests 100 ns apart, and returns whether each was counted. */

@@ -17,6 +17,7 @@ import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
@@ -123,11 +124,10 @@ public final class LatencyProbe implements AutoCloseable {
         : Optional.of(
             String.format(
                 Locale.ROOT,
-                "probe latency under load: median %.1f ms, max %.1f ms (%d %s)",
+                "probe latency under load: median %.1f ms, max %.1f ms (%s)",
                 tookNs[(tookNs.length - 1) / 2] / NS_PER_MS,
                 tookNs[tookNs.length - 1] / NS_PER_MS,
-                tookNs.length,
-                tookNs.length == 1 ? "read" : "reads"));
+                Units.count(tookNs.length, "read")));
   }
 
   /** Reports the first exceeded limit, and returns whether there was one. */
