@@ -90,9 +90,8 @@ class DisturbTextTest {
     DisturbAnswer answer = DisturbAnswer.of(result(CLEAN, killed())).orElseThrow();
 
     assertThat(List.of(true, false))
-        .map(
-            repeatable ->
-                ((Block.Answer) DisturbView.of(answer, repeatable).summary().get(0)).word())
+        .map(repeatable -> (Block.Fitted) DisturbView.of(answer, repeatable).summary().get(0))
+        .map(summary -> ((Block.Answer) summary.full().get(0)).word())
         .containsExactly("PRELIMINARY", "RESULT");
   }
 

@@ -39,14 +39,16 @@ public final class DisturbView {
 
   /** Builds the document. An observation of an existing cluster is not {@code repeatable}. */
   public static Document of(DisturbAnswer answer, boolean repeatable) {
-    Block status = status(answer.standing(), answer.sentences(), answer.runs(), repeatable);
+    Block.Answer status = status(answer.standing(), answer.sentences(), answer.runs(), repeatable);
     return answer.steps().isEmpty()
         ? Document.of(answer.title(), List.of(status))
-        : Document.of(answer.title(), List.of(status, new DisturbView(answer).impact()))
+        : Document.of(
+                answer.title(),
+                List.of(new DisturbView(answer).summary(status, answer.sentences())))
             .plus(() -> List.of(details(answer)));
   }
 
-  static Block status(
+  static Block.Answer status(
       DisturbAnswer.Standing standing, List<String> sentences, int runs, boolean repeatable) {
     if (standing == DisturbAnswer.Standing.RESULT && repeatable && runs < Block.Answer.MIN_RUNS) {
       String reason =
@@ -81,20 +83,23 @@ public final class DisturbView {
     return new Section("steps", "Impact of each event", "", true, blocks);
   }
 
-  private Block impact() {
+  /** A summary that is too long first drops the reason for its status, and then minor events. */
+  private Block summary(Block.Answer status, List<String> sentences) {
+    Block brief = Block.Answer.of(status.tone(), status.word(), sentences, "");
     int most = Math.min(events.size(), MAX_ROWS);
     return new Block.Fitted(
-        table(events, rows.legend(events).orElse("")),
-        Math.max(1, most - MIN_ROWS + 1),
-        omitted -> {
-          List<DisturbedEvent> shown = worst(most - omitted);
-          return table(shown, String.join(" ", notes(shown)));
+        List.of(status, table(events, rows.legend(events).orElse(""))),
+        2 + Math.max(0, most - MIN_ROWS),
+        variant -> {
+          List<DisturbedEvent> shown = worst(most - Math.max(0, variant - 1));
+          return List.of(
+              variant == 0 ? status : brief, table(shown, String.join(" ", notes(shown))));
         });
   }
 
-  private List<Block> table(List<DisturbedEvent> shown, String note) {
+  private Table table(List<DisturbedEvent> shown, String note) {
     List<List<String>> lines = shown.stream().flatMap(event -> rows.lines(event).stream()).toList();
-    return List.of(Table.of("", note, rows.headers(), rows.eventColumn() + 1, lines));
+    return Table.of("", note, rows.headers(), rows.eventColumn() + 1, lines);
   }
 
   /**
@@ -194,7 +199,7 @@ public final class DisturbView {
     notes.add(
         shown.size() < events.size()
             ? Block.Fitted.omitted(events.size() - shown.size(), "event")
-            : "The full report (--full) has all figures.");
+            : "See --full for all figures.");
     return notes;
   }
 }
