@@ -32,6 +32,10 @@ public final class Units {
     return String.format(Locale.ROOT, few ? "%.1f" : "%,.0f", value);
   }
 
+  public static String number(long count) {
+    return number((double) count);
+  }
+
   /** Milliseconds without the unit: {@code 0.52}, {@code 13.6}, {@code 128}, {@code 1,204}. */
   public static String ms(double ms) {
     if (!Double.isFinite(ms)) {
@@ -93,14 +97,17 @@ public final class Units {
       return bytes + " B";
     }
     if (size < BYTES_PER_MIB) {
-      return tenths(bytes / BYTES_PER_KIB) + " KiB";
+      return fixed(bytes / BYTES_PER_KIB, 1) + " KiB";
     }
     return size < BYTES_PER_GIB
-        ? tenths(bytes / BYTES_PER_MIB) + " MiB"
-        : tenths(bytes / BYTES_PER_GIB) + " GiB";
+        ? fixed(bytes / BYTES_PER_MIB, 1) + " MiB"
+        : fixed(bytes / BYTES_PER_GIB, 1) + " GiB";
   }
 
-  private static String tenths(double value) {
-    return fixed(value, 1);
+  /**
+   * Converts sizes in the syntax of profiles and ids, such as {@code 300MiB}, to {@code 300 MiB}.
+   */
+  public static String spaced(String sizes) {
+    return sizes.replaceAll("(?<=\\d)(?=([KMG]i)?B\\b)", " ");
   }
 }
