@@ -73,7 +73,10 @@ final class ComparisonSection {
         row -> row.hasData() ? Units.fixed(row.measured().errors(), 0) : "");
     table.texts(Head.figures("runs").asOptional(), row -> "" + row.result().runCount());
     table.texts(Head.text("bottleneck").asOptional(), ComparisonSection::bottleneck);
-    table.cells(Head.text("verdict"), ComparisonSection::verdict);
+    table.column(
+        Head.text("verdict"),
+        ComparisonSection::verdict,
+        pair -> Cell.of(pair.valid() ? "" : "(not compared)"));
     List<String> values = context.comparison().values();
     String baseline = (values.size() == 1 ? "only " : "baseline: ") + values.get(0);
     return table.build(

@@ -33,13 +33,16 @@ final class RowTable {
 
   /** Adds a column with a value for each row and a change for each pair. */
   RowTable compared(Head head, Function<Row, String> text, Function<Pair, Cell> change) {
-    columns.add(new Column(head, row -> Cell.of(text.apply(row)), change));
+    return column(head, row -> Cell.of(text.apply(row)), change);
+  }
+
+  RowTable column(Head head, Function<Row, Cell> cell, Function<Pair, Cell> change) {
+    columns.add(new Column(head, cell, change));
     return this;
   }
 
   RowTable cells(Head head, Function<Row, Cell> cell) {
-    columns.add(new Column(head, cell, pair -> Cell.EMPTY));
-    return this;
+    return column(head, cell, pair -> Cell.EMPTY);
   }
 
   RowTable texts(Head head, Function<Row, String> text) {

@@ -70,7 +70,7 @@ class ComparisonSectionTest {
     String table = table(ScenarioKey.MEMBERS, result);
 
     assertThat(table).containsPattern("(?m)^7 +no data$");
-    assertThat(table).doesNotContain("7 vs 3");
+    assertThat(table).containsPattern("(?m)^7 vs 3 +\\(not compared\\)$");
   }
 
   @Test
@@ -90,7 +90,7 @@ class ComparisonSectionTest {
 
     assertThat(table).containsPattern("(?m)^7 +\\d+ .*  LEADER_CHANGED \\+ ERRORS$");
 
-    assertThat(table).doesNotContain("7 vs 3");
+    assertThat(table).containsPattern("(?m)^7 vs 3 +\\(not compared\\)$");
   }
 
   @Test
