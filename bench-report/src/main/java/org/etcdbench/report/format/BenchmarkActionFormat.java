@@ -19,7 +19,7 @@ import org.etcdbench.report.text.BenchmarkActionFile;
  * <p>Invalid rows are omitted, because the action would use them as a baseline. Error counts are
  * omitted, because the action compares ratios and would alert on the first error.
  */
-final class BenchmarkActionFormat implements ReportFormat {
+final class BenchmarkActionFormat {
   private static final List<Metric> METRICS =
       List.of(Metrics.QPS, Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.LATENCY_P99);
 
@@ -30,36 +30,10 @@ final class BenchmarkActionFormat implements ReportFormat {
   private static final int MS_DIGITS = 3;
   private static final double TEN = 10;
 
-  private final String name;
-  private final Metric.Better better;
+  private BenchmarkActionFormat() {}
 
-  private BenchmarkActionFormat(String name, Metric.Better better) {
-    this.name = name;
-    this.better = better;
-  }
-
-  /** The format for the action's {@code customBiggerIsBetter} tool. */
-  static ReportFormat bigger() {
-    return new BenchmarkActionFormat("benchmark-action-bigger", Metric.Better.HIGHER);
-  }
-
-  /** The format for the action's {@code customSmallerIsBetter} tool. */
-  static ReportFormat smaller() {
-    return new BenchmarkActionFormat("benchmark-action-smaller", Metric.Better.LOWER);
-  }
-
-  @Override
-  public String name() {
-    return name;
-  }
-
-  @Override
-  public String fileName() {
-    return name + ".json";
-  }
-
-  @Override
-  public void write(BenchResult result, Appendable out) throws IOException {
+  /** Writes the metrics that improve in the given direction. */
+  static void write(BenchResult result, Metric.Better better, Appendable out) throws IOException {
     RowLabels labels = RowLabels.ofAllKeys();
     List<BenchmarkActionFile.Entry> entries = new ArrayList<>();
     for (ScenarioResult row : result.scenarios()) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 
@@ -16,6 +17,23 @@ public final class ComparisonJson {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", JsonFormat.VERSION);
     results.stream().map(BenchResult::id).forEach(object.putArray("results")::add);
+    JsonFormat.write(object, comparison, out);
+  }
+
+  /** Writes {@code comparison.json}, which compares the rows of a result by the default key. */
+  static void write(BenchResult result, Appendable out) throws IOException {
+    Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    object.put("format_version", JsonFormat.VERSION);
+    object.put("id", result.id());
+    object.put("status", result.status().name().toLowerCase(Locale.ROOT));
+    object.put("valid", result.valid());
+    object.put("started_at", result.startedAt().toString());
+    object.put("ended_at", result.endedAt().toString());
+    object.put("profile", result.profile().name());
+    object.put("tool_version", result.environment().toolVersion());
+    object.put("etcd_version", result.environment().etcdVersion());
+    StorageJson.put(object, result);
     JsonFormat.write(object, comparison, out);
   }
 }

@@ -23,7 +23,7 @@ import org.etcdbench.report.text.SpreadsheetText;
  * Latency is response time. A cell is empty if the value does not apply, is unknown, or is based on
  * too few requests.
  */
-final class CsvFormat implements ReportFormat {
+final class CsvFormat {
   private static final List<Column> COLUMNS =
       List.of(
           key("members", ScenarioKey.MEMBERS),
@@ -77,18 +77,9 @@ final class CsvFormat implements ReportFormat {
           .build()
           .writer(CsvSchema.emptySchema().withLineSeparator("\n"));
 
-  @Override
-  public String name() {
-    return "csv";
-  }
+  private CsvFormat() {}
 
-  @Override
-  public String fileName() {
-    return "results.csv";
-  }
-
-  @Override
-  public void write(BenchResult result, Appendable out) throws IOException {
+  static void write(BenchResult result, Appendable out) throws IOException {
     List<List<String>> lines = new ArrayList<>();
     lines.add(COLUMNS.stream().map(Column::name).toList());
     for (ScenarioResult row : result.scenarios()) {

@@ -26,26 +26,13 @@ import org.etcdbench.report.text.JUnitXml;
  * complete, and each scenario has a case that fails if it is invalid. Performance is not judged.
  * Case names are stable across results.
  */
-final class JUnitFormat implements ReportFormat {
+final class JUnitFormat {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
 
-  @Override
-  public String name() {
-    return "junit";
-  }
+  private JUnitFormat() {}
 
-  @Override
-  public String fileName() {
-    return "junit.xml";
-  }
+  static void write(BenchResult result, Appendable out) throws IOException {
 
-  @Override
-  public void write(BenchResult result, Appendable out) throws IOException {
-    if (!result.searches().isEmpty()) {
-      // the rows of a capacity search are trials, and some overload the cluster on purpose
-      CapacityJUnit.write(result, out);
-      return;
-    }
     String profile = result.profile().name();
     String className = "etcd-bench." + NOT_IN_CLASSES.matcher(profile).replaceAll("_");
     RowLabels shortLabels = RowLabels.of(result.scenarios(), Set.of());

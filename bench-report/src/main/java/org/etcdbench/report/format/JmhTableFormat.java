@@ -14,23 +14,16 @@ import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
 /** JMH's text table. It has no validity column, so validity follows in comment lines. */
-final class JmhTableFormat implements ReportFormat {
-  @Override
-  public String name() {
-    return "jmh-table";
-  }
+final class JmhTableFormat {
+  private static final int COMMENT_WIDTH = 78;
 
-  @Override
-  public String fileName() {
-    return "jmh.txt";
-  }
+  private JmhTableFormat() {}
 
-  @Override
-  public void write(BenchResult result, Appendable out) throws IOException {
+  static void write(BenchResult result, Appendable out) throws IOException {
     JmhTable.writeWithLatency(result, out);
     out.append('\n');
     for (String note : notes(Summary.of(result))) {
-      for (String line : Wrap.at(Tint.plain(note), TextSummary.USUAL_WIDTH - 2)) {
+      for (String line : Wrap.at(Tint.plain(note), COMMENT_WIDTH)) {
         out.append("# ").append(line).append('\n');
       }
     }

@@ -1,7 +1,6 @@
 package org.etcdbench.report.format;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
@@ -28,44 +26,18 @@ import org.etcdbench.report.table.RowGroup;
 import org.etcdbench.report.text.JsonText;
 
 /**
- * Writes {@code comparison.json}, which compares rows by the default key. Field names match the
- * columns of {@code results.csv}. Figures are not rounded, and missing values are null.
+ * Writes the rows of {@code comparison.json}. Field names match the columns of {@code results.csv}.
+ * Figures are not rounded, and missing values are null.
  */
-final class JsonFormat implements ReportFormat {
+final class JsonFormat {
 
   /** Incremented on incompatible format changes. */
   static final int VERSION = 1;
 
-  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
   private static final Pattern DECIMAL = Pattern.compile("\\d{1,18}\\.\\d{1,18}");
 
-  @Override
-  public String name() {
-    return "json";
-  }
-
-  @Override
-  public String fileName() {
-    return "comparison.json";
-  }
-
-  @Override
-  public void write(BenchResult result, Appendable out) throws IOException {
-    Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
-    ObjectNode object = NODES.objectNode();
-    object.put("format_version", VERSION);
-    object.put("id", result.id());
-    object.put("status", lower(result.status()));
-    object.put("valid", result.valid());
-    object.put("started_at", result.startedAt().toString());
-    object.put("ended_at", result.endedAt().toString());
-    object.put("profile", result.profile().name());
-    object.put("tool_version", result.environment().toolVersion());
-    object.put("etcd_version", result.environment().etcdVersion());
-    StorageJson.put(object, result);
-    write(object, comparison, out);
-  }
+  private JsonFormat() {}
 
   /** Adds the comparison to {@code object}, then writes the object. */
   static void write(ObjectNode object, Comparison comparison, Appendable out) throws IOException {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSummary;
@@ -16,6 +18,7 @@ import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendPoint;
 import org.etcdbench.report.trend.TrendSeries;
+import org.etcdbench.report.trend.TrendSettings;
 
 /**
  * Exports a trend for Apache Otava: a CSV file with one line per result and one column per series,
@@ -50,6 +53,15 @@ public final class OtavaFiles {
     for (ResultSummary result : trend.results()) {
       addLine(result, values);
     }
+  }
+
+  /** Exports one result. An incomplete one gets no line, which Otava would take for a change. */
+  static void write(BenchResult result, Appendable out) throws IOException {
+    List<ResultSummary> complete =
+        result.status() == Status.COMPLETE && !result.scenarios().isEmpty()
+            ? List.of(ResultSummary.of(result))
+            : List.of();
+    new OtavaFiles(Trend.of(complete, TrendSettings.defaults())).writeCsv(out);
   }
 
   /** The test bed of the series with the most recent point. */

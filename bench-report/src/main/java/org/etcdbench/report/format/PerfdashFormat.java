@@ -26,7 +26,7 @@ import org.etcdbench.report.text.JsonText;
  * item that lacks a label of another item. Invalid rows and percentiles from too few requests are
  * omitted.
  */
-final class PerfdashFormat implements ReportFormat {
+final class PerfdashFormat {
   private static final double DIGITS = 1e4;
 
   private static final Map<String, Metric> PERCENTILES = percentiles();
@@ -39,19 +39,9 @@ final class PerfdashFormat implements ReportFormat {
     return percentiles;
   }
 
-  @Override
-  public String name() {
-    return "perfdash";
-  }
+  private PerfdashFormat() {}
 
-  /** Uses the same prefix as etcd's files, because perfdash finds files by prefix. */
-  @Override
-  public String fileName() {
-    return "EtcdAPI_benchmark_etcd-bench.json";
-  }
-
-  @Override
-  public void write(BenchResult result, Appendable out) throws IOException {
+  static void write(BenchResult result, Appendable out) throws IOException {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("version", "v1");
     ArrayNode items = object.putArray("dataItems");

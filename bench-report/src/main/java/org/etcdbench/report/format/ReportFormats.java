@@ -1,12 +1,18 @@
 package org.etcdbench.report.format;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.format.jmh.JmhJson;
+import org.etcdbench.report.metric.Metric;
 
 /** Looks up report formats by name. */
 public final class ReportFormats {
   private static final List<ReportFormat> BENCHMARK_ACTION =
-      List.of(BenchmarkActionFormat.bigger(), BenchmarkActionFormat.smaller());
+      List.of(
+          benchmarkAction("benchmark-action-bigger", Metric.Better.HIGHER),
+          benchmarkAction("benchmark-action-smaller", Metric.Better.LOWER));
 
   private static final List<ReportFormat> ALL =
       Stream.concat(
@@ -15,20 +21,47 @@ public final class ReportFormats {
                   new TextFormat(),
                   new MarkdownFormat(),
                   new HtmlFormat(),
-                  new JmhFormat(),
-                  new JsonFormat(),
-                  new CsvFormat(),
-                  new JUnitFormat(),
-                  new PerfdashFormat(),
-                  new OtavaFormat(),
-                  new JmhTableFormat()),
+                  new Export("jmh", "jmh.json", JmhJson::write),
+                  new Export("json", "comparison.json", ComparisonJson::write),
+                  new Export("csv", "results.csv", CsvFormat::write),
+                  new Export("junit", "junit.xml", ReportFormats::writeJUnit),
+                  // perfdash finds files by the prefix that etcd uses
+                  new Export(
+                      "perfdash", "EtcdAPI_benchmark_etcd-bench.json", PerfdashFormat::write),
+                  new Export("otava", "otava.csv", OtavaFiles::write),
+                  new Export("jmh-table", "jmh.txt", JmhTableFormat::write)),
               BENCHMARK_ACTION.stream())
           .toList();
 
   /** An alias for both github-action-benchmark formats. */
   private static final String BOTH = "benchmark-action";
 
+  private interface ResultWriter {
+    void write(BenchResult result, Appendable out) throws IOException;
+  }
+
+  private record Export(String name, String fileName, ResultWriter writer) implements ReportFormat {
+    @Override
+    public void write(BenchResult result, Appendable out) throws IOException {
+      writer.write(result, out);
+    }
+  }
+
   private ReportFormats() {}
+
+  private static ReportFormat benchmarkAction(String name, Metric.Better better) {
+    return new Export(
+        name, name + ".json", (result, out) -> BenchmarkActionFormat.write(result, better, out));
+  }
+
+  private static void writeJUnit(BenchResult result, Appendable out) throws IOException {
+    if (result.searches().isEmpty()) {
+      JUnitFormat.write(result, out);
+    } else {
+      // the rows of a capacity search are trials, and some overload the cluster on purpose
+      CapacityJUnit.write(result, out);
+    }
+  }
 
   /** The names of all formats, starting with the summary. */
   public static List<String> names() {

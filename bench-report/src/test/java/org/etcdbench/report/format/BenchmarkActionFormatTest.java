@@ -34,7 +34,7 @@ class BenchmarkActionFormatTest {
 
   @Test
   void countsNoErrorsAsTheFirstOneWouldBeAnAlarm() throws IOException {
-    assertThat(names(BenchmarkActionFormat.smaller(), ResultSamples.twoSizes()))
+    assertThat(names(ReportFormats.byName("benchmark-action-smaller"), ResultSamples.twoSizes()))
         .hasSize(4 * 3)
         .allMatch(name -> name.contains(": latency."));
   }
@@ -49,7 +49,7 @@ class BenchmarkActionFormatTest {
       runs.add(samples.run(range, runs.size() + 1, meanMs, 0));
     }
     BenchResult result = samples.row(range, runs).build();
-    JsonNode qps = entries(BenchmarkActionFormat.bigger(), result).get(0);
+    JsonNode qps = entries(ReportFormats.byName("benchmark-action-bigger"), result).get(0);
     String[] csv = line(result).split(",", -1);
 
     assertThat(qps.path("value").asText()).isEqualTo(csv[10]);
@@ -57,19 +57,19 @@ class BenchmarkActionFormatTest {
     assertThat(Double.parseDouble(qps.path("range").asText().substring(2)))
         .isCloseTo(pct / 100 * qps.path("value").asDouble(), within(0.5));
     assertThat(pct).isBetween(50.0, 65.0);
-    assertThat(entries(BenchmarkActionFormat.smaller(), result))
+    assertThat(entries(ReportFormats.byName("benchmark-action-smaller"), result))
         .extracting(entry -> entry.has("range"))
         .containsExactly(true, false, false);
   }
 
   private static String line(BenchResult result) throws IOException {
     StringBuilder csv = new StringBuilder();
-    new CsvFormat().write(result, csv);
+    ReportFormats.byName("csv").write(result, csv);
     return csv.toString().lines().skip(1).findFirst().orElseThrow();
   }
 
   private static List<String> names(BenchResult result) throws IOException {
-    return names(BenchmarkActionFormat.bigger(), result);
+    return names(ReportFormats.byName("benchmark-action-bigger"), result);
   }
 
   private static List<String> names(ReportFormat format, BenchResult result) throws IOException {

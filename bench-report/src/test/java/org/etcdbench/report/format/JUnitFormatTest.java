@@ -67,7 +67,7 @@ class JUnitFormatTest {
   private static Element suite(BenchResult result)
       throws IOException, SAXException, ParserConfigurationException {
     StringBuilder text = new StringBuilder();
-    new JUnitFormat().write(result, text);
+    ReportFormats.byName("junit").write(result, text);
     return DocumentBuilderFactory.newDefaultInstance()
         .newDocumentBuilder()
         .parse(new InputSource(new StringReader(text.toString())))

@@ -80,7 +80,7 @@ class JsonFormatTest {
 
   private static JsonNode comparison(BenchResult result) throws IOException {
     StringBuilder text = new StringBuilder();
-    new JsonFormat().write(result, text);
+    ReportFormats.byName("json").write(result, text);
     return JsonMapper.builder().build().readTree(text.toString());
   }
 
