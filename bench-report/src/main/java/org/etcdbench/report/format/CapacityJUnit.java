@@ -10,6 +10,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.report.format.internal.export.RowFigures;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.text.JUnitXml;
 

@@ -11,6 +11,7 @@ import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.format.internal.export.RowFigures;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.text.JsonText;
 

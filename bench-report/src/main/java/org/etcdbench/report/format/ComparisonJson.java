@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.format.internal.export.JsonFormat;
 
 /** Writes a comparison as JSON, with the same row fields as {@code comparison.json}. */
 public final class ComparisonJson {

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.report.format.internal.export.CsvFormat;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metric.Better;
 import org.etcdbench.report.trend.TestBed;

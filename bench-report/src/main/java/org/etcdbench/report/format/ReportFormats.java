@@ -4,6 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.format.internal.export.BenchmarkActionFormat;
+import org.etcdbench.report.format.internal.export.CsvFormat;
+import org.etcdbench.report.format.internal.export.JUnitFormat;
+import org.etcdbench.report.format.internal.export.JmhTableFormat;
+import org.etcdbench.report.format.internal.export.PerfdashFormat;
 import org.etcdbench.report.format.jmh.JmhJson;
 import org.etcdbench.report.metric.Metric;
 

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.internal.export;
 
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
@@ -23,7 +23,7 @@ import org.etcdbench.report.text.SpreadsheetText;
  * Latency is response time. A cell is empty if the value does not apply, is unknown, or is based on
  * too few requests.
  */
-final class CsvFormat {
+public final class CsvFormat {
   private static final List<Column> COLUMNS =
       List.of(
           key("members", ScenarioKey.MEMBERS),
@@ -79,7 +79,7 @@ final class CsvFormat {
 
   private CsvFormat() {}
 
-  static void write(BenchResult result, Appendable out) throws IOException {
+  public static void write(BenchResult result, Appendable out) throws IOException {
     List<List<String>> lines = new ArrayList<>();
     lines.add(COLUMNS.stream().map(Column::name).toList());
     for (ScenarioResult row : result.scenarios()) {
@@ -90,7 +90,7 @@ final class CsvFormat {
   }
 
   /** Writes lines as CSV, escaping cells that a spreadsheet would run as formulas. */
-  static void writeLines(List<List<String>> lines, Appendable out) throws IOException {
+  public static void writeLines(List<List<String>> lines, Appendable out) throws IOException {
     for (List<String> line : lines) {
       out.append(WRITER.writeValueAsString(line.stream().map(SpreadsheetText::write).toList()));
     }

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.internal.export;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -26,7 +26,7 @@ import org.etcdbench.report.text.JsonText;
  * item that lacks a label of another item. Invalid rows and percentiles from too few requests are
  * omitted.
  */
-final class PerfdashFormat {
+public final class PerfdashFormat {
   private static final double DIGITS = 1e4;
 
   private static final Map<String, Metric> PERCENTILES = percentiles();
@@ -41,7 +41,7 @@ final class PerfdashFormat {
 
   private PerfdashFormat() {}
 
-  static void write(BenchResult result, Appendable out) throws IOException {
+  public static void write(BenchResult result, Appendable out) throws IOException {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("version", "v1");
     ArrayNode items = object.putArray("dataItems");

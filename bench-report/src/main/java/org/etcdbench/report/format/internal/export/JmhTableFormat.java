@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.internal.export;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,12 +14,12 @@ import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
 /** JMH's text table. It has no validity column, so validity follows in comment lines. */
-final class JmhTableFormat {
+public final class JmhTableFormat {
   private static final int COMMENT_WIDTH = 78;
 
   private JmhTableFormat() {}
 
-  static void write(BenchResult result, Appendable out) throws IOException {
+  public static void write(BenchResult result, Appendable out) throws IOException {
     JmhTable.writeWithLatency(result, out);
     out.append('\n');
     for (String note : notes(Summary.of(result))) {

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.internal.export;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import org.etcdbench.report.text.BenchmarkActionFile;
  * <p>Invalid rows are omitted, because the action would use them as a baseline. Error counts are
  * omitted, because the action compares ratios and would alert on the first error.
  */
-final class BenchmarkActionFormat {
+public final class BenchmarkActionFormat {
   private static final List<Metric> METRICS =
       List.of(Metrics.QPS, Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.LATENCY_P99);
 
@@ -33,7 +33,8 @@ final class BenchmarkActionFormat {
   private BenchmarkActionFormat() {}
 
   /** Writes the metrics that improve in the given direction. */
-  static void write(BenchResult result, Metric.Better better, Appendable out) throws IOException {
+  public static void write(BenchResult result, Metric.Better better, Appendable out)
+      throws IOException {
     RowLabels labels = RowLabels.ofAllKeys();
     List<BenchmarkActionFile.Entry> entries = new ArrayList<>();
     for (ScenarioResult row : result.scenarios()) {

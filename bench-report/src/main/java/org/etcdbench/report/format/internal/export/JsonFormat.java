@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.internal.export;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,10 +29,10 @@ import org.etcdbench.report.text.JsonText;
  * Writes the rows of {@code comparison.json}. Field names match the columns of {@code results.csv}.
  * Figures are not rounded, and missing values are null.
  */
-final class JsonFormat {
+public final class JsonFormat {
 
   /** Incremented on incompatible format changes. */
-  static final int VERSION = 1;
+  public static final int VERSION = 1;
 
   private static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
   private static final Pattern DECIMAL = Pattern.compile("\\d{1,18}\\.\\d{1,18}");
@@ -40,7 +40,8 @@ final class JsonFormat {
   private JsonFormat() {}
 
   /** Adds the comparison to {@code object}, then writes the object. */
-  static void write(ObjectNode object, Comparison comparison, Appendable out) throws IOException {
+  public static void write(ObjectNode object, Comparison comparison, Appendable out)
+      throws IOException {
     object.put("compared_by", comparison.key().label());
     object.put("base", comparison.base().orElse(null));
     ArrayNode rows = object.putArray("rows");

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.internal.export;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,9 +15,9 @@ import org.etcdbench.report.metric.Metrics;
  * The figures of a scenario in CSV, JSON and JUnit output; NaN if unknown. {@link CsvFormat}
  * documents their meanings.
  */
-record RowFigures(ScenarioResult row, Measured measured) {
+public record RowFigures(ScenarioResult row, Measured measured) {
   /** The name of the flag for latencies that include the pauses of a CPU quota. */
-  static final String THROTTLED = "latency_throttled";
+  public static final String THROTTLED = "latency_throttled";
 
   private static final int COUNT_DIGITS = 0;
   private static final int RATE_DIGITS = 1;

@@ -1,4 +1,4 @@
-package org.etcdbench.report.format;
+package org.etcdbench.report.format.internal.export;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -26,12 +26,12 @@ import org.etcdbench.report.text.JUnitXml;
  * complete, and each scenario has a case that fails if it is invalid. Performance is not judged.
  * Case names are stable across results.
  */
-final class JUnitFormat {
+public final class JUnitFormat {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
 
   private JUnitFormat() {}
 
-  static void write(BenchResult result, Appendable out) throws IOException {
+  public static void write(BenchResult result, Appendable out) throws IOException {
 
     String profile = result.profile().name();
     String className = "etcd-bench." + NOT_IN_CLASSES.matcher(profile).replaceAll("_");
