@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -153,7 +151,7 @@ public final class Benchmark {
       ClusterException reason =
           new ClusterException("stopped because another benchmark ended early");
       pool.closeAfter(reason);
-      String left = leftBehind(reason);
+      String left = HeldCluster.leftBehind(reason);
       end = new End(result(startedAt, other.result().status()), left);
     }
 
@@ -171,7 +169,7 @@ public final class Benchmark {
         part.run();
       } catch (InterruptedException e) {
         pool.closeAfter(e);
-        end = new End(result(startedAt, Status.INTERRUPTED), leftBehind(e));
+        end = new End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(e));
       } catch (ClusterException e) {
         end = after(e);
       } catch (RuntimeException e) {
@@ -183,7 +181,7 @@ public final class Benchmark {
 
     private End after(ClusterException failure) {
       pool.closeAfter(failure);
-      String left = leftBehind(failure);
+      String left = HeldCluster.leftBehind(failure);
       // an interrupted RPC also throws ClusterException
       return Thread.interrupted()
           ? new End(result(startedAt, Status.INTERRUPTED), left)
@@ -288,7 +286,7 @@ public final class Benchmark {
           || (next.isPresent() && Thread.interrupted())) {
         InterruptedException reason = new InterruptedException();
         pool.closeAfter(reason);
-        end = new End(result(startedAt, Status.INTERRUPTED), leftBehind(reason));
+        end = new End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(reason));
         return;
       }
       Optional<String> lost = session.crew().flatMap(Crew::lost);
@@ -313,15 +311,6 @@ public final class Benchmark {
         end = new End(result(startedAt, Status.COMPLETE), null);
       }
     }
-  }
-
-  /** Describes the cleanup errors suppressed by a failure; null if there are none. */
-  static @Nullable String leftBehind(Exception failure) {
-    String left =
-        Stream.of(failure.getSuppressed())
-            .map(suppressed -> String.valueOf(suppressed.getMessage()))
-            .collect(Collectors.joining("; "));
-    return left.isEmpty() ? null : left;
   }
 
   private static boolean interrupted(RunResult run) {
@@ -431,6 +420,6 @@ public final class Benchmark {
   }
 
   private BenchResult result(Instant startedAt, Status status) {
-    return session.result(plan, startedAt, status, rows.judged());
+    return Sessions.result(session, plan, startedAt, status, rows.judged());
   }
 }

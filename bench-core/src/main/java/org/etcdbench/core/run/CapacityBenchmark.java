@@ -51,8 +51,6 @@ public final class CapacityBenchmark {
 
   private static final String INTERRUPTED = "the search was interrupted";
   private static final Duration CLOSED = Duration.ofSeconds(5);
-  private static final Iterations WARMUP =
-      new Iterations(1, new IterationLength.Time(Duration.ofSeconds(1)));
 
   private final CapacityPlan capacity;
   private final Plan plan;
@@ -82,15 +80,6 @@ public final class CapacityBenchmark {
     this.listener = listener;
     boolean equalMembers = clusters.memberCpus().flatMap(MemberCpus::equalShare).isPresent();
     this.rows = new MeasuredRows(new Judge(plan.maxErrorPct(), equalMembers), List.of());
-  }
-
-  /** Returns a copy of the test with the given load. */
-  static Scenario at(Scenario test, OpenLoad load) {
-    return at(test, load, test.measurement());
-  }
-
-  private static Scenario at(Scenario test, OpenLoad load, Iterations measurement) {
-    return test.with(load, WARMUP, measurement);
   }
 
   /** Runs all searches. If interrupted, returns the results so far. */
@@ -252,7 +241,7 @@ public final class CapacityBenchmark {
   /** Returns the scenario that identifies a rate's row, regardless of trial length. */
   private static Scenario atRate(Scenario test, double perSec) {
     OpenLoad most = (OpenLoad) test.load();
-    return at(
+    return RateTrials.at(
         test,
         new OpenLoad(most.conns(), new Rate.Constant(perSec), Arrival.POISSON, most.maxInFlight()));
   }
@@ -262,7 +251,7 @@ public final class CapacityBenchmark {
     judged.sort(
         Comparator.comparingInt((ScenarioResult row) -> testOf(row.scenario()))
             .thenComparingDouble(row -> ((OpenLoad) row.scenario().load()).warmupPerSec()));
-    return session.result(plan, startedAt, status, judged).withSearches(found);
+    return Sessions.result(session, plan, startedAt, status, judged).withSearches(found);
   }
 
   private int testOf(Scenario row) {
@@ -305,14 +294,15 @@ public final class CapacityBenchmark {
     public RunResult run(Scenario row, Duration longest, LoadWatch watch)
         throws ClusterException, InterruptedException {
       Iterations measurement = new Iterations(1, new IterationLength.Time(longest));
-      Scenario scenario = at(row, (OpenLoad) row.load(), measurement);
+      Scenario scenario = RateTrials.at(row, (OpenLoad) row.load(), measurement);
       int run = rows.count(row) + 1;
       position++;
       runs.runStarted(row, run, position, position);
       Cluster cluster = held.cluster();
       ClusterEdges edges = new ClusterEdges(cluster, time, cluster.snapshot(false), true);
       MeasuredRun measured =
-          session.execute(plan, scenario, run, position, held, edges, watch, Lockstep.alone());
+          Sessions.execute(
+              session, plan, scenario, run, position, held, edges, watch, Lockstep.alone());
       place++;
       MeasuredRun result =
           cluster.managed() ? measured.on(new SharedCluster(number, place)) : measured;

@@ -135,9 +135,9 @@ final class DisturbedRun {
           warm);
     } catch (InterruptedException e) {
       interrupted = true;
-      failure = Benchmark.leftBehind(e);
+      failure = HeldCluster.leftBehind(e);
     } catch (ClusterException e) {
-      String left = Benchmark.leftBehind(e);
+      String left = HeldCluster.leftBehind(e);
       // an interrupted RPC also throws ClusterException
       boolean byInterruption = Thread.interrupted();
       interrupted |= byInterruption;
@@ -146,8 +146,7 @@ final class DisturbedRun {
     Status status =
         interrupted ? Status.INTERRUPTED : failure == null ? Status.COMPLETE : Status.FAILED;
     return new Benchmark.End(
-        session
-            .result(plan, startedAt, status, rows)
+        Sessions.result(session, plan, startedAt, status, rows)
             .withDisturbance(new DisturbResult(steps, audit, storage)),
         failure);
   }

@@ -64,8 +64,7 @@ final class DisturbedRuns {
             .flatMap(result -> result.disturbed().stream())
             .toList();
     Instant startedAt = results.isEmpty() ? session.time().now() : results.get(0).startedAt();
-    return session
-        .result(disturb.plan(), startedAt, status, List.copyOf(rows.values()))
+    return Sessions.result(session, disturb.plan(), startedAt, status, List.copyOf(rows.values()))
         .withDisturbance(withStorage(merge(measured), measured));
   }
 

@@ -2,12 +2,15 @@ package org.etcdbench.core.run;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.LeftBehindException;
+import org.jspecify.annotations.Nullable;
 
 /** Owns a cluster, and stops its members or deletes its keys even after an interrupt. */
 record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
@@ -99,5 +102,14 @@ record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
     } catch (ClusterException e) {
       failure.addSuppressed(e);
     }
+  }
+
+  /** Describes the cleanup errors suppressed by a failure; null if there are none. */
+  static @Nullable String leftBehind(Exception failure) {
+    String left =
+        Stream.of(failure.getSuppressed())
+            .map(suppressed -> String.valueOf(suppressed.getMessage()))
+            .collect(Collectors.joining("; "));
+    return left.isEmpty() ? null : left;
   }
 }

@@ -27,6 +27,9 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.TrialExclusion;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
@@ -49,6 +52,9 @@ final class RateTrials {
 
   /** A meaningful p99 needs at least ten requests above it. */
   private static final int MIN_FOR_P99 = 1000;
+
+  private static final Iterations WARMUP =
+      new Iterations(1, new IterationLength.Time(Duration.ofSeconds(1)));
 
   private final Time time;
   private final Runner runner;
@@ -221,5 +227,14 @@ final class RateTrials {
         .filter(observed -> !observed.here().isEmpty())
         .map(Observations::machine)
         .map(MachineUse::stolenPct);
+  }
+
+  /** Returns a copy of the test with the given load. */
+  static Scenario at(Scenario test, OpenLoad load) {
+    return at(test, load, test.measurement());
+  }
+
+  static Scenario at(Scenario test, OpenLoad load, Iterations measurement) {
+    return test.with(load, WARMUP, measurement);
   }
 }

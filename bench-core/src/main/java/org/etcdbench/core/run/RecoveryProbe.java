@@ -59,7 +59,7 @@ final class RecoveryProbe {
   private static Scenario atProbeRate(Scenario test) {
     OpenLoad load = (OpenLoad) test.load();
     double perSec = Math.min(MAX_PER_SEC, load.warmupPerSec());
-    return CapacityBenchmark.at(
+    return RateTrials.at(
         test,
         new OpenLoad(load.conns(), new Rate.Constant(perSec), Arrival.POISSON, load.maxInFlight()));
   }

@@ -67,7 +67,7 @@ public final class RepeatedBenchmark {
   public static List<Fingerprint.Mismatch> mismatches(
       BenchResult stored, Plan plan, Session session) {
     BenchResult here =
-        session.result(plan, stored.startedAt(), stored.status(), stored.scenarios());
+        Sessions.result(session, plan, stored.startedAt(), stored.status(), stored.scenarios());
     return Fingerprint.of(stored).mismatches(Fingerprint.of(here));
   }
 
@@ -120,7 +120,8 @@ public final class RepeatedBenchmark {
             (expectedHere - doneHere - 1) * tests,
             part ->
                 result(Stream.concat(parts.stream(), Stream.of(part)).toList(), Status.PARTIAL));
-    return new Benchmark(plan, session.reportingTo(listener), repetition, replacements).run();
+    return new Benchmark(plan, Sessions.reportingTo(session, listener), repetition, replacements)
+        .run();
   }
 
   /**
@@ -143,7 +144,7 @@ public final class RepeatedBenchmark {
         measured.isEmpty()
             ? List.of()
             : Forks.merged(first, measured.get(0).environment(), measured);
-    BenchResult all = session.result(first, startedAt, status, rows);
+    BenchResult all = Sessions.result(session, first, startedAt, status, rows);
     return new BenchResult(
         all.schemaVersion(),
         all.id(),

@@ -55,17 +55,16 @@ final class RunTask {
       ClusterEdges edges =
           new ClusterEdges(taken.cluster(), session.time(), taken.left(), reusesCluster());
       MeasuredRun run =
-          session
-              .reportingTo(listener)
-              .execute(
-                  plan,
-                  entry.scenario(),
-                  entry.run(),
-                  position,
-                  taken.held(),
-                  edges,
-                  LoadWatch.NONE,
-                  lockstep);
+          Sessions.execute(
+              Sessions.reportingTo(session, listener),
+              plan,
+              entry.scenario(),
+              entry.run(),
+              position,
+              taken.held(),
+              edges,
+              LoadWatch.NONE,
+              lockstep);
       SharedCluster place = taken.place();
       measured = place == null ? run : run.on(place);
     } catch (ClusterException | InterruptedException | RuntimeException e) {
