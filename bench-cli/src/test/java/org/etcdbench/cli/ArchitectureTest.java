@@ -87,7 +87,7 @@ class ArchitectureTest {
   void onlyTheRunnerStartsBenchmarksAndOnlyTheCliKnowsTheCli() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("org.etcdbench.api.runner", "org.etcdbench.core.run")
+        .resideOutsideOfPackages("org.etcdbench.api.runner", "org.etcdbench.core.run..")
         .should()
         .dependOnClassesThat()
         .haveNameMatching("org\\.etcdbench\\.core\\.run\\.(\\w*Benchmark|FurtherWorker|Session)")

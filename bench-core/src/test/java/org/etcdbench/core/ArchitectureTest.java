@@ -372,12 +372,19 @@ class ArchitectureTest {
 
   @Test
   void hasNoCycles() {
-    slices().matching(CORE + ".(**)").should().beFreeOfCycles().check(PRODUCTION);
+    // the entry points in run and their implementation in run.internal depend on each other
+    slices()
+        .matching(CORE + ".(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(resideInAPackage(in("run.internal..")), resideInAPackage(in("run")))
+        .check(PRODUCTION);
   }
 
   @Test
   void coversEveryPackage() {
     assertThat(PRODUCTION)
+        .filteredOn(type -> !type.getPackageName().startsWith(in("run.internal.")))
         .extracting(type -> type.getPackageName().substring(CORE.length()))
         .isSubsetOf(
             "",

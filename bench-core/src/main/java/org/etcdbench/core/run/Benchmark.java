@@ -20,6 +20,18 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.run.internal.listener.SeriesBuffer;
+import org.etcdbench.core.run.internal.order.ClusterPool;
+import org.etcdbench.core.run.internal.order.Replacements;
+import org.etcdbench.core.run.internal.order.RunOrder;
+import org.etcdbench.core.run.internal.order.RunTask;
+import org.etcdbench.core.run.internal.order.SimultaneousRuns;
+import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
+import org.etcdbench.core.run.internal.scenario.HeldCluster;
+import org.etcdbench.core.run.internal.scenario.MeasuredRows;
+import org.etcdbench.core.run.internal.scenario.MeasuredRun;
+import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -337,7 +349,7 @@ public final class Benchmark {
     int smallest = plan.sizes().stream().min(Integer::compare).orElseThrow();
     Cluster cluster = clusters.openUnlimited(smallest, "warmup");
     if (cluster.managed()) {
-      try (HeldCluster held = new HeldCluster(cluster, listener)) {
+      try (HeldCluster held = HeldCluster.of(cluster, listener)) {
         new GeneratorWarmup(time, held.cluster()).run(plan, smallest);
       }
       return;

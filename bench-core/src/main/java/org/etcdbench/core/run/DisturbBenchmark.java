@@ -18,6 +18,13 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.logs.ReceivedSnapshot;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.run.internal.disturb.DisturbedRun;
+import org.etcdbench.core.run.internal.disturb.DisturbedRuns;
+import org.etcdbench.core.run.internal.disturb.EventExecutor;
+import org.etcdbench.core.run.internal.disturb.MemberTimeline;
+import org.etcdbench.core.run.internal.disturb.StepImpacts;
+import org.etcdbench.core.run.internal.disturb.StepRecord;
+import org.etcdbench.core.run.internal.prefill.KeySet;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workers.Crew;
 

@@ -12,6 +12,8 @@ import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SharedCluster;
+import org.etcdbench.core.run.internal.order.Replacements;
+import org.etcdbench.core.run.internal.scenario.MeasuredRows;
 import org.etcdbench.core.verdict.Judge;
 
 /**

@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.function.DoubleBinaryOperator;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.quota.ScenarioWrites;
+import org.etcdbench.core.run.internal.prefill.PrefillPace;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.OpenLoad;

@@ -13,6 +13,11 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.probe.LatencyProbe;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.run.internal.disturb.DisturbedRun;
+import org.etcdbench.core.run.internal.disturb.ObservedSteps;
+import org.etcdbench.core.run.internal.disturb.StepImpacts;
+import org.etcdbench.core.run.internal.guard.GuardMonitor;
+import org.etcdbench.core.run.internal.guard.OutageExemptions;
 import org.etcdbench.core.time.Time;
 
 /**

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.run.internal.order.Replacements;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;

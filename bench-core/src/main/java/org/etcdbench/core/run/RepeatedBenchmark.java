@@ -10,6 +10,10 @@ import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.run.internal.listener.RepetitionListener;
+import org.etcdbench.core.run.internal.order.Replacements;
+import org.etcdbench.core.run.internal.scenario.Sessions;
 
 /**
  * Measures one whole repetition after the other for as long as a schedule asks for more, and adds

@@ -10,6 +10,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.run.internal.listener.CompositeRunListener;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Receives the progress of a benchmark, on the thread that runs it. All methods are optional. */

@@ -27,6 +27,8 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.core.run.internal.disturb.AuditedKeys;
+import org.etcdbench.core.run.internal.load.Elections;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.DriverKind;

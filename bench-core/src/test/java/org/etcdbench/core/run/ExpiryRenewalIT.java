@@ -13,6 +13,8 @@ import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.run.internal.load.ScenarioDrivers;
+import org.etcdbench.core.run.internal.scenario.ScenarioRuns;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;

@@ -12,22 +12,22 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Records each listener event as a line of text, and passes it to a callback. */
-final class LineRecorder implements RunListener {
+public final class LineRecorder implements RunListener {
   private final List<String> lines = new ArrayList<>();
   private final List<BenchResult> measured = new ArrayList<>();
   private final List<BenchResult> results = new ArrayList<>();
   private final List<IntervalRecording> intervals = new ArrayList<>();
   private final Consumer<String> also;
 
-  LineRecorder() {
+  public LineRecorder() {
     this(line -> {});
   }
 
-  LineRecorder(Consumer<String> also) {
+  public LineRecorder(Consumer<String> also) {
     this.also = also;
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return lines;
   }
 
@@ -40,7 +40,7 @@ final class LineRecorder implements RunListener {
     return results;
   }
 
-  List<IntervalRecording> intervals() {
+  public List<IntervalRecording> intervals() {
     return intervals;
   }
 

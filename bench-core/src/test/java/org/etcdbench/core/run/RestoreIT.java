@@ -31,6 +31,8 @@ import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.internal.prefill.InitialData;
+import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.SystemTest;

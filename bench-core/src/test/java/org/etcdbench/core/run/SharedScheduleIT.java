@@ -33,6 +33,7 @@ import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.run.internal.load.Connections;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;

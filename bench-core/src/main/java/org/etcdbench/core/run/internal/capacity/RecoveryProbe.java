@@ -1,0 +1,182 @@
+package org.etcdbench.core.run.internal.capacity;
+
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.capacity.Recovery;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.load.LoadWatch;
+import org.etcdbench.core.load.LoopResult;
+import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.guard.GuardMonitor;
+import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.run.internal.load.ActiveLoad;
+import org.etcdbench.core.run.internal.prefill.Prefill;
+import org.etcdbench.core.run.internal.scenario.HeldCluster;
+import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workload.Workload;
+
+/** Measures a cluster's latency and reference throughput between trials. */
+public final class RecoveryProbe {
+  /** Enough for a median each second, but negligible for a healthy cluster. */
+  static final int MAX_PER_SEC = 50;
+
+  private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final int CLIENTS = 64;
+
+  private static final String REFERENCE_KEYS = "_reference/";
+  private static final Data REFERENCE_DATA = new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1, null);
+
+  private final Time time;
+  private final Cluster cluster;
+  private final Prefill prefill;
+  private final Scenario scenario;
+  private final Plan plan;
+  private int second;
+
+  /**
+   * Creates a probe, for use while no trial is running.
+   *
+   * @param test supplies the requests and caps the probe's rate
+   */
+  public RecoveryProbe(Time time, HeldCluster held, Scenario test, Plan plan) {
+    this.time = time;
+    this.cluster = held.cluster();
+    this.prefill = held.prefill();
+    this.scenario = atProbeRate(test);
+    this.plan = plan;
+  }
+
+  private static Scenario atProbeRate(Scenario test) {
+    OpenLoad load = (OpenLoad) test.load();
+    double perSec = Math.min(MAX_PER_SEC, load.warmupPerSec());
+    return RateTrials.at(
+        test,
+        new OpenLoad(load.conns(), new Rate.Constant(perSec), Arrival.POISSON, load.maxInFlight()));
+  }
+
+  private interface Measurement<T> {
+    T measure(ActiveLoad lane) throws ClusterException, InterruptedException;
+  }
+
+  private <T> T with(Measurement<T> measurement) throws ClusterException, InterruptedException {
+    try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
+        ActiveLoad lane =
+            ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor)) {
+      return measurement.measure(lane);
+    }
+  }
+
+  /** Measures the requests per second of 64 closed-loop clients. */
+  public double closedPerSec(Duration length) throws ClusterException, InterruptedException {
+    return with(lane -> fullSpeedPerSec(lane, length));
+  }
+
+  /**
+   * Measures closed-loop throughput without changing the test's keys. Uses the test's own reads, or
+   * else small puts under another prefix.
+   */
+  double referencePerSec(Duration length) throws ClusterException, InterruptedException {
+    if (!scenario.writes()) {
+      return closedPerSec(length);
+    }
+    Scenario puts =
+        new Scenario(
+            scenario.members(),
+            scenario.driver(),
+            Operation.PUT,
+            null,
+            scenario.target(),
+            scenario.load(),
+            REFERENCE_DATA,
+            scenario.warmup(),
+            scenario.measurement(),
+            scenario.timeout(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
+    Workload workload = new Workload(puts, cluster.keyPrefix() + REFERENCE_KEYS);
+    ActiveLoad.Spec spec =
+        new ActiveLoad.Spec(puts, workload, 0, LoadWatch.NONE, plan.iterationLimit(), 0);
+    try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
+        ActiveLoad lane = ActiveLoad.connected(spec, cluster.endpoints(), monitor)) {
+      return fullSpeedPerSec(lane, length);
+    }
+  }
+
+  private static double fullSpeedPerSec(ActiveLoad lane, Duration length)
+      throws InterruptedException {
+    LoopResult result = lane.runAtFullSpeed(CLIENTS, length);
+    return ok(result).count() * NS_PER_S / Math.max(1, result.windowNs());
+  }
+
+  /** Measures the median response time of the idle cluster. */
+  public Duration usual() throws ClusterException, InterruptedException {
+    return with(
+        lane -> {
+          List<Duration> medians = new ArrayList<>();
+          for (int i = 0; i < Recovery.STEADY.toSeconds(); i++) {
+            medians.add(median(lane));
+          }
+          return medians.stream().sorted().skip(medians.size() / 2).findFirst().orElseThrow();
+        });
+  }
+
+  /** Waits for latency to return to normal. Returns the time taken, or empty on timeout. */
+  Optional<Duration> recover(Duration usual) throws ClusterException, InterruptedException {
+    long beganNs = time.nanoTime();
+    Recovery recovery = new Recovery(usual);
+    return with(
+        lane -> {
+          boolean recovered = false;
+          while (!recovered && time.nanoTime() - beganNs < Recovery.LIMIT.toNanos()) {
+            recovered = recovery.after(median(lane));
+          }
+          // exclude the seconds that only confirmed the recovery
+          Duration took = Duration.ofNanos(time.nanoTime() - beganNs).minus(Recovery.STEADY);
+          return recovered
+              ? Optional.of(took.isNegative() ? Duration.ZERO : took)
+              : Optional.empty();
+        });
+  }
+
+  private Duration median(ActiveLoad lane) throws ClusterException, InterruptedException {
+    LoopResult result = lane.runAtInitialRate(SECOND, ++second);
+    Optional<StopReason> stopped =
+        result.stopped().filter(why -> why.kind() == StopReason.Kind.CLUSTER);
+    // a managed cluster that lost a member counts as not recovered, and the next search continues
+    if (stopped.isPresent() && !cluster.managed()) {
+      throw new ClusterException("stopped between trials: " + stopped.get().message());
+    }
+    Latency ok = ok(result);
+    // a second without a success counts as a timeout
+    return ok.count() == 0 ? scenario.timeout() : Duration.ofNanos(Math.round(ok.percentileNs(50)));
+  }
+
+  private static Latency ok(LoopResult result) {
+    return Latency.merge(
+        result.recording().outcomes().stream()
+            .filter(outcome -> outcome.outcome() == Outcome.OK)
+            .map(OutcomeResult::response)
+            .toList());
+  }
+}

@@ -1,0 +1,45 @@
+package org.etcdbench.core.run.internal.capacity;
+
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.capacity.Criterion;
+import org.etcdbench.core.capacity.Proposal;
+import org.etcdbench.core.capacity.Trial;
+import org.etcdbench.core.capacity.TrialRule;
+import org.etcdbench.core.capacity.TrialRule.Decision;
+import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.run.internal.load.TallyWatch;
+import org.jspecify.annotations.Nullable;
+
+/** Stops a trial's load as soon as its outcome is decided. */
+final class TrialWatch extends TallyWatch {
+  private final Proposal proposal;
+
+  private final TrialRule rule;
+  private @Nullable Decision decision;
+  private long seenNs;
+
+  TrialWatch(Proposal proposal, List<Criterion> criteria) {
+    super(criteria, proposal.longest());
+    this.proposal = proposal;
+    this.rule = new TrialRule(proposal.atLeast());
+  }
+
+  @Override
+  public Optional<StopReason> reasonToStop(long nowNs) {
+    seenNs = nowNs;
+    Optional<Decision> decided = rule.decide(tally(), nowNs);
+    decided.ifPresent(it -> decision = it);
+    return decided.map(it -> new StopReason(StopReason.Kind.DECIDED, it.verdict().name()));
+  }
+
+  /**
+   * Returns the result of the finished trial.
+   *
+   * @param fellBehind whether the load was stopped because of its unsent backlog
+   */
+  Trial trial(boolean fellBehind) {
+    boolean overloaded = fellBehind || (decision != null && decision.overloaded());
+    return new Trial(proposal.perSec(), overloaded, tally().lateness(seenNs), null);
+  }
+}

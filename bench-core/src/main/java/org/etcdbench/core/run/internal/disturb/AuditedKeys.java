@@ -1,0 +1,138 @@
+package org.etcdbench.core.run.internal.disturb;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.KeyPages;
+import org.etcdbench.core.disturb.WriteLedger;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.workload.Workload;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A load that detects lost writes. It writes each key only once, because an overwrite would hide a
+ * loss.
+ */
+public final class AuditedKeys {
+  public static final String PREFIX = "audited/";
+
+  private static final Logger log = LoggerFactory.getLogger(AuditedKeys.class);
+  private static final int DIGITS = 12;
+  private static final double SHARE = 0.1;
+
+  private AuditedKeys() {}
+
+  /** The audited load that accompanies a plan; empty if the plan writes nothing. */
+  public static Optional<Scenario> of(Plan plan) {
+    return plan.scenarios().stream().filter(Scenario::writes).findFirst().map(AuditedKeys::of);
+  }
+
+  /** Returns a load at a tenth of the rate, with request numbers as keys. */
+  public static Scenario of(Scenario writes) {
+    OpenLoad load = (OpenLoad) writes.load();
+    OpenLoad fewer =
+        new OpenLoad(
+            load.conns(),
+            new Rate.Constant(Math.max(1, SHARE * load.warmupPerSec())),
+            Arrival.POISSON,
+            load.maxInFlight());
+    return new Scenario(
+        writes.members(),
+        writes.driver(),
+        Operation.PUT,
+        null,
+        writes.target(),
+        fewer,
+        new Data(
+            DIGITS,
+            writes.data().valueSizeBytes(),
+            (long) Math.pow(10, DIGITS),
+            KeyOrder.SEQUENTIAL,
+            writes.data().seed(),
+            null),
+        writes.warmup(),
+        writes.measurement(),
+        writes.timeout(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        writes.database(),
+        writes.variant());
+  }
+
+  /** The number that a key ends with. */
+  static int number(byte[] key) {
+    int number = 0;
+    for (int i = key.length - DIGITS; i < key.length; i++) {
+      number = 10 * number + key[i] - '0';
+    }
+    return number;
+  }
+
+  /**
+   * Reads the audited keys from each member, with one retry because a leader change drops a pending
+   * read. Skips members that cannot serve a linearizable read, which may just be lagging.
+   *
+   * @throws ClusterException if no member could be read
+   */
+  public static void check(
+      Scenario audited, Cluster cluster, List<Endpoint> members, WriteLedger ledger, Time time)
+      throws ClusterException, InterruptedException {
+    List<String> failures = new ArrayList<>();
+    for (Endpoint member : members) {
+      try {
+        ledger.found(member.member(), present(audited, cluster, member, time));
+      } catch (ClusterException first) {
+        log.debug("repeating the audit of {}", member.member(), first);
+        try {
+          ledger.found(member.member(), present(audited, cluster, member, time));
+        } catch (ClusterException e) {
+          failures.add(member.member() + ": " + e.getMessage());
+        }
+      }
+    }
+    if (failures.size() == members.size()) {
+      throw new ClusterException(
+          "the audit for lost writes could not run: "
+              + (members.isEmpty()
+                  ? "too few voting members are responding"
+                  : String.join("; ", failures)));
+    }
+    failures.forEach(
+        failure -> log.warn("skipped a member in the audit for lost writes: {}", failure));
+  }
+
+  private static BitSet present(Scenario audited, Cluster cluster, Endpoint member, Time time)
+      throws ClusterException, InterruptedException {
+    String prefix = cluster.keyPrefix() + PREFIX;
+    Workload workload = new Workload(audited, prefix);
+    byte[] expected = new byte[workload.values().lengthBytes()];
+    BitSet present = new BitSet();
+    KeyPages.Reader reader =
+        (key, value) -> {
+          int number = number(key);
+          workload.values().write(number, expected);
+          if (Arrays.equals(expected, value)) {
+            present.set(number);
+          }
+        };
+    KeyPages.read(member, cluster.access(), time, prefix, reader);
+    return present;
+  }
+}

@@ -1,0 +1,313 @@
+package org.etcdbench.core.run.internal.disturb;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterRequest;
+import org.etcdbench.core.cluster.LeftBehindException;
+import org.etcdbench.core.cluster.internal.AwaitsMembers;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.observe.PauseMeter;
+import org.etcdbench.core.observe.Trouble;
+import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.StorageRun;
+import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.core.run.Benchmark;
+import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.guard.GuardMonitor;
+import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.run.internal.prefill.InitialData;
+import org.etcdbench.core.run.internal.prefill.KeySet;
+import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
+import org.etcdbench.core.run.internal.scenario.HeldCluster;
+import org.etcdbench.core.run.internal.scenario.Sessions;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.verdict.ClusterEdges;
+import org.etcdbench.core.verdict.ClusterFindings;
+import org.etcdbench.core.verdict.DatabaseChecks;
+import org.etcdbench.core.verdict.Judge;
+import org.etcdbench.core.workers.Crew;
+import org.etcdbench.core.workload.Workload;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs all loads of a plan on one cluster while it changes, and then audits the writes. What was
+ * measured is kept after a failure or an interruption.
+ */
+public final class DisturbedRun {
+
+  private final Plan plan;
+  private final Session session;
+  private final Time time;
+  private final DisturbListener listener;
+  private final Changes changes;
+  private final Turn turn;
+  private @Nullable List<StorageRun> storage;
+  private List<DisturbStep> steps = List.of();
+  private List<ScenarioResult> rows = List.of();
+  private @Nullable WriteAudit audit;
+  private boolean interrupted;
+
+  /** The members of an existing cluster that could not serve requests when the load ended. */
+  private List<String> down = List.of();
+
+  /**
+   * A cluster under load.
+   *
+   * @param originNs the clock reading at which the load started
+   */
+  public record Stage(
+      Cluster cluster,
+      GuardMonitor monitor,
+      MemberTimeline timeline,
+      DisturbedLoads loads,
+      long originNs) {}
+
+  /**
+   * Identifies a run.
+   *
+   * @param run the repetition number, starting at 1
+   * @param ordinal the position among the runs on all databases, starting at 1
+   */
+  public record Turn(int run, int ordinal) {
+    public static final Turn ONLY = new Turn(1, 1);
+  }
+
+  /** The source of cluster changes: a script or an operator. */
+  public interface Changes {
+
+    /** Starts the loads, and returns when they are to end. */
+    void await(Stage stage) throws ClusterException, InterruptedException;
+
+    /** The keys that the changes need. */
+    default List<KeySet> keys() {
+      return List.of();
+    }
+
+    /** Whether members will be added. */
+    default boolean grows() {
+      return false;
+    }
+
+    /** Whether to record the figures that depend on the size of the database. */
+    default boolean sizesStorage() {
+      return false;
+    }
+
+    /** All members, including those that were added. */
+    List<Endpoint> members(Cluster cluster);
+
+    /**
+     * The steps that happened under load.
+     *
+     * @param endNs when the load ended, counted from its start
+     */
+    StepImpacts steps(Stage stage, long endNs);
+  }
+
+  public DisturbedRun(
+      Plan plan, Session session, DisturbListener listener, Changes changes, Turn turn) {
+    this.turn = turn;
+    this.storage = changes.sizesStorage() ? List.of() : null;
+    this.plan = plan;
+    this.session = session;
+    this.time = session.time();
+    this.listener = listener;
+    this.changes = changes;
+  }
+
+  /** Opens a cluster with the given name and measures it. */
+  public Benchmark.End run(String name) {
+    Instant startedAt = time.now();
+    String failure = null;
+    try {
+      InitialData data = InitialData.of(plan.scenarios(), changes.keys());
+      // later runs on large data find the generator warm, because their process is the same
+      boolean warm =
+          (data.large() && turn.ordinal() > 1) || GeneratorWarmup.apart(plan, session, data);
+      use(
+          HeldCluster.open(
+              session,
+              new ClusterRequest(plan.sizes().get(0), name, turn.run(), false, changes.grows()),
+              data),
+          warm);
+    } catch (InterruptedException e) {
+      interrupted = true;
+      failure = HeldCluster.leftBehind(e);
+    } catch (ClusterException e) {
+      String left = HeldCluster.leftBehind(e);
+      // an interrupted RPC also throws ClusterException
+      boolean byInterruption = Thread.interrupted();
+      interrupted |= byInterruption;
+      failure = byInterruption ? left : e.getMessage() + (left == null ? "" : "; " + left);
+    }
+    Status status =
+        interrupted ? Status.INTERRUPTED : failure == null ? Status.COMPLETE : Status.FAILED;
+    return new Benchmark.End(
+        Sessions.result(session, plan, startedAt, status, rows)
+            .withDisturbance(new DisturbResult(steps, audit, storage)),
+        failure);
+  }
+
+  private void use(HeldCluster held, boolean warm) throws ClusterException, InterruptedException {
+    try {
+      if (!warm) {
+        GeneratorWarmup.before(plan, session, held.cluster(), plan.sizes().get(0));
+      }
+      prepare(held);
+      measure(held.cluster());
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      held.closeAfter(e);
+      throw e;
+    }
+    try {
+      held.close(interrupted);
+    } catch (LeftBehindException e) {
+      if (down.isEmpty()) {
+        throw e;
+      }
+      // an observation expects outages, so it is complete although that member may restore keys
+      Finding left = new Finding(Finding.Code.LEFT_BEHIND, String.valueOf(e.getMessage()));
+      session.listener().aftermath(left.message());
+      rows =
+          rows.stream()
+              .map(row -> Judge.judgeDisturbed(row.scenario(), row.runs().get(0).with(left)))
+              .toList();
+    }
+  }
+
+  private void prepare(HeldCluster held) throws ClusterException, InterruptedException {
+    Cluster cluster = held.cluster();
+    for (Scenario scenario : plan.scenarios()) {
+      held.prefill()
+          .prepare(
+              scenario,
+              new Workload(scenario, cluster.keyPrefix()),
+              RunGuards.all(cluster, plan.stopRules(), time));
+    }
+  }
+
+  private void measure(Cluster cluster) throws ClusterException, InterruptedException {
+    List<Finding> findings = new ArrayList<>();
+    ClusterSnapshot before =
+        new ClusterEdges(cluster, time, cluster.snapshot(false), true).before(findings);
+    RunGuards guards = RunGuards.all(cluster, before, plan.stopRules(), time).expectingOutages();
+    long originNs = time.nanoTime();
+    try (GuardMonitor monitor = guards.start();
+        MemberTimeline timeline =
+            new MemberTimeline(cluster.access(), cluster.tokens(), time, originNs);
+        PauseMeter pauses = PauseMeter.start(time);
+        MemberSampler sampler =
+            MemberSampler.start(
+                plan.observe().targets(cluster.metricsUrls()), cluster.access(), time);
+        DisturbedLoads loads = new DisturbedLoads(plan, session, monitor, originNs, turn)) {
+      cluster.endpoints().forEach(member -> timeline.follow(member, false));
+      Stage stage = new Stage(cluster, monitor, timeline, loads, originNs);
+      await(stage);
+      long endNs = monitor.stoppedAtNs().orElseGet(time::nanoTime) - originNs;
+      Optional<Trouble> trouble = monitor.trouble();
+      endLoads(stage);
+      sampler.stop();
+      StepImpacts impacts = changes.steps(stage, endNs);
+      steps =
+          impacts.measure(loads.logs(), pauses.pausesNs(originNs)).stream()
+              .map(step -> step.inRun(turn.run()).on(plan.scenarios().get(0).database()))
+              .toList();
+      if (changes.sizesStorage() && !steps.isEmpty()) {
+        storage = List.of(storageRun(before, new StoragePhases(impacts, loads.logs()), sampler));
+      }
+      findings.addAll(ofDatabase(before, impacts, sampler));
+      trouble.map(ClusterFindings::of).ifPresent(findings::add);
+      findings.addAll(unobserved(timeline));
+      rows =
+          loads.rows(
+              before,
+              cluster.managed() && !interrupted ? cluster.snapshot(false) : ClusterSnapshot.NONE,
+              findings,
+              sampler.points());
+      requireAllWorkers();
+      listener.auditStarted();
+      List<Endpoint> serving =
+          timeline.liveVoters(changes.members(cluster)).stream()
+              .filter(member -> !down.contains(member.member()))
+              .toList();
+      audit = loads.audit(serving).orElse(null);
+      if (trouble.isPresent()) {
+        throw new ClusterException("the load was stopped: " + trouble.get().sentence());
+      }
+    }
+  }
+
+  /** Stops the loads without waiting for an existing cluster's unavailable members. */
+  private void endLoads(Stage stage) throws InterruptedException {
+    if (stage.cluster() instanceof AwaitsMembers existing) {
+      stage.loads().stopSending();
+      stage.timeline().awaitCurrent();
+      down = stage.timeline().unavailable();
+      existing.skipWaitFor(down);
+    }
+    stage.loads().end(down);
+  }
+
+  private StorageRun storageRun(
+      ClusterSnapshot before, StoragePhases phases, MemberSampler sampler) {
+    return new StorageRun(
+        plan.scenarios().get(0).stored().orElseThrow(),
+        turn.run(),
+        before.answered().stream().mapToLong(MemberStatus::dbSizeBytes).max().orElse(0),
+        before.answered().stream().mapToLong(MemberStatus::dbSizeInUseBytes).max().orElse(0),
+        phases.measure(),
+        sampler.memory());
+  }
+
+  private List<Finding> ofDatabase(
+      ClusterSnapshot before, StepImpacts impacts, MemberSampler sampler) {
+    boolean compacted =
+        DatabaseChecks.compacted(sampler.metrics())
+            || impacts.steps().stream()
+                .flatMap(step -> Stream.ofNullable(step.work()))
+                .anyMatch(work -> work.kind() == StorageRun.Kind.COMPACTION);
+    return Stream.concat(
+            DatabaseChecks.size(plan.scenarios().get(0), before).stream(),
+            compacted ? DatabaseChecks.compaction(before).stream() : Stream.empty())
+        .toList();
+  }
+
+  /** Ctrl-C ends the load, but the writes so far are still audited. */
+  private void await(Stage stage) throws ClusterException {
+    try {
+      changes.await(stage);
+    } catch (InterruptedException e) {
+      // a lost worker interrupts the script too
+      interrupted = session.crew().flatMap(Crew::lost).isEmpty();
+    }
+  }
+
+  private static List<Finding> unobserved(MemberTimeline timeline) {
+    return timeline.seen().stream()
+        .filter(change -> change.kind() == SeenChange.Kind.UNOBSERVED)
+        .map(change -> new Finding(Finding.Code.MEMBER_UNOBSERVED, change.what()))
+        .toList();
+  }
+
+  private void requireAllWorkers() throws ClusterException {
+    Optional<String> lost = session.crew().flatMap(Crew::lost);
+    if (lost.isPresent()) {
+      throw new ClusterException(lost.get());
+    }
+  }
+}

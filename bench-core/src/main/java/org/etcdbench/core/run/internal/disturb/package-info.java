@@ -1,0 +1,9 @@
+/**
+ * Applies or observes cluster changes under load, and measures their impact.
+ *
+ * <p>Internal; may change in any release.
+ */
+@NullMarked
+package org.etcdbench.core.run.internal.disturb;
+
+import org.jspecify.annotations.NullMarked;

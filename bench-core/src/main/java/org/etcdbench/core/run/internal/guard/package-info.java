@@ -1,0 +1,9 @@
+/**
+ * Guards that stop a load before it harms a cluster or its other clients.
+ *
+ * <p>Internal; may change in any release.
+ */
+@NullMarked
+package org.etcdbench.core.run.internal.guard;
+
+import org.jspecify.annotations.NullMarked;

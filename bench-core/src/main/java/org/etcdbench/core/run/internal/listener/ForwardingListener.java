@@ -1,0 +1,104 @@
+package org.etcdbench.core.run.internal.listener;
+
+import java.time.Duration;
+import java.util.List;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.record.RequestListener;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ReplacedRun;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Scenario;
+
+/** Passes every event on to another listener. Subclasses change some of them. */
+abstract class ForwardingListener implements RunListener {
+  private final RunListener target;
+
+  ForwardingListener(RunListener target) {
+    this.target = target;
+  }
+
+  @Override
+  public void generatorWarmup(Duration duration) {
+    target.generatorWarmup(duration);
+  }
+
+  @Override
+  public void runStarted(Scenario scenario, int run, int position, int total) {
+    target.runStarted(scenario, run, position, total);
+  }
+
+  @Override
+  public void connected(List<String> pinned) {
+    target.connected(pinned);
+  }
+
+  @Override
+  public void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {
+    target.iterationStarted(scenario, kind, index);
+  }
+
+  @Override
+  public void iterationEnded(Scenario scenario, IterationResult iteration) {
+    target.iterationEnded(scenario, iteration);
+  }
+
+  @Override
+  public void intervals(
+      Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {
+    target.intervals(scenario, run, iteration, intervals);
+  }
+
+  @Override
+  public void observed(Scenario scenario, int run, List<SeriesPoint> points) {
+    target.observed(scenario, run, points);
+  }
+
+  @Override
+  public void otherClients(String waited) {
+    target.otherClients(waited);
+  }
+
+  @Override
+  public void aftermath(String sentence) {
+    target.aftermath(sentence);
+  }
+
+  @Override
+  public void runWentWrong(Scenario scenario, int run, Cluster cluster) {
+    target.runWentWrong(scenario, run, cluster);
+  }
+
+  @Override
+  public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
+    target.runMeasured(scenario, run, soFar);
+  }
+
+  @Override
+  public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
+    target.runEnded(scenario, run, soFar);
+  }
+
+  @Override
+  public void repetitionEnded(int repetition, BenchResult soFar) {
+    target.repetitionEnded(repetition, soFar);
+  }
+
+  @Override
+  public RequestListener requests(Scenario scenario, IterationResult.Kind kind) {
+    return target.requests(scenario, kind);
+  }
+
+  @Override
+  public void prefilling(long doneBytes, long totalBytes) {
+    target.prefilling(doneBytes, totalBytes);
+  }
+
+  @Override
+  public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
+    target.runReplaced(scenario, spoiled);
+  }
+}

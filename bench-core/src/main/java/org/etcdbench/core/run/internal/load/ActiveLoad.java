@@ -1,0 +1,292 @@
+package org.etcdbench.core.run.internal.load;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ControlPlane;
+import org.etcdbench.core.cluster.LateWrites;
+import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.kubernetes.ApiServerDriver;
+import org.etcdbench.core.load.Limits;
+import org.etcdbench.core.load.LoadLoop;
+import org.etcdbench.core.load.LoadWatch;
+import org.etcdbench.core.load.LoopResult;
+import org.etcdbench.core.load.Loops;
+import org.etcdbench.core.record.RequestListener;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.run.internal.guard.GuardMonitor;
+import org.etcdbench.core.run.internal.prefill.Prefill;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.verdict.LearnerChecks;
+import org.etcdbench.core.verdict.LeaseChecks;
+import org.etcdbench.core.verdict.StreamLimitChecks;
+import org.etcdbench.core.watch.Watchers;
+import org.etcdbench.core.workers.Order;
+import org.etcdbench.core.workload.WorkerShare;
+import org.etcdbench.core.workload.Workload;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The driver, connections, watchers and loops of one scenario. Every load starts here, so none can
+ * run without its guards.
+ */
+public final class ActiveLoad implements AutoCloseable {
+
+  /** etcd handles the renewals of one stream in sequence ({@code v3rpc/lease.go}). */
+  private static final int RENEWAL_STREAMS = 4;
+
+  private final Scenario scenario;
+  private final WorkerShare share;
+  private final Driver driver;
+  private final @Nullable ApiServerDriver apiServers;
+  private final Loops loops;
+  private final Watchers watchers;
+  private final Limits limits;
+  private List<Endpoint> pinned = List.of();
+  private Connections connections = Connections.NONE;
+  private Connections renewals = Connections.NONE;
+
+  /**
+   * The parameters of a load.
+   *
+   * @param run number of the repetition, which seeds the arrival times
+   * @param watch sees the requests of a measured open load, and may stop it
+   * @param firstRequest index of the first request, for a load that continues an earlier one
+   */
+  public record Spec(
+      Scenario scenario,
+      Workload workload,
+      int run,
+      LoadWatch watch,
+      Duration iterationLimit,
+      long firstRequest) {}
+
+  private ActiveLoad(Spec spec, Driver driver, Time time, Function<LongSupplier, Limits> limits) {
+    this.scenario = spec.scenario();
+    this.share = spec.workload().share();
+    this.apiServers =
+        scenario.apiServers().isEmpty()
+            ? null
+            : new ApiServerDriver(driver, scenario, spec.workload(), time);
+    this.driver = apiServers == null ? driver : apiServers;
+    Loops made = new Loops(time, scenario, spec.workload(), spec.run(), spec.watch());
+    made.goOnFrom(spec.firstRequest());
+    this.loops = made;
+    this.watchers =
+        new Watchers(
+            time,
+            driver,
+            scenario.watched().orElse(Watching.by(0)),
+            spec.workload(),
+            apiServers == null ? List.of(spec.workload().keys()) : apiServers.watchedKeys());
+    int workers = share.workers();
+    this.limits = limits.apply(() -> made.sent() * workers);
+  }
+
+  /** Creates a guarded, unconnected load that takes ownership of the driver. */
+  public static ActiveLoad open(Spec spec, Driver driver, GuardMonitor monitor) {
+    return new ActiveLoad(
+        spec,
+        driver,
+        monitor.guards().time(),
+        sent -> monitor.limits(spec.scenario(), spec.iterationLimit(), sent));
+  }
+
+  /** Creates an unguarded load for a secondary worker. Worker 1 runs the guards for all workers. */
+  static ActiveLoad guardedByFirstWorker(Spec spec, Driver driver, Time time) {
+    return new ActiveLoad(
+        spec,
+        driver,
+        time,
+        sent ->
+            new Limits(
+                spec.scenario().deadline(),
+                spec.iterationLimit(),
+                Optional::empty,
+                new LateWrites(),
+                UnaryOperator.identity()));
+  }
+
+  /** Creates a guarded load and connects it to its target members. */
+  public static ActiveLoad connected(Spec spec, List<Endpoint> members, GuardMonitor monitor)
+      throws ClusterException, InterruptedException {
+    Cluster cluster = monitor.guards().cluster();
+    Time time = monitor.guards().time();
+    String leader = Elections.await(cluster.control(), time, () -> false).leader();
+    ActiveLoad load =
+        open(
+            spec,
+            ScenarioDrivers.open(spec.scenario(), cluster, !cluster.managed(), time),
+            monitor);
+    try {
+      load.connect(members, leader, monitor.guards().learners());
+      return load;
+    } catch (ClusterException | InterruptedException | RuntimeException e) {
+      load.close();
+      throw e;
+    }
+  }
+
+  /** Prefills and connects a load whose requests are not part of any result. */
+  public static ActiveLoad unmeasured(
+      Scenario scenario, Prefill prefill, Duration iterationLimit, GuardMonitor monitor)
+      throws ClusterException, InterruptedException {
+    Cluster cluster = monitor.guards().cluster();
+    Workload workload = new Workload(scenario, cluster.keyPrefix());
+    prefill.prepare(scenario, workload, monitor.guards());
+    return connected(
+        new Spec(scenario, workload, 0, LoadWatch.NONE, iterationLimit, 0),
+        cluster.endpoints(),
+        monitor);
+  }
+
+  /** Connects to the members that the scenario targets, and closes any earlier connections. */
+  public void connect(List<Endpoint> members, String leader, Set<String> learners)
+      throws ClusterException, InterruptedException {
+    LearnerChecks.requireServed(scenario, learners);
+    connect(Pinning.assign(scenario.target(), members, leader, scenario.load().conns(), learners));
+    if (scenario.operation().endsLeasesAtOnce()) {
+      // a follower forwards each renewal to the leader over HTTP, which spreads the deadlines
+      Endpoint renewer =
+          members.stream()
+              .filter(one -> one.member().equals(leader))
+              .findFirst()
+              .orElse(pinned.get(0));
+      renewals.close();
+      renewals = Connections.NONE;
+      renewals = Connections.open(driver, Collections.nCopies(RENEWAL_STREAMS, renewer));
+      loops.renewLeasesOver(renewals.all());
+    }
+  }
+
+  /**
+   * Opens this worker's share of the connections, and closes any earlier ones.
+   *
+   * @param ofAllWorkers the member of each connection
+   */
+  void connect(List<Endpoint> ofAllWorkers) throws ClusterException, InterruptedException {
+    connections.close();
+    connections = Connections.NONE;
+    pinned = ofAllWorkers;
+    connections = Connections.open(driver, share.of(ofAllWorkers));
+  }
+
+  /** Closes the connections to these members, which fails the requests that wait for them. */
+  public void disconnect(List<String> members) {
+    connections.all().stream()
+        .filter(connection -> members.contains(connection.endpoint().member()))
+        .forEach(Connection::close);
+  }
+
+  /** Starts the scenario's watchers, if it has any, at the cluster's current revision. */
+  public void startWatchers(ControlPlane control) throws ClusterException, InterruptedException {
+    if (scenario.watchers() > 0) {
+      Connections.await(
+          watchers.connect(connections.pinned(), control.revision()),
+          scenario.watchers() + " watches");
+      loops.watchedBy(watchers);
+    }
+  }
+
+  /**
+   * Starts the background requests of the scenario's API servers, if it has any. Only for worker 1.
+   */
+  public void startApiServers(Cluster cluster) {
+    if (apiServers != null) {
+      apiServers.startBackground(pinned.stream().distinct().toList(), cluster.mayCompact());
+      loops.announcePhases(apiServers::phaseStarts);
+    }
+  }
+
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  /** The member of each connection, over all workers. */
+  public List<Endpoint> pinned() {
+    return pinned;
+  }
+
+  public Limits limits() {
+    return limits;
+  }
+
+  /** Requests that this worker has sent so far. */
+  public long sent() {
+    return loops.sent();
+  }
+
+  /** Loops that are created from now on report each measured request to this listener. */
+  public void reportTo(RequestListener listener) {
+    loops.tell(listener);
+  }
+
+  /** See {@link Loops#expectThrottling}. */
+  public void expectThrottling(Duration leadIn) {
+    loops.expectThrottling(leadIn);
+  }
+
+  /** This worker's loop for one iteration, under the limits that all workers agree on. */
+  public LoadLoop loop(Order order, Limits agreed) {
+    return order.loop(loops, connections.all(), agreed);
+  }
+
+  /** Runs this many clients at full speed, whatever the scenario's own load is. */
+  public LoopResult runAtFullSpeed(int clients, Duration length) throws InterruptedException {
+    return run(loops.busy(connections.all(), clients, length, limits));
+  }
+
+  /** Runs the scenario's own load at its initial rate; each index gives other arrival times. */
+  public LoopResult runAtInitialRate(Duration length, int index) throws InterruptedException {
+    return run(loops.warmup(connections.all(), new IterationLength.Time(length), index, limits));
+  }
+
+  private static LoopResult run(LoadLoop loop) throws InterruptedException {
+    LoopResult result = loop.run().get(0);
+    if (result.interrupted()) {
+      throw new InterruptedException();
+    }
+    return result;
+  }
+
+  public boolean lostWatchers() {
+    return watchers.lost().isPresent();
+  }
+
+  /** Violated guarantees and other findings of this worker so far. */
+  public List<Finding> findings() {
+    List<Finding> found = new ArrayList<>();
+    StreamLimitChecks.of(connections.all()).ifPresent(found::add);
+    watchers.lost().ifPresent(why -> found.add(new Finding(Finding.Code.RUN_FAILED, why)));
+    Stream.of(driver.brokenPromises(), loops.brokenPromises(), watchers.brokenPromises())
+        .flatMap(Optional::stream)
+        .forEach(promise -> found.add(new Finding(Finding.Code.PROMISE_BROKEN, promise)));
+    loops.renewalSpread().ifPresent(spread -> found.add(LeaseChecks.of(scenario, spread)));
+    if (apiServers != null) {
+      found.addAll(apiServers.findings());
+    }
+    return found;
+  }
+
+  @Override
+  public void close() {
+    watchers.close();
+    connections.close();
+    renewals.close();
+    driver.close();
+  }
+}

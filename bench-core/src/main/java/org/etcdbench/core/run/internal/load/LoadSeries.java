@@ -1,0 +1,56 @@
+package org.etcdbench.core.run.internal.load;
+
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.SeriesColumn;
+import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.scenario.Outcome;
+
+/** Converts an iteration's requests to a per-second time series. */
+public final class LoadSeries {
+  private static final long NS_PER_S = 1_000_000_000L;
+
+  private LoadSeries() {}
+
+  /** Returns one point per second, including empty seconds; the last may be partial. */
+  public static List<SeriesPoint> of(IterationResult iteration, List<IntervalRecording> intervals) {
+    Map<Long, List<IntervalRecording>> bySecond =
+        intervals.stream().collect(Collectors.groupingBy(IntervalRecording::second));
+    List<SeriesPoint> points = new ArrayList<>();
+    // failures recorded after the end of the window are omitted
+    for (long second = 0; second * NS_PER_S < iteration.windowNs(); second++) {
+      points.add(point(iteration, second, bySecond.getOrDefault(second, List.of())));
+    }
+    return points;
+  }
+
+  private static SeriesPoint point(
+      IterationResult iteration, long second, List<IntervalRecording> parts) {
+    long fromNs = second * NS_PER_S;
+    long toNs = Math.min(fromNs + NS_PER_S, iteration.windowNs());
+    double seconds = (toNs - fromNs) / (double) NS_PER_S;
+    Map<SeriesColumn, Double> values = new EnumMap<>(SeriesColumn.class);
+    values.put(SeriesColumn.OK_PER_SEC, 0.0);
+    values.put(SeriesColumn.FAILED_PER_SEC, 0.0);
+    for (IntervalRecording part : parts) {
+      double perSec = part.response().count() / seconds;
+      if (part.outcome() != Outcome.OK) {
+        values.merge(SeriesColumn.FAILED_PER_SEC, perSec, Double::sum);
+      } else if (part.response().count() > 0) {
+        values.put(SeriesColumn.OK_PER_SEC, perSec);
+        values.put(SeriesColumn.P50_MS, part.response().percentileNs(50) / NS_PER_MS);
+        values.put(SeriesColumn.P99_MS, part.response().percentileNs(99) / NS_PER_MS);
+      }
+    }
+    Instant at = iteration.startedAt().plusNanos(toNs);
+    return new SeriesPoint(at, SeriesPoint.LOAD, values);
+  }
+}

@@ -1,0 +1,49 @@
+package org.etcdbench.core.run.internal.load;
+
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.coordination.CoordinatedDriver;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.watch.CatchUpDriver;
+
+/** Creates the driver for a scenario. */
+public final class ScenarioDrivers {
+  private ScenarioDrivers() {}
+
+  /**
+   * Opens a driver on a cluster.
+   *
+   * @param clusterIsReused whether the cluster outlives the scenario, so locks and leases must be
+   *     released
+   */
+  public static Driver open(
+      Scenario scenario, Cluster cluster, boolean clusterIsReused, Time time) {
+    return open(
+        scenario,
+        new DriverSettings(scenario.deadline(), cluster.access(), cluster.tokens()),
+        cluster.managed(),
+        clusterIsReused,
+        time);
+  }
+
+  /** Opens a driver without a {@link Cluster}, as a secondary worker must. */
+  public static Driver open(
+      Scenario scenario,
+      DriverSettings settings,
+      boolean managed,
+      boolean clusterIsReused,
+      Time time) {
+    Driver driver = Drivers.open(scenario, settings, managed);
+    Operation operation = scenario.operation();
+    if (operation.catchesUp()) {
+      return new CatchUpDriver(driver, scenario.timeout());
+    }
+    return operation.hasLeases() && !operation.endsLeasesAtOnce()
+        ? new CoordinatedDriver(driver, scenario.leases().orElseThrow(), clusterIsReused, time)
+        : driver;
+  }
+}

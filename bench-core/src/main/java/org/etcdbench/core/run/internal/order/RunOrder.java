@@ -1,0 +1,147 @@
+package org.etcdbench.core.run.internal.order;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.run.FreshMembers;
+import org.etcdbench.core.scenario.Database;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
+
+/**
+ * The order of a benchmark's runs. Repetitions follow each other, and within each of them sizes and
+ * drivers go forwards and backwards in turn (A B B A), so that a slow drift of the machine affects
+ * all of them equally. Where CPU quotas keep clusters apart, all sizes of a throughput test run at
+ * the same time instead.
+ *
+ * <p>With fresh members for each test, the order is row by row. If the tests of a repetition share
+ * clusters, it is cluster by cluster, and every second repetition is reversed, so that no test
+ * always inherits the data of the others.
+ */
+public final class RunOrder {
+
+  /**
+   * One run.
+   *
+   * @param run number of the repetition, from 1
+   * @param unlimited whether its members are exempt from the provider's CPU share
+   */
+  public record Entry(Scenario scenario, int run, boolean unlimited) {
+
+    /** Equal for runs that can use the same cluster. */
+    ClusterKey cluster() {
+      return new ClusterKey(run, scenario.members(), unlimited, scenario.stored());
+    }
+
+    boolean sharesClusterWith(Entry other) {
+      return cluster().equals(other.cluster());
+    }
+  }
+
+  /** Identifies a cluster that the tests of a repetition can share. */
+  public record ClusterKey(int run, int members, boolean unlimited, Optional<Database> database) {}
+
+  /** Runs that take place at the same time, each on its own cluster. */
+  public record Turn(List<Entry> entries) {
+
+    /** The number of the repetition, from 1. */
+    public int run() {
+      return entries.get(0).run();
+    }
+
+    public Set<ClusterKey> clusters() {
+      return entries.stream().map(Entry::cluster).collect(Collectors.toSet());
+    }
+
+    /** The run of this turn that can use the other run's cluster. */
+    public Optional<Entry> onClusterOf(Entry other) {
+      return entries.stream().filter(other::sharesClusterWith).findFirst();
+    }
+  }
+
+  private final List<Scenario> scenarios;
+  private final Optional<MemberCpus> cpus;
+
+  private RunOrder(List<Scenario> scenarios, Optional<MemberCpus> cpus) {
+    this.scenarios = scenarios;
+    this.cpus = cpus.filter(given -> given.equalShare().isPresent());
+  }
+
+  public static List<Turn> of(
+      List<Scenario> scenarios, int runs, FreshMembers fresh, Optional<MemberCpus> cpus) {
+    RunOrder order = new RunOrder(scenarios, cpus);
+    return IntStream.rangeClosed(1, runs)
+        .mapToObj(run -> fresh == FreshMembers.TEST ? order.byRow(run) : order.byCluster(run))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private List<Turn> byCluster(int run) {
+    // limited members go first: they lose no CPU to a generator that is still being compiled
+    Stream<Turn> turns = grouped(turns(run), Turn::clusters).flatMap(List::stream);
+    return inDirection(
+        turns.sorted(Comparator.comparing(turn -> turn.entries().get(0).unlimited())).toList(),
+        run);
+  }
+
+  private List<Turn> byRow(int run) {
+    return grouped(turns(run), turn -> row(turn.entries().get(0).scenario()))
+        .flatMap(row -> inDirection(row, run).stream())
+        .toList();
+  }
+
+  private List<Turn> turns(int run) {
+    return grouped(scenarios, test -> simultaneous(test) ? List.of(row(test), test.driver()) : test)
+        .map(
+            tests ->
+                new Turn(inDirection(tests, run).stream().map(test -> entry(test, run)).toList()))
+        .toList();
+  }
+
+  private boolean simultaneous(Scenario test) {
+    return cpus.filter(
+            share ->
+                share.method() == MemberCpus.Method.SIMULTANEOUS_QUOTA && share.appliesTo(test))
+        .isPresent();
+  }
+
+  private Entry entry(Scenario test, int run) {
+    return new Entry(test, run, cpus.filter(share -> !share.appliesTo(test)).isPresent());
+  }
+
+  /** Groups in the order of their first elements. */
+  private static <T> Stream<List<T>> grouped(List<T> all, Function<T, Object> key) {
+    return all.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream();
+  }
+
+  private static <T> List<T> inDirection(List<T> forwards, int run) {
+    List<T> ordered = new ArrayList<>(forwards);
+    if (run % 2 == 0) {
+      Collections.reverse(ordered);
+    }
+    return ordered;
+  }
+
+  /** Returns the keys that identify a row: all except cluster size and driver. */
+  private static List<String> row(Scenario scenario) {
+    List<String> row = new ArrayList<>();
+    for (ScenarioKey key : ScenarioKey.values()) {
+      if (key != ScenarioKey.MEMBERS && key != ScenarioKey.DRIVER) {
+        row.add(key.of(scenario).orElse(""));
+      }
+    }
+    return row;
+  }
+}

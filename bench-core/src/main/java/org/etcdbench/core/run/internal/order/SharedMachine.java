@@ -1,0 +1,143 @@
+package org.etcdbench.core.run.internal.order;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.MachineUse;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.run.internal.scenario.MeasuredRun;
+
+/**
+ * Corrects the figures that simultaneous runs can only measure together: the CPU time of the
+ * generator's process, and that of the whole machine.
+ */
+final class SharedMachine {
+
+  /** Above this, members wait for a CPU often enough to lose part of their quota. */
+  private static final double BUSY_LIMIT_PCT = 90;
+
+  private final List<MeasuredRun> runs;
+
+  SharedMachine(List<MeasuredRun> runs) {
+    this.runs = List.copyOf(runs);
+  }
+
+  /** The run with its own part of the generator's CPU time, in proportion to its requests. */
+  MeasuredRun apportioned(MeasuredRun measured) {
+    double allRequests = runs.stream().mapToDouble(other -> requests(other.run())).sum();
+    double share = allRequests == 0 ? 1 : requests(measured.run()) / allRequests;
+    double otherRunsPct =
+        (1 - share) * generatorPct(measured.run())
+            + runs.stream()
+                .filter(other -> other.run().position() != measured.run().position())
+                .mapToDouble(other -> membersPct(other.run()))
+                .sum();
+    MeasuredRun own = measured.each(run -> apportioned(run, share, otherRunsPct));
+    return interference(measured.run()).map(own::with).orElse(own);
+  }
+
+  private static RunResult apportioned(RunResult run, double share, double otherRunsPct) {
+    return new RunResult(
+        run.run(),
+        run.position(),
+        run.startedAt(),
+        run.keyPrefix(),
+        run.pinned(),
+        run.before(),
+        run.after(),
+        run.iterations().stream().map(iteration -> apportioned(iteration, share)).toList(),
+        run.observations().map(seen -> withOtherRuns(seen, otherRunsPct)).orElse(null),
+        run.findings(),
+        run.sharedCluster(),
+        run.workers(),
+        run.hosts(),
+        run.replaced());
+  }
+
+  private static IterationResult apportioned(IterationResult iteration, double share) {
+    GeneratorResult own =
+        iteration
+            .recordedGenerator()
+            .map(
+                all ->
+                    new GeneratorResult(
+                        all.elapsedNs(),
+                        Math.round(all.cpuNs() * share),
+                        all.busiestThreadPct(),
+                        all.requests(),
+                        all.inFlight(),
+                        all.schedule()))
+            .orElse(null);
+    return new IterationResult(
+        iteration.kind(),
+        iteration.index(),
+        iteration.startedAt(),
+        iteration.windowNs(),
+        iteration.outcomes(),
+        iteration.errorTexts(),
+        iteration.trimmedNs(),
+        own,
+        iteration.sliceOkPerSec());
+  }
+
+  private static Observations withOtherRuns(Observations seen, double otherRunsPct) {
+    MachineUse machine =
+        seen.machineUse()
+            .map(
+                all ->
+                    new MachineUse(
+                        all.cpus(), all.busyPct(), all.stolenPct(), otherRunsPct / all.cpus()))
+            .orElse(null);
+    return new Observations(
+        seen.members(),
+        seen.logs(),
+        seen.pauses(),
+        machine,
+        seen.serverCount(),
+        seen.membersHere(),
+        seen.roundTrips());
+  }
+
+  private static Optional<Finding> interference(RunResult run) {
+    return run.observations()
+        .flatMap(Observations::machineUse)
+        .filter(machine -> machine.busyPct() + machine.stolenPct() > BUSY_LIMIT_PCT)
+        .map(
+            machine ->
+                new Finding(
+                    Finding.Code.CLUSTERS_INTERFERED,
+                    String.format(
+                        Locale.ROOT,
+                        "the machine was more than %.0f%% busy while several clusters were under load, so they may have slowed each other; stop other processes or use -p pairing=alternating",
+                        BUSY_LIMIT_PCT)));
+  }
+
+  private static double requests(RunResult run) {
+    return generator(run).mapToLong(GeneratorResult::requests).sum();
+  }
+
+  /** In percent of one CPU, like {@link #membersPct}. */
+  private static double generatorPct(RunResult run) {
+    return generator(run)
+        .mapToDouble(GeneratorResult::cpuPct)
+        .filter(Double::isFinite)
+        .average()
+        .orElse(0);
+  }
+
+  private static Stream<GeneratorResult> generator(RunResult run) {
+    return run.measured().stream().flatMap(iteration -> iteration.recordedGenerator().stream());
+  }
+
+  private static double membersPct(RunResult run) {
+    return run.observations().stream()
+        .flatMap(seen -> seen.members().stream())
+        .flatMapToDouble(member -> member.cpuPct().stream())
+        .sum();
+  }
+}

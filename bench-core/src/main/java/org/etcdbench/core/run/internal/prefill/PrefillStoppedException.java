@@ -1,0 +1,26 @@
+package org.etcdbench.core.run.internal.prefill;
+
+import java.util.Optional;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.observe.Trouble;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.verdict.ClusterFindings;
+
+/** A guard stopped the prefill of an existing cluster. */
+public final class PrefillStoppedException extends ClusterException {
+  private static final long serialVersionUID = 1L;
+
+  private final Trouble.Kind kind;
+
+  PrefillStoppedException(Trouble trouble) {
+    super("the prefill was stopped: " + trouble.sentence());
+    this.kind = trouble.kind();
+  }
+
+  /** The stop as a finding of the run; empty unless it was to protect other clients. */
+  public Optional<Finding> protectiveStop() {
+    return kind == Trouble.Kind.PROBE_LATENCY || kind == Trouble.Kind.LEADER_CHANGED
+        ? Optional.of(ClusterFindings.of(new Trouble(kind, String.valueOf(getMessage()))))
+        : Optional.empty();
+  }
+}

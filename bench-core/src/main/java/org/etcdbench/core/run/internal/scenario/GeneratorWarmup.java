@@ -1,0 +1,278 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.LoopbackCluster;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.load.LoopResult;
+import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.observe.metrics.MetricsTarget;
+import org.etcdbench.core.observe.metrics.Scraper;
+import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.run.ObserveSettings;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.guard.GuardMonitor;
+import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.run.internal.load.ActiveLoad;
+import org.etcdbench.core.run.internal.prefill.InitialData;
+import org.etcdbench.core.run.internal.prefill.Prefill;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Mix;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.steady.FallingCost;
+import org.etcdbench.core.time.Time;
+
+/**
+ * Lets the JIT compile the load generator before measuring starts. Compilation depends on request
+ * counts, so this uses each operation's heaviest load, with at least {@link #MIN_CLIENTS} clients.
+ * Each driver gets the full warm-up time.
+ */
+public final class GeneratorWarmup {
+  private static final Duration SHORTEST = IterationLength.Time.SHORTEST;
+
+  private static final int MIN_CLIENTS = 64;
+  private static final Duration OPEN_LOOP = Duration.ofSeconds(1);
+  private static final Duration OBSERVER = Duration.ofSeconds(2);
+  private static final Duration WATCH = Duration.ofSeconds(1);
+  private static final int STATUS_POLLS = 300;
+  private static final long SET_BYTES = 1 << 20;
+
+  /**
+   * One pass over all operations. Costs are compared over three rounds, because less than a second
+   * cannot show that compilation has finished.
+   */
+  private static final Duration ROUND = Duration.ofMillis(350);
+
+  /**
+   * The minimum time per operation, since Linux counts CPU time in 10 ms ticks. Operations
+   * alternate so that the JIT does not specialize the code for one of them.
+   */
+  private static final Duration SHORTEST_TURN = Duration.ofMillis(100);
+
+  private final Time time;
+  private final Cluster cluster;
+  private final Prefill prefill;
+
+  /**
+   * Creates a warm-up.
+   *
+   * @param cluster receives load at full speed, so it must have no other clients
+   */
+  public GeneratorWarmup(Time time, Cluster cluster) {
+    this.time = time;
+    this.cluster = cluster;
+    this.prefill = new Prefill(cluster);
+  }
+
+  /** Warms up the generator for loads on the given cluster, unless the plan disables warm-up. */
+  public static void before(Plan plan, Session session, Cluster cluster, int members)
+      throws ClusterException, InterruptedException {
+    if (plan.generatorWarmup().isZero()) {
+      return;
+    }
+    session.listener().generatorWarmup(plan.generatorWarmup());
+    List<String> names = cluster.endpoints().stream().map(Endpoint::member).toList();
+    try (LoopbackCluster own = standIn(names)) {
+      new GeneratorWarmup(session.time(), own).run(plan, members);
+    }
+    boolean sharesCpus = session.clusters().memberCpus().flatMap(MemberCpus::equalShare).isEmpty();
+    if (cluster.managed() && sharesCpus && !plan.drivers().contains(DriverKind.LOOPBACK)) {
+      // real members exercise other code paths; compiling those later would take their CPU time
+      new GeneratorWarmup(session.time(), cluster).run(plan, members);
+    }
+  }
+
+  /**
+   * Warms up on a separate cluster if the measured one starts with large data, which the warm-up
+   * would change. No other cluster may be open.
+   *
+   * @return false if the caller must use {@link #before} instead
+   */
+  public static boolean apart(Plan plan, Session session, InitialData data)
+      throws ClusterException, InterruptedException {
+    boolean managed = data.database().isPresent() || session.images().isPresent();
+    if (!data.large() || !managed || plan.generatorWarmup().isZero()) {
+      return false;
+    }
+    int members = plan.sizes().get(0);
+    try (HeldCluster held =
+        HeldCluster.of(session.clusters().openUnlimited(members, "warmup"), session.listener())) {
+      before(plan, session, held.cluster(), members);
+    }
+    return true;
+  }
+
+  /** A stand-in for these members. It has a leader and a follower, even for a single endpoint. */
+  public static LoopbackCluster standIn(List<String> members) throws ClusterException {
+    String first = members.get(0);
+    return LoopbackCluster.start(members.size() > 1 ? members : List.of(first, first + "-peer"));
+  }
+
+  /** Warms up against an in-process server, unless the plan disables warm-up. */
+  public static void alone(Plan plan, Time time) throws ClusterException, InterruptedException {
+    if (plan.generatorWarmup().isZero()) {
+      return;
+    }
+    Stream<String> named =
+        plan.scenarios().stream()
+            .map(Scenario::target)
+            .filter(Target.Named.class::isInstance)
+            .map(Target::label);
+    try (LoopbackCluster own =
+        LoopbackCluster.start(Stream.concat(Stream.of("m1", "m2"), named).distinct().toList())) {
+      new GeneratorWarmup(time, own).run(plan, plan.sizes().get(0));
+    }
+  }
+
+  public void run(Plan plan, int members) throws ClusterException, InterruptedException {
+    warmObserver(plan.observe());
+    warmWatch();
+    try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start()) {
+      run(plan, members, monitor);
+    }
+  }
+
+  private void run(Plan plan, int members, GuardMonitor monitor)
+      throws ClusterException, InterruptedException {
+    for (DriverKind driver : plan.drivers()) {
+      List<Scenario> heaviest = heaviest(plan, members, driver);
+      if (plan.warmUntilSteady()) {
+        warmUntilSteady(plan, heaviest, monitor);
+      } else {
+        warm(plan, heaviest, monitor);
+      }
+    }
+  }
+
+  /** Runs each operation for an equal share of the warm-up time. */
+  private void warm(Plan plan, List<Scenario> heaviest, GuardMonitor monitor)
+      throws ClusterException, InterruptedException {
+    Duration share = plan.generatorWarmup().dividedBy(Math.max(1, heaviest.size()));
+    for (Scenario scenario : heaviest) {
+      try (ActiveLoad lane =
+          ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor)) {
+        runAtFullSpeed(lane, share.compareTo(SHORTEST) < 0 ? SHORTEST : share);
+        runSchedule(lane);
+      }
+    }
+  }
+
+  /** Alternates the operations until the CPU cost per request stops falling. */
+  private void warmUntilSteady(Plan plan, List<Scenario> heaviest, GuardMonitor monitor)
+      throws ClusterException, InterruptedException {
+    List<ActiveLoad> lanes = new ArrayList<>();
+    try {
+      for (Scenario scenario : heaviest) {
+        lanes.add(ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor));
+      }
+      FallingCost cost = new FallingCost();
+      long endNs = time.nanoTime() + plan.generatorWarmup().toNanos();
+      boolean settled = lanes.isEmpty();
+      while (!settled && time.nanoTime() - endNs < 0) {
+        settled = cost.stopsWith(round(lanes));
+      }
+      for (ActiveLoad lane : lanes) {
+        runSchedule(lane);
+      }
+    } finally {
+      lanes.forEach(ActiveLoad::close);
+    }
+  }
+
+  /** Runs each load once and returns the sum of their CPU microseconds per request. */
+  private static double round(List<ActiveLoad> lanes)
+      throws ClusterException, InterruptedException {
+    Duration share = ROUND.dividedBy(lanes.size());
+    Duration turn = share.compareTo(SHORTEST_TURN) < 0 ? SHORTEST_TURN : share;
+    double us = 0;
+    for (ActiveLoad lane : lanes) {
+      us += runAtFullSpeed(lane, turn).cpuUsPerRequest();
+    }
+    return us;
+  }
+
+  /** Warms up status polling, which is too infrequent during a run to be JIT-compiled. */
+  private void warmWatch() {
+    long startNs = time.nanoTime();
+    for (int i = 0; i < STATUS_POLLS && time.nanoTime() - startNs < WATCH.toNanos(); i++) {
+      cluster.control().statuses();
+    }
+  }
+
+  /** Warms up metrics scraping, which is many times slower until JIT-compiled. */
+  private void warmObserver(ObserveSettings settings) throws ClusterException {
+    List<MetricsTarget> targets = settings.targets(cluster.metricsUrls());
+    if (targets.isEmpty()) {
+      return;
+    }
+    Scraper scraper = new Scraper(time, targets, cluster.access().tls().sslContext());
+    long startNs = time.nanoTime();
+    while (time.nanoTime() - startNs < OBSERVER.toNanos() && scraper.scrape()) {
+      // the loop condition does the scraping
+    }
+  }
+
+  /** Returns the scenario with the most clients for each operation. */
+  private static List<Scenario> heaviest(Plan plan, int members, DriverKind driver) {
+    Map<String, Scenario> heaviest = new LinkedHashMap<>();
+    for (Scenario scenario : plan.scenarios()) {
+      boolean reachable =
+          scenario.members() == members || !(scenario.target() instanceof Target.Named);
+      if (reachable
+          && scenario.driver() == driver
+          && driver != DriverKind.OTHER
+          && !scenario.mostlyWaits()) {
+        heaviest.merge(
+            scenario.operation().label()
+                + scenario.readConsistency()
+                + scenario.mixed().map(Mix::label),
+            small(scenario),
+            (a, b) -> clients(a) >= clients(b) ? a : b);
+      }
+    }
+    return List.copyOf(heaviest.values());
+  }
+
+  /** Shrinks a large key set, which JIT warm-up does not need. */
+  private static Scenario small(Scenario scenario) {
+    return InitialData.of(List.of(scenario), List.of()).large()
+        ? scenario.shrunkTo(SET_BYTES)
+        : scenario;
+  }
+
+  private static int clients(Scenario scenario) {
+    return Math.max(MIN_CLIENTS, scenario.clients().orElse(0));
+  }
+
+  private static GeneratorResult runAtFullSpeed(ActiveLoad lane, Duration length)
+      throws ClusterException, InterruptedException {
+    return requireHealthy(lane.runAtFullSpeed(clients(lane.scenario()), length));
+  }
+
+  /** An open load's schedule and slots are separate code, which also needs compiling. */
+  private static void runSchedule(ActiveLoad lane) throws ClusterException, InterruptedException {
+    if (lane.scenario().load() instanceof OpenLoad) {
+      requireHealthy(lane.runAtInitialRate(OPEN_LOOP, 1));
+    }
+  }
+
+  private static GeneratorResult requireHealthy(LoopResult result) throws ClusterException {
+    Optional<StopReason> stopped = result.stopped();
+    if (stopped.isPresent() && stopped.get().kind() == StopReason.Kind.CLUSTER) {
+      throw new ClusterException("the generator's warm-up was stopped: " + stopped.get().message());
+    }
+    return result.generator();
+  }
+}

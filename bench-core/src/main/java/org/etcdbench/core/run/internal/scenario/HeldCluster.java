@@ -1,0 +1,119 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.ClusterRequest;
+import org.etcdbench.core.cluster.DatabaseImages;
+import org.etcdbench.core.cluster.LeftBehindException;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.prefill.InitialData;
+import org.etcdbench.core.run.internal.prefill.Prefill;
+import org.jspecify.annotations.Nullable;
+
+/** Owns a cluster, and stops its members or deletes its keys even after an interrupt. */
+public record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
+    implements AutoCloseable {
+  public static HeldCluster of(Cluster cluster, RunListener listener) {
+    return new HeldCluster(cluster, listener, new Prefill(cluster, listener));
+  }
+
+  /**
+   * Opens a cluster. Large initial data is restored from a file if the session has those, and
+   * otherwise written now. Small data is left to the prefill.
+   */
+  public static HeldCluster open(Session session, ClusterRequest request, InitialData data)
+      throws ClusterException, InterruptedException {
+    ClusterProvider clusters = session.clusters();
+    RunListener listener = session.listener();
+    DatabaseImages.Filler filler = control -> data.writeTo(control, listener, session.time());
+    if (data.large() && session.images().isPresent()) {
+      Path database = session.images().get().get(data.describe(), data.bytes(), filler);
+      HeldCluster held = HeldCluster.of(clusters.restore(request, database), listener);
+      held.prefill().assumeWritten(data.loads());
+      return held;
+    }
+    HeldCluster held =
+        HeldCluster.of(
+            request.unlimited()
+                ? clusters.openUnlimited(request.members(), request.name())
+                : clusters.open(request.members(), request.name(), request.repetition()),
+            listener);
+    if (held.cluster().managed() && (data.large() || data.sets().size() > data.loads().size())) {
+      try {
+        filler.fill(held.cluster().control());
+      } catch (ClusterException | InterruptedException | RuntimeException e) {
+        held.closeAfter(e);
+        throw e;
+      }
+      held.prefill().assumeWritten(data.loads());
+    }
+    return held;
+  }
+
+  @Override
+  public void close() throws ClusterException {
+    close(false);
+  }
+
+  /** Closes the cluster. With {@code hurry}, waits only briefly for unresponsive members. */
+  public void close(boolean hurry) throws ClusterException {
+    try {
+      cleanUpAndClose(hurry).forEach(listener::aftermath);
+    } catch (LeftBehindException e) {
+      e.aftermath().forEach(listener::aftermath);
+      throw e;
+    }
+  }
+
+  /**
+   * Cleans up and closes the cluster, and returns notes on completed and remaining maintenance.
+   *
+   * @param hurry whether to wait only briefly for unresponsive members
+   */
+  public List<String> cleanUpAndClose(boolean hurry) throws ClusterException {
+    boolean interrupted = Thread.interrupted();
+    try (cluster) {
+      try {
+        return cluster.tidy(hurry || interrupted);
+      } catch (ClusterException | InterruptedException e) {
+        // an interrupted RPC also throws ClusterException
+        if (!Thread.interrupted() && !(e instanceof InterruptedException)) {
+          throw e;
+        }
+        interrupted = true;
+        return cluster.tidy(true);
+      }
+    } catch (InterruptedException e) {
+      interrupted = true;
+      throw new ClusterException("interrupted while deleting benchmark keys", e);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Closes the cluster, adding any error to the given failure as suppressed. */
+  public void closeAfter(Exception failure) {
+    try {
+      close(failure instanceof InterruptedException);
+    } catch (ClusterException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  /** Describes the cleanup errors suppressed by a failure; null if there are none. */
+  public static @Nullable String leftBehind(Exception failure) {
+    String left =
+        Stream.of(failure.getSuppressed())
+            .map(suppressed -> String.valueOf(suppressed.getMessage()))
+            .collect(Collectors.joining("; "));
+    return left.isEmpty() ? null : left;
+  }
+}

@@ -1,0 +1,101 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.verdict.Judge;
+
+/** Collects runs by row. Caches verdicts, because a result is built after every run. */
+public final class MeasuredRows {
+  private final Judge judge;
+  private final Map<Scenario, List<RunResult>> runs = new LinkedHashMap<>();
+  private final Map<Scenario, List<ScenarioResult>> judged = new HashMap<>();
+
+  /** Creates empty rows, in the order of the given scenarios. */
+  public MeasuredRows(Judge judge, List<Scenario> scenarios) {
+    this.judge = judge;
+    for (Scenario scenario : scenarios) {
+      runs.put(scenario, new ArrayList<>());
+      scenario.parts().forEach(part -> runs.put(part, new ArrayList<>()));
+    }
+  }
+
+  private List<RunResult> changing(Scenario scenario) {
+    judged.remove(scenario);
+    return runs.computeIfAbsent(scenario, row -> new ArrayList<>());
+  }
+
+  public int count(Scenario scenario) {
+    return runs.getOrDefault(scenario, List.of()).size();
+  }
+
+  /** Adds a run to the scenario's row and to the rows of its parts. */
+  public void add(Scenario scenario, MeasuredRun measured) {
+    add(scenario, measured.run());
+    List<Scenario> parts = scenario.parts();
+    for (int i = 0; i < measured.parts().size(); i++) {
+      add(parts.get(i), measured.parts().get(i));
+    }
+  }
+
+  /** Adds a run to this row only. */
+  public void add(Scenario scenario, RunResult run) {
+    changing(scenario).add(run);
+  }
+
+  public void replaceLast(Scenario scenario, MeasuredRun measured) {
+    replaceLast(changing(scenario), measured.run());
+    List<Scenario> parts = scenario.parts();
+    for (int i = 0; i < measured.parts().size(); i++) {
+      replaceLast(changing(parts.get(i)), measured.parts().get(i));
+    }
+  }
+
+  private static void replaceLast(List<RunResult> row, RunResult run) {
+    row.set(row.size() - 1, run);
+  }
+
+  /** Adds a finding to all runs that it concerns. */
+  public void note(Finding finding, Predicate<RunResult> concerned) {
+    runs.forEach(
+        (scenario, row) -> {
+          if (row.stream().anyMatch(concerned)) {
+            judged.remove(scenario);
+            row.replaceAll(run -> concerned.test(run) ? run.with(finding) : run);
+          }
+        });
+  }
+
+  Collection<List<RunResult>> runs() {
+    return runs.values();
+  }
+
+  /** Returns the non-empty rows with their verdicts. */
+  public List<ScenarioResult> judged() {
+    List<ScenarioResult> rows = new ArrayList<>();
+    runs.forEach(
+        (scenario, row) -> {
+          if (!row.isEmpty() && !scenario.partOfAnother()) {
+            rows.addAll(judged.computeIfAbsent(scenario, key -> withParts(judge.judge(key, row))));
+          }
+        });
+    return rows;
+  }
+
+  private List<ScenarioResult> withParts(ScenarioResult whole) {
+    return Stream.concat(
+            Stream.of(whole),
+            whole.scenario().parts().stream()
+                .map(part -> judge.judgePart(part, runs.getOrDefault(part, List.of()), whole)))
+        .toList();
+  }
+}

@@ -1,0 +1,219 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.MemberHosts;
+import org.etcdbench.core.cluster.SharedHost;
+import org.etcdbench.core.observe.CpuThrottling;
+import org.etcdbench.core.observe.PeerRoundTrips;
+import org.etcdbench.core.observe.RunObserver;
+import org.etcdbench.core.observe.RunObserver.Observed;
+import org.etcdbench.core.observe.metrics.LifetimeReader;
+import org.etcdbench.core.observe.metrics.MetricsTarget;
+import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.MemberHost;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RoundTrips;
+import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.run.ObserveSettings;
+import org.etcdbench.core.run.internal.load.LoadSeries;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.verdict.MemberChecks;
+import org.etcdbench.core.verdict.ServerCounts;
+import org.jspecify.annotations.Nullable;
+
+/** Collects metrics, logs and host usage across a run's measured iterations. */
+final class RunObservation implements AutoCloseable {
+  private final Time time;
+  private final Cluster cluster;
+  private final Scenario scenario;
+  private final List<MetricsTarget> targets;
+  private final List<SeriesPoint> load = new ArrayList<>();
+  private long sentBefore;
+  private @Nullable RunObserver observer;
+  private MemberHosts.@Nullable Watch hostWatch;
+  private List<MemberHost> hosts = List.of();
+  private @Nullable RoundTrips roundTrips;
+  private @Nullable Observed observed;
+  private @Nullable Observations observations;
+
+  RunObservation(Time time, Cluster cluster, Scenario scenario, ObserveSettings settings)
+      throws ClusterException {
+    this.time = time;
+    this.cluster = cluster;
+    this.scenario = scenario;
+    this.targets = settings.targets(cluster.metricsUrls());
+  }
+
+  /** Measures the distance between members for a test with writes. No load runs yet. */
+  void measureRoundTrips(String leader) throws InterruptedException {
+    boolean throttled = cluster.memberCpus().filter(MemberCpus::throttles).isPresent();
+    if (scenario.writes() && !targets.isEmpty() && !throttled) {
+      Optional<RoundTrips> measured = cluster.control().roundTrips(leader);
+      roundTrips =
+          measured.isEmpty() || cluster.managed() ? measured.orElse(null) : limited(measured.get());
+    }
+  }
+
+  private RoundTrips limited(RoundTrips measured) throws InterruptedException {
+    Optional<MetricsTarget> leader =
+        targets.stream().filter(target -> target.member().equals(measured.leader())).findFirst();
+    try {
+      return leader.isEmpty()
+              || measured.toLeaderMs().values().stream()
+                  .allMatch(ms -> ms < RoundTrips.NEGLIGIBLE_MS)
+          ? measured
+          : PeerRoundTrips.limited(
+              measured,
+              new LifetimeReader(cluster.access(), time).read(leader.get().url()),
+              cluster.control().statuses());
+    } catch (IOException e) {
+      // the run reports metrics that cannot be read
+      return measured;
+    }
+  }
+
+  /**
+   * Starts observing, unless already started. Call while no load is running.
+   *
+   * @param sent requests that were sent so far
+   */
+  void begin(long sent) {
+    if (observer == null) {
+      sentBefore = sent;
+      observer =
+          RunObserver.start(
+              targets,
+              cluster.access().tls().sslContext(),
+              cluster.logs(),
+              cluster.processIds(),
+              time);
+      hostWatch = cluster.hosts().map(MemberHosts::watch).orElse(null);
+    }
+  }
+
+  /** Adds a measured iteration to the time series. */
+  void measured(IterationResult iteration, List<IntervalRecording> intervals) {
+    load.addAll(LoadSeries.of(iteration, intervals));
+  }
+
+  /**
+   * Stops observing, if started. Call after the last iteration.
+   *
+   * @param sent requests that were sent so far
+   */
+  void end(long sent) {
+    RunObserver running = observer;
+    if (running == null || observed != null) {
+      return;
+    }
+    if (hostWatch != null) {
+      hosts = hostWatch.end();
+    }
+    Observed seen = running.end();
+    observed = seen;
+    observations =
+        new Observations(
+            seen.members(),
+            seen.logs(),
+            seen.pauses(),
+            seen.machine(),
+            seen.whole() ? ServerCounts.of(scenario, sent - sentBefore, seen.members()) : null,
+            cluster.sharedHost().map(SharedHost::membersHere).orElse(List.of()),
+            roundTrips);
+  }
+
+  /** What was observed; empty if nothing was measured. */
+  Optional<Observations> observations() {
+    return Optional.ofNullable(observations);
+  }
+
+  /** Where the members ran, and how their hosts were used if anything was measured. */
+  List<MemberHost> hosts() {
+    return hosts.isEmpty() ? cluster.hosts().map(MemberHosts::placement).orElse(hosts) : hosts;
+  }
+
+  /** Marks the hosts of unresponsive members that cannot be reached either. */
+  void findLostHosts(ClusterSnapshot after) {
+    List<MemberHost> checked = new ArrayList<>();
+    try {
+      for (MemberHost host : hosts()) {
+        boolean silent =
+            after.members().stream()
+                .anyMatch(member -> member.name().equals(host.member()) && !member.answered());
+        boolean lost = silent && cluster.hosts().orElseThrow().isLost(host.member());
+        checked.add(lost ? new MemberHost(host.member(), host.host(), host.use(), true) : host);
+      }
+      hosts = checked;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns findings from member metrics and CPU throttling. */
+  List<Finding> findings(List<Finding> known) {
+    List<MemberMetrics> members = observed == null ? List.of() : observed.members();
+    List<Finding> findings = new ArrayList<>(MemberChecks.of(members, known));
+    if (observed != null) {
+      observed.throttled().stream()
+          .filter(throttling -> !isOwnQuota(throttling))
+          .map(throttling -> new Finding(Finding.Code.CPU_THROTTLED, throttling.sentence()))
+          .forEach(findings::add);
+      throttledLatency(observed).ifPresent(findings::add);
+    }
+    return findings;
+  }
+
+  /** A quota counts as throttling unless the kernel shows that it was not reached. */
+  private Optional<Finding> throttledLatency(Observed seen) {
+    boolean waited =
+        cluster.processIds().isEmpty() || seen.throttled().stream().anyMatch(this::isOwnQuota);
+    return cluster
+        .memberCpus()
+        .filter(cpus -> cpus.throttles() && waited)
+        .map(
+            cpus ->
+                new Finding(
+                    Finding.Code.THROTTLED_LATENCY,
+                    "each member had a quota of "
+                        + cpus.label()
+                        + " CPU, so latency includes waiting for the quota"));
+  }
+
+  /** Whether the throttling comes from the CPU quota that etcd-bench set. */
+  private boolean isOwnQuota(CpuThrottling throttling) {
+    return cluster.memberCpus().flatMap(MemberCpus::equalShare).isPresent()
+        && cluster.processIds().keySet().containsAll(throttling.processes());
+  }
+
+  /** Returns the per-second series of the members, generator and load, sorted by time. */
+  List<SeriesPoint> points() {
+    List<SeriesPoint> points = new ArrayList<>(load);
+    if (observed != null) {
+      points.addAll(observed.points());
+    }
+    points.sort(Comparator.comparing(SeriesPoint::at));
+    return points;
+  }
+
+  @Override
+  public void close() {
+    if (hostWatch != null) {
+      hostWatch.close();
+    }
+    if (observer != null && observed == null) {
+      observer.close();
+    }
+  }
+}

@@ -1,0 +1,405 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.Leadership;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.load.LoadWatch;
+import org.etcdbench.core.load.LoopResult;
+import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.observe.ClusterWatch;
+import org.etcdbench.core.observe.metrics.HttpProbe;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.IterationResult.Kind;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.run.ObserveSettings;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.StopRules;
+import org.etcdbench.core.run.internal.guard.GuardMonitor;
+import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.run.internal.load.ActiveLoad;
+import org.etcdbench.core.run.internal.load.Elections;
+import org.etcdbench.core.run.internal.load.Pinning;
+import org.etcdbench.core.run.internal.prefill.Prefill;
+import org.etcdbench.core.run.internal.prefill.PrefillStoppedException;
+import org.etcdbench.core.run.internal.scenario.IterationSequence.Step;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.verdict.ClusterEdges;
+import org.etcdbench.core.verdict.ClusterFindings;
+import org.etcdbench.core.verdict.DatabaseChecks;
+import org.etcdbench.core.verdict.EndpointChecks;
+import org.etcdbench.core.verdict.LearnerChecks;
+import org.etcdbench.core.verdict.SpaceFindings;
+import org.etcdbench.core.workers.Crew;
+import org.etcdbench.core.workers.Order;
+import org.etcdbench.core.workers.SharedLoad;
+import org.etcdbench.core.workers.Team;
+import org.etcdbench.core.workload.Workload;
+import org.jspecify.annotations.Nullable;
+
+/** Executes one run of a scenario on a running cluster. */
+final class ScenarioRun {
+  /** Fewer clients than this do not warm their connections in useful time. */
+  private static final int FEW_CLIENTS = 32;
+
+  private static final Duration CONNECTION_WARMUP = Duration.ofMillis(300);
+
+  /** Two to three mean latencies of the slowest test under a quota. */
+  private static final Duration THROTTLED_LEAD_IN = Duration.ofMillis(500);
+
+  private final Time time;
+  private final RunListener listener;
+  private final Duration iterationLimit;
+  private final Cluster cluster;
+  private final Supplier<Driver> driver;
+  private final Scenario scenario;
+  private final int run;
+  private final Workload workload;
+
+  private final LoadWatch followed;
+  private final Team team;
+  private final ClusterFindings clusterFindings;
+  private final RunObservation observation;
+  private final StopRules stopRules;
+  private final List<IterationResult> iterations = new ArrayList<>();
+  private final List<Scenario> parts;
+  private final List<List<IterationResult>> ofParts = new ArrayList<>();
+  private final List<Finding> findings = new ArrayList<>();
+  private int position;
+  private Lockstep lockstep = Lockstep.alone();
+  private List<Endpoint> pinned = List.of();
+
+  /**
+   * Creates a run.
+   *
+   * @param driver opens the driver, which the run closes
+   * @param load observes the requests of a measured open load, and may stop it
+   * @param crew the workers that share the load; empty for a single process
+   */
+  ScenarioRun(
+      Time time,
+      RunListener listener,
+      Duration iterationLimit,
+      Cluster cluster,
+      Supplier<Driver> driver,
+      Scenario scenario,
+      int run,
+      ObserveSettings observe,
+      StopRules stopRules,
+      LoadWatch load,
+      Optional<Crew> crew)
+      throws ClusterException {
+    this.followed = load;
+    this.team = new Team(crew, scenario);
+    this.time = time;
+    this.listener = listener;
+    this.iterationLimit = iterationLimit;
+    this.cluster = cluster;
+    this.driver = driver;
+    this.scenario = scenario;
+    this.run = run;
+    this.parts = scenario.parts();
+    parts.forEach(part -> ofParts.add(new ArrayList<>()));
+    this.workload = new Workload(scenario, cluster.keyPrefix(), team.share());
+
+    this.clusterFindings = new ClusterFindings(cluster);
+    this.observation = new RunObservation(time, cluster, scenario, observe);
+    this.stopRules = stopRules;
+  }
+
+  /**
+   * Executes the run.
+   *
+   * @param position its position among all runs, starting at 1
+   * @param caveats findings about the cluster that apply to any measurement
+   * @param edges checks the cluster before and after the run
+   * @param lockstep synchronizes simultaneous runs
+   */
+  MeasuredRun execute(
+      int position, List<Finding> caveats, ClusterEdges edges, Prefill prefill, Lockstep lockstep)
+      throws ClusterException, InterruptedException {
+    this.position = position;
+    this.lockstep = lockstep;
+    Instant startedAt = time.now();
+    findings.addAll(caveats);
+    ClusterSnapshot before = edges.before(findings);
+    RunGuards guards = RunGuards.all(cluster, before, stopRules, time);
+    LearnerChecks.leftOut(scenario.target(), guards.learners()).ifPresent(findings::add);
+    EndpointChecks.leftOut(scenario.target(), before).ifPresent(findings::add);
+    DatabaseChecks.size(scenario, before).ifPresent(findings::add);
+    try {
+      prefill.prepare(scenario, workload, guards);
+      measure(guards);
+    } catch (PrefillStoppedException e) {
+      // a capacity search would blame the finding on its trial's rate
+      findings.add(
+          e.protectiveStop().filter(stop -> followed.equals(LoadWatch.NONE)).orElseThrow(() -> e));
+    }
+    SpaceFindings.of(iterations).ifPresent(findings::add);
+    findings.addAll(observation.findings(findings));
+    listener.observed(scenario, run, observation.points());
+    ClusterSnapshot after = edges.after(iterations, findings);
+    if (findings.stream().noneMatch(finding -> finding.code() == Code.INTERRUPTED)) {
+      observation.findLostHosts(after);
+    }
+    Observations observed = observation.observations().orElse(null);
+    if (observed != null && DatabaseChecks.compacted(observed.members())) {
+      findings.addAll(DatabaseChecks.compaction(before));
+    }
+    if (observed != null) {
+      EndpointChecks.sharedTlsPort(
+              after.members(),
+              url -> HttpProbe.servesHttp(url, observed.members(), cluster.access(), time),
+              cluster.hosts().isPresent())
+          .ifPresent(findings::add);
+    }
+    return new MeasuredRun(
+        result(startedAt, before, after, iterations, observed).by(team.results()),
+        ofParts.stream().map(part -> result(startedAt, before, after, part, null)).toList());
+  }
+
+  private RunResult result(
+      Instant startedAt,
+      ClusterSnapshot before,
+      ClusterSnapshot after,
+      List<IterationResult> measured,
+      @Nullable Observations observed) {
+    return new RunResult(
+            run,
+            position,
+            startedAt,
+            cluster.keyPrefix(),
+            Pinning.describe(pinned),
+            before,
+            after,
+            measured,
+            observed,
+            findings,
+            null,
+            null,
+            null,
+            null)
+        .at(observation.hosts());
+  }
+
+  private void measure(RunGuards guards) throws ClusterException, InterruptedException {
+    Leadership leadership = Elections.await(cluster.control(), time, () -> false);
+    observation.measureRoundTrips(leadership.leader());
+    ActiveLoad.Spec spec =
+        new ActiveLoad.Spec(scenario, workload, run, followed, iterationLimit, 0);
+    try (GuardMonitor monitor = guards.start();
+        RunObservation open = observation;
+        ActiveLoad load = ActiveLoad.open(spec, driver.get(), monitor)) {
+      connect(load, leadership, guards);
+      iterateAll(leadership, load, monitor);
+      monitor.probeLatency().ifPresent(listener::otherClients);
+      open.end(sent(load, monitor));
+      findings.addAll(clusterFindings.silences(monitor.watch(), iterations));
+    }
+  }
+
+  /** All requests so far that members count under the load's gRPC methods. */
+  private long sent(ActiveLoad load, GuardMonitor monitor) {
+    return load.sent() + team.sentByOthers() + monitor.probeReads(scenario.methods());
+  }
+
+  /** Iterations that were measured before a failure are kept. */
+  private void iterateAll(Leadership first, ActiveLoad load, GuardMonitor monitor) {
+    Leadership leadership = first;
+    IterationSequence steps = new IterationSequence(scenario);
+    if (underAutomaticQuota()) {
+      steps.skipWarmupOfAtMost(THROTTLED_LEAD_IN);
+    }
+    try {
+      warmConnections(load);
+      load.startWatchers(cluster.control());
+      load.startApiServers(cluster);
+      for (Optional<Step> step = steps.next(); step.isPresent(); step = steps.next()) {
+        Leadership now =
+            Elections.await(cluster.control(), time, () -> monitor.trouble().isPresent());
+        if (!now.leader().equals(leadership.leader())) {
+          connect(load, now, monitor.guards());
+          leadership = now;
+          steps.leaderChanged();
+        }
+        // waiting twice keeps the wait for a slower run out of what is observed
+        lockstep.await();
+        if (step.get().kind() == Kind.MEASUREMENT) {
+          if (underAutomaticQuota()) {
+            load.expectThrottling(THROTTLED_LEAD_IN);
+          }
+          observation.begin(sent(load, monitor));
+        }
+        lockstep.await();
+        LoopResult result = iterate(step.get(), load, now, monitor.watch());
+        steps.done(step.get(), result);
+        if (!canContinue(step.get(), result, monitor.watch()) || load.lostWatchers()) {
+          break;
+        }
+      }
+    } catch (ClusterException e) {
+      findings.add(
+          team.lost()
+              .or(() -> monitor.trouble().map(ClusterFindings::of))
+              .orElseGet(() -> new Finding(Code.RUN_FAILED, String.valueOf(e.getMessage()))));
+    } catch (InterruptedException e) {
+      findings.add(new Finding(Code.INTERRUPTED, "the run was interrupted between iterations"));
+    } finally {
+      lockstep.end();
+      findings.addAll(steps.findings());
+      findings.addAll(load.findings());
+      findings.addAll(team.findings());
+    }
+  }
+
+  /**
+   * Warms up new connections and members with an unrecorded burst, which a load with few clients
+   * would take long to do. Skipped on an existing cluster, which gets only the profile's load.
+   */
+  private void warmConnections(ActiveLoad load) throws InterruptedException {
+    // an open load counts as zero clients, since its rate may be low
+    boolean fewClients = scenario.clients().orElse(0) < FEW_CLIENTS;
+    boolean network =
+        scenario.driver() != DriverKind.LOOPBACK
+            && scenario.driver() != DriverKind.OTHER
+            && !scenario.mostlyWaits();
+    if (scenario.warmup().count() > 0 && fewClients && network && cluster.managed()) {
+      load.runAtFullSpeed(FEW_CLIENTS, CONNECTION_WARMUP);
+    }
+  }
+
+  /** A requested quota keeps ordinary windows, so that its stored baselines stay comparable. */
+  private boolean underAutomaticQuota() {
+    return cluster.memberCpus().filter(MemberCpus::throughputTestsOnly).isPresent();
+  }
+
+  private void connect(ActiveLoad load, Leadership leadership, RunGuards guards)
+      throws ClusterException, InterruptedException {
+    load.connect(cluster.endpoints(), leadership.leader(), guards.learners());
+    pinned = load.pinned();
+    listener.connected(Pinning.describe(pinned));
+  }
+
+  /** Runs one iteration and returns the result of its last window. */
+  private LoopResult iterate(Step step, ActiveLoad load, Leadership before, ClusterWatch watch)
+      throws ClusterException, InterruptedException {
+    listener.iterationStarted(scenario, step.kind(), step.index());
+    load.reportTo(listener.requests(scenario, step.kind()));
+    int changesBefore = watch.leaderChanges().size();
+    SharedLoad shared =
+        new SharedLoad(
+            position,
+            scenario,
+            run,
+            cluster.keyPrefix(),
+            workload.past(),
+            iterationLimit,
+            followed.tallied(),
+            false);
+    Order order = new Order(shared, pinned, step.kind(), step.index(), step.length());
+    List<LoopResult> results =
+        team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add).run();
+    if (step.kind() == Kind.WARMUP) {
+      recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
+      return results.get(0);
+    }
+    for (int i = 0; i < results.size(); i++) {
+      recordIteration(step.kind(), step.index() + i, steadyPart(step.index() + i, results.get(i)));
+    }
+    clusterFindings
+        .leaderChange(step.index(), before, watch, changesBefore)
+        .ifPresent(findings::add);
+    return results.get(results.size() - 1);
+  }
+
+  /** Trims an unsteady start, except for phased loads, mass lease expiry and stopped loads. */
+  private SteadyPart steadyPart(int index, LoopResult result) {
+    boolean even = scenario.phases().isEmpty() && !scenario.operation().endsLeasesAtOnce();
+    boolean asked = even && result.stopped().isEmpty();
+    return IterationSequence.rule(scenario)
+        .filter(rule -> asked)
+        .map(rule -> SteadyPart.of(result, index, rule))
+        .orElseGet(() -> SteadyPart.whole(result));
+  }
+
+  private void recordIteration(Kind kind, int index, SteadyPart part) {
+    LoopResult result = part.result();
+    part.unsteady().ifPresent(findings::add);
+    LoopResult.Part all = new LoopResult.Part(result.recording(), result.generator());
+    IterationResult iteration = iteration(kind, index, part, all);
+    iterations.add(iteration);
+    listener.iterationEnded(scenario, iteration);
+    if (kind == Kind.MEASUREMENT) {
+      observation.measured(iteration, result.recording().intervals());
+      listener.intervals(scenario, run, iteration, result.recording().intervals());
+    }
+    for (int i = 0; i < result.parts().size(); i++) {
+      LoopResult.Part one = result.parts().get(i);
+      IterationResult ofPart = iteration(kind, index, part, one);
+      ofParts.get(i).add(ofPart);
+      if (kind == Kind.MEASUREMENT) {
+        listener.intervals(parts.get(i), run, ofPart, one.recording().intervals());
+      }
+    }
+  }
+
+  private IterationResult iteration(Kind kind, int index, SteadyPart steady, LoopResult.Part part) {
+    return new IterationResult(
+        kind,
+        index,
+        steady.result().startedAt(),
+        steady.result().windowNs(),
+        part.recording().outcomes(),
+        part.recording().errorTexts(),
+        steady.trimmedNs(),
+        part.generator(),
+        kind == Kind.MEASUREMENT && ThroughputSlices.applyTo(scenario)
+            ? ThroughputSlices.okPerSec(part.recording().intervals(), steady.result().windowNs())
+            : null);
+  }
+
+  private boolean canContinue(Step step, LoopResult result, ClusterWatch watch) {
+    // an interrupted iteration does not wait for requests in flight
+    if (result.unanswered() > 0 && !result.interrupted()) {
+      findings.add(
+          new Finding(
+              Code.NO_ANSWER,
+              result.unanswered() + " requests neither completed nor timed out by their deadline"));
+    }
+    Optional<StopReason> stopped = result.stopped();
+    stopped
+        .filter(reason -> reason.kind() != StopReason.Kind.DECIDED)
+        .ifPresent(
+            reason ->
+                findings.add(
+                    new Finding(
+                        code(reason.kind(), watch),
+                        (step.kind() == Kind.WARMUP ? "during warm-up: " : "")
+                            + reason.message())));
+    return stopped.isEmpty() && result.unanswered() == 0;
+  }
+
+  private static Code code(StopReason.Kind kind, ClusterWatch watch) {
+    return switch (kind) {
+      case CLUSTER -> ClusterFindings.of(watch.trouble().orElseThrow()).code();
+      case WORKER_LOST -> Code.WORKER_LOST;
+      case LIMIT -> Code.TIMED_OUT;
+      case DECIDED, OVERLOADED -> Code.OVERLOADED;
+      case INTERRUPTED -> Code.INTERRUPTED;
+    };
+  }
+}

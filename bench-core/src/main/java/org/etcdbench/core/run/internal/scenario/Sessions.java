@@ -1,0 +1,112 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.load.LoadWatch;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.run.FreshMembers;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.load.ScenarioDrivers;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.verdict.ClusterEdges;
+
+/** Operations on a {@link Session} that all kinds of benchmark share. */
+public final class Sessions {
+  private Sessions() {}
+
+  public static Session reportingTo(Session session, RunListener other) {
+    return new Session(
+        session.id(),
+        session.clusters(),
+        session.toolVersion(),
+        session.time(),
+        other,
+        session.ownDrivers(),
+        session.crew(),
+        session.images());
+  }
+
+  /**
+   * Executes one run on a running cluster.
+   *
+   * @param run the repetition number, starting at 1
+   * @param position the position among all runs, starting at 1
+   * @param edges checks the cluster before and after the run
+   * @param load observes the requests and may stop the load, or {@link LoadWatch#NONE}
+   * @param lockstep synchronizes simultaneous runs
+   */
+  public static MeasuredRun execute(
+      Session session,
+      Plan plan,
+      Scenario scenario,
+      int run,
+      int position,
+      HeldCluster held,
+      ClusterEdges edges,
+      LoadWatch load,
+      Lockstep lockstep)
+      throws ClusterException, InterruptedException {
+    Cluster cluster = held.cluster();
+    boolean reusesCluster = !cluster.managed() || plan.freshMembers() == FreshMembers.REPETITION;
+    Supplier<Driver> driver =
+        () ->
+            scenario.driver() == DriverKind.OTHER
+                ? session.ownDrivers().apply(scenario)
+                : ScenarioDrivers.open(scenario, cluster, reusesCluster, session.time());
+    try {
+      MeasuredRun result =
+          new ScenarioRun(
+                  session.time(),
+                  session.listener(),
+                  plan.iterationLimit(),
+                  cluster,
+                  driver,
+                  scenario,
+                  run,
+                  plan.observe(),
+                  plan.stopRules(),
+                  load,
+                  session.crew())
+              .execute(
+                  position,
+                  Caveats.of(session.clusters(), cluster, scenario),
+                  edges,
+                  held.prefill(),
+                  lockstep);
+      if (result.run().findings().stream().anyMatch(Finding::invalidates)) {
+        session.listener().runWentWrong(scenario, run, cluster);
+      }
+      return result;
+    } catch (ClusterException e) {
+      session.listener().runWentWrong(scenario, run, cluster);
+      throw e;
+    }
+  }
+
+  /** Builds a result from the rows measured so far. */
+  public static BenchResult result(
+      Session session, Plan plan, Instant startedAt, Status status, List<ScenarioResult> rows) {
+    return new BenchResult(
+        BenchResult.SCHEMA_VERSION,
+        session.id(),
+        status,
+        startedAt,
+        session.time().now(),
+        plan.source(),
+        new Environments(session.clusters(), plan.drivers(), session.toolVersion())
+            .of(rows.stream().map(ScenarioResult::runs).toList()),
+        rows,
+        null,
+        null);
+  }
+}

@@ -1,0 +1,89 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.etcdbench.core.load.LoopResult;
+import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.steady.SteadyState;
+import org.etcdbench.core.steady.SteadyVerdict;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An iteration with its unsteady start removed.
+ *
+ * @param trimmedNs the time removed
+ * @param finding set if the iteration never became steady; otherwise null
+ */
+record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) {
+  private static final long NS_PER_S = 1_000_000_000L;
+
+  /** Returns the iteration untrimmed. */
+  static SteadyPart whole(LoopResult result) {
+    return new SteadyPart(result, 0, null);
+  }
+
+  /** Trims an iteration, or returns it whole with a finding if it never became steady. */
+  static SteadyPart of(LoopResult result, int index, SteadyState rule) {
+    SteadyVerdict verdict = rule.verdict(PerSecondSeries.of(List.of(result)));
+    if (verdict.steady()) {
+      return trimmed(result, verdict.trimmedSeconds());
+    }
+    String message = "iteration " + index + " was not steady: " + verdict.evidence();
+    return new SteadyPart(result, 0, new Finding(Finding.Code.NOT_STEADY, message));
+  }
+
+  Optional<Finding> unsteady() {
+    return Optional.ofNullable(finding);
+  }
+
+  private static SteadyPart trimmed(LoopResult result, int seconds) {
+    if (seconds == 0) {
+      return whole(result);
+    }
+    long trimmedNs = seconds * NS_PER_S;
+    LoopResult.Part all =
+        trimmed(new LoopResult.Part(result.recording(), result.generator()), seconds);
+    LoopResult rest =
+        new LoopResult(
+            result.startedAt().plusNanos(trimmedNs),
+            result.windowNs() - trimmedNs,
+            all.recording(),
+            Objects.requireNonNull(all.generator()),
+            result.unanswered(),
+            result.stopReason(),
+            result.parts().stream().map(part -> trimmed(part, seconds)).toList());
+    return new SteadyPart(rest, trimmedNs, null);
+  }
+
+  private static LoopResult.Part trimmed(LoopResult.Part whole, int seconds) {
+    List<IntervalRecording> kept = new ArrayList<>();
+    long cut = 0;
+    for (IntervalRecording interval : whole.recording().intervals()) {
+      if (interval.second() >= seconds) {
+        kept.add(interval.earlier(seconds));
+      } else {
+        cut += interval.response().count();
+      }
+    }
+    GeneratorResult generator = whole.generator();
+    return new LoopResult.Part(
+        IterationRecording.of(kept, whole.recording().errorTexts()),
+        generator == null ? null : without(generator, cut));
+  }
+
+  /** Removes trimmed requests, and the in-flight samples, which describe the whole window. */
+  private static GeneratorResult without(GeneratorResult whole, long cut) {
+    return new GeneratorResult(
+        whole.elapsedNs(),
+        whole.cpuNs(),
+        whole.busiestThreadPct(),
+        whole.requests(),
+        null,
+        whole.openSchedule().map(schedule -> schedule.without(cut)).orElse(null));
+  }
+}

@@ -1,0 +1,121 @@
+package org.etcdbench.core.run.internal.capacity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+import org.etcdbench.core.capacity.Criterion;
+import org.etcdbench.core.capacity.Lateness;
+import org.etcdbench.core.capacity.Trial;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.result.TrialExclusion;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Slo;
+import org.junit.jupiter.api.Test;
+
+/** Trials of 10,000 requests with the target p99 &lt; 100 ms, of which 500 take 150 ms. */
+class TrialExclusionsTest {
+  private static final long MS = 1_000_000;
+  private static final long WINDOW_NS = 10_000 * MS;
+  private static final Trial MISSED =
+      new Trial(1000, false, List.of(new Lateness(10, 10_000, 1, 0.5, 0.25)));
+  private static final Trial MET =
+      new Trial(1000, false, List.of(new Lateness(10, 10_000, 0, 0, 0)));
+
+  private final TrialExclusions exclusions =
+      new TrialExclusions(List.of(Criterion.of(Slo.parse("p99<100ms"))));
+  private double busiestThreadPct = 20;
+  private long waitedForSlot;
+
+  private static Latency latency(long usualMs, long slowMs) {
+    Histogram histogram = Latency.newHistogram();
+    histogram.recordValueWithCount(usualMs * MS, 9500);
+    histogram.recordValueWithCount(slowMs * MS, 500);
+    return Latency.of(histogram, (9500 * usualMs + 500 * slowMs) * MS, usualMs * MS, slowMs * MS);
+  }
+
+  private RunResult run(long startDelayMs, Finding... findings) {
+    OutcomeResult ok =
+        new OutcomeResult(
+            Outcome.OK, latency(6, 150), latency(5, 150 - startDelayMs), latency(1, startDelayMs));
+    ScheduleResult schedule = new ScheduleResult(10_000, 10_000, 0, 0, waitedForSlot, 0);
+    GeneratorResult generator =
+        new GeneratorResult(WINDOW_NS, WINDOW_NS / 4, busiestThreadPct, 10_000, null, schedule);
+    IterationResult iteration =
+        new IterationResult(
+            IterationResult.Kind.MEASUREMENT,
+            1,
+            Instant.EPOCH,
+            WINDOW_NS,
+            List.of(ok),
+            Map.of(),
+            0,
+            generator);
+    return new RunResult(
+        1,
+        1,
+        Instant.EPOCH,
+        "",
+        List.of(),
+        ClusterSnapshot.NONE,
+        ClusterSnapshot.NONE,
+        List.of(iteration),
+        null,
+        List.of(findings));
+  }
+
+  @Test
+  void aStartDelayThatCannotChangeTheVerdictIsIgnored() {
+    assertThat(exclusions.of(MISSED, run(30))).isEmpty();
+    assertThat(exclusions.generatorLimit()).isEmpty();
+  }
+
+  @Test
+  void aMissCausedByStartDelayIsRepeatedAndEndsTheSearchTheThirdTimeInARow() {
+    assertThat(exclusions.of(MISSED, run(140))).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.of(MET, run(140))).isEmpty();
+    assertThat(exclusions.of(MISSED, run(140))).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.of(MISSED, run(140))).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.generatorLimit()).isEmpty();
+
+    assertThat(exclusions.of(MISSED, run(140))).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.generatorLimit())
+        .get()
+        .asString()
+        .contains("1,000 requests/s, 3 trials in a row");
+  }
+
+  @Test
+  void aWaitForAFreeSlotCountsAgainstTheCluster() {
+    waitedForSlot = 500;
+
+    assertThat(exclusions.of(MISSED, run(140))).isEmpty();
+  }
+
+  @Test
+  void aSaturatedGeneratorEndsTheSearchOnlyIfTheTrialMissed() {
+    busiestThreadPct = 95;
+
+    assertThat(exclusions.of(MET, run(1))).isEmpty();
+    assertThat(exclusions.generatorLimit()).isEmpty();
+    assertThat(exclusions.of(MISSED, run(1))).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.generatorLimit()).get().asString().contains("95% of a CPU");
+  }
+
+  @Test
+  void anElectionIsExcusedOnceAtEachRate() {
+    RunResult run = run(1, new Finding(Finding.Code.LEADER_CHANGED, "m2 became the leader"));
+
+    assertThat(exclusions.of(MISSED, run)).contains(TrialExclusion.LEADER_CHANGED);
+    assertThat(exclusions.of(MISSED, run)).isEmpty();
+  }
+}

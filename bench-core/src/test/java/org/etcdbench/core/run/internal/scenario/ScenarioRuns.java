@@ -1,0 +1,55 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.load.LoadWatch;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.run.ObserveSettings;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.StopRules;
+import org.etcdbench.core.run.internal.prefill.Prefill;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.verdict.ClusterEdges;
+
+/** Runs one scenario on a cluster that no other run shares. */
+public final class ScenarioRuns {
+
+  private ScenarioRuns() {}
+
+  public static MeasuredRun execute(
+      Time time,
+      RunListener listener,
+      Duration iterationLimit,
+      Cluster cluster,
+      Driver driver,
+      Scenario scenario,
+      int run,
+      ObserveSettings observe,
+      int position,
+      List<Finding> caveats)
+      throws ClusterException, InterruptedException {
+    return new ScenarioRun(
+            time,
+            listener,
+            iterationLimit,
+            cluster,
+            () -> driver,
+            scenario,
+            run,
+            observe,
+            StopRules.NEVER,
+            LoadWatch.NONE,
+            Optional.empty())
+        .execute(
+            position,
+            caveats,
+            new ClusterEdges(cluster, time),
+            new Prefill(cluster),
+            Lockstep.alone());
+  }
+}
