@@ -1,8 +1,8 @@
 package org.etcdbench.core.capture;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
@@ -40,13 +40,8 @@ record KeyLevel(String shown, boolean kind) {
   }
 
   private static String hash(String text, byte[] salt) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(salt);
-      byte[] digest = sha256.digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
+    Hasher hasher = Hashing.sha256().newHasher().putBytes(salt);
+    byte[] digest = hasher.putString(text, StandardCharsets.UTF_8).hash().asBytes();
+    return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
   }
 }

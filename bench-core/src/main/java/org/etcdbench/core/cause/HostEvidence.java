@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.HostUse;
 import org.etcdbench.core.result.ScenarioResult;
 
@@ -65,7 +66,7 @@ final class HostEvidence {
 
   private String followers() {
     int count = result.scenario().members() - 1;
-    return count + (count == 1 ? " follower" : " followers");
+    return Units.count(count, "follower");
   }
 
   Optional<String> clientLink() {

@@ -1,5 +1,7 @@
 package org.etcdbench.core.profile;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -23,9 +25,8 @@ final class Values {
   private Values() {}
 
   static long whole(String name, String text) {
-    if (!WHOLE.matcher(text).matches()) {
-      throw new IllegalArgumentException(name + " must be a whole number, got: '" + text + "'");
-    }
+    checkArgument(
+        WHOLE.matcher(text).matches(), "%s must be a whole number, got: '%s'", name, text);
     try {
       return Long.parseLong(text.replace("_", ""));
     } catch (NumberFormatException e) {
@@ -87,10 +88,8 @@ final class Values {
   /** Parses a {@code conns/clients} pair. */
   static Load load(String name, String text) {
     Matcher matcher = LOAD.matcher(text);
-    if (!matcher.matches()) {
-      throw new IllegalArgumentException(
-          name + " must be conns/clients like 100/1000, got: '" + text + "'");
-    }
+    checkArgument(
+        matcher.matches(), "%s must be conns/clients like 100/1000, got: '%s'", name, text);
     return new ClosedLoad(count("conns", matcher.group(1)), count("clients", matcher.group(2)));
   }
 
@@ -124,9 +123,7 @@ final class Values {
   /** Returns a parser that accepts only text matching the pattern. */
   static ValueParser<String> text(Pattern form, String meaning) {
     return (name, text) -> {
-      if (!form.matcher(text).matches()) {
-        throw new IllegalArgumentException(name + " must be " + meaning + ", got: '" + text + "'");
-      }
+      checkArgument(form.matcher(text).matches(), "%s must be %s, got: '%s'", name, meaning, text);
       return text;
     };
   }

@@ -1,8 +1,10 @@
 package org.etcdbench.core.result;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static org.etcdbench.core.internal.Units.NS_PER_US;
 
 import java.util.Optional;
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +26,13 @@ public record GeneratorResult(
     @Nullable ScheduleResult schedule) {
 
   public GeneratorResult {
-    if (elapsedNs < 0 || cpuNs < 0 || requests < 0) {
-      throw new IllegalArgumentException(
-          "elapsedNs, cpuNs and requests must be >= 0, got: "
-              + elapsedNs
-              + ", "
-              + cpuNs
-              + ", "
-              + requests);
-    }
-    if (!(busiestThreadPct >= 0)) {
-      throw new IllegalArgumentException("busiestThreadPct must be >= 0, got: " + busiestThreadPct);
-    }
+    checkArgument(
+        elapsedNs >= 0 && cpuNs >= 0 && requests >= 0,
+        "elapsedNs, cpuNs and requests must be >= 0, got: %s, %s, %s",
+        elapsedNs,
+        cpuNs,
+        requests);
+    Require.nonNegative("busiestThreadPct", busiestThreadPct);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +70,7 @@ public record HostInfo(
   }
 
   String cpusLabel() {
-    return cpus + (cpus == 1 ? " CPU" : " CPUs");
+    return Units.count(cpus, "CPU");
   }
 
   String modelLabel() {

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import org.etcdbench.core.internal.Require;
+
 /**
  * The number of requests in flight, sampled at random times independently of the recorder. By
  * Little's law it equals throughput × mean service time, unless requests were lost, counted twice
@@ -12,17 +14,9 @@ package org.etcdbench.core.result;
  */
 public record InFlight(long samples, double mean, double standardError, double meanLateNs) {
   public InFlight {
-    if (samples < 1) {
-      throw new IllegalArgumentException("samples must be >= 1, got: " + samples);
-    }
-    if (!(mean >= 0)) {
-      throw new IllegalArgumentException("mean must be >= 0, got: " + mean);
-    }
-    if (!(standardError >= 0)) {
-      throw new IllegalArgumentException("standardError must be >= 0, got: " + standardError);
-    }
-    if (!(meanLateNs >= 0)) {
-      throw new IllegalArgumentException("meanLateNs must be >= 0, got: " + meanLateNs);
-    }
+    Require.atLeast("samples", samples, 1);
+    Require.nonNegative("mean", mean);
+    Require.nonNegative("standardError", standardError);
+    Require.nonNegative("meanLateNs", meanLateNs);
   }
 }

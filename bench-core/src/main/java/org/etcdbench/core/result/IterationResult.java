@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.internal.Require;
 import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +41,8 @@ public record IterationResult(
   public IterationResult {
     Objects.requireNonNull(kind, "kind is null");
     Objects.requireNonNull(startedAt, "startedAt is null");
-    if (windowNs < 0) {
-      throw new IllegalArgumentException("windowNs must be >= 0, got: " + windowNs);
-    }
-    if (trimmedNs < 0) {
-      throw new IllegalArgumentException("trimmedNs must be >= 0, got: " + trimmedNs);
-    }
+    Require.atLeast("windowNs", windowNs, 0);
+    Require.atLeast("trimmedNs", trimmedNs, 0);
     outcomes = List.copyOf(outcomes);
     errorTexts = Map.copyOf(errorTexts);
     sliceOkPerSec =

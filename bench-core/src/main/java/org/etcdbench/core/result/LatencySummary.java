@@ -1,6 +1,7 @@
 package org.etcdbench.core.result;
 
 import org.HdrHistogram.Histogram;
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,7 @@ public record LatencySummary(
     @Nullable Long p999Ns) {
 
   public LatencySummary {
-    if (count < 0) {
-      throw new IllegalArgumentException("count must be >= 0, got: " + count);
-    }
+    Require.atLeast("count", count, 0);
     if (count > 0 && (p50Ns == null || p90Ns == null || p99Ns == null || p999Ns == null)) {
       throw new IllegalArgumentException(
           "p50Ns, p90Ns, p99Ns and p999Ns are required when there are " + count + " values");

@@ -1,5 +1,8 @@
 package org.etcdbench.core.result;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,16 +18,12 @@ public record MachineUse(
     int cpus, double busyPct, double stolenPct, @Nullable Double otherRunsPct) {
 
   public MachineUse {
-    if (cpus < 1) {
-      throw new IllegalArgumentException("cpus must be >= 1, got: " + cpus);
-    }
-    if (!(busyPct >= 0 && stolenPct >= 0 && busyPct + stolenPct <= 100.001)) {
-      throw new IllegalArgumentException(
-          "busyPct and stolenPct must be >= 0 and together <= 100, got: "
-              + busyPct
-              + ", "
-              + stolenPct);
-    }
+    Require.atLeast("cpus", cpus, 1);
+    checkArgument(
+        busyPct >= 0 && stolenPct >= 0 && busyPct + stolenPct <= 100.001,
+        "busyPct and stolenPct must be >= 0 and together <= 100, got: %s, %s",
+        busyPct,
+        stolenPct);
   }
 
   /** Creates a reading without simultaneous runs. */

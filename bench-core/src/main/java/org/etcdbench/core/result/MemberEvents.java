@@ -3,6 +3,7 @@ package org.etcdbench.core.result;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,7 @@ public record MemberEvents(
 
   public MemberEvents {
     Objects.requireNonNull(member, "member is null");
-    if (lines < 0) {
-      throw new IllegalArgumentException("lines must be >= 0, got: " + lines);
-    }
+    Require.atLeast("lines", lines, 0);
     events = List.copyOf(events);
   }
 

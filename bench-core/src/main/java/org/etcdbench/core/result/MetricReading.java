@@ -1,8 +1,11 @@
 package org.etcdbench.core.result;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.core.internal.Require;
 
 /** A summary of one metric over a period, in the unit that the metric's name ends with. */
 public sealed interface MetricReading {
@@ -75,9 +78,7 @@ public sealed interface MetricReading {
      * @param q above 0, at most 1
      */
     public Optional<Quantile> quantile(double q) {
-      if (!(q > 0 && q <= 1)) {
-        throw new IllegalArgumentException("q must be > 0 and <= 1, got: " + q);
-      }
+      checkArgument(q > 0 && q <= 1, "q must be > 0 and <= 1, got: %s", q);
       if (count == 0 || buckets.isEmpty()) {
         return Optional.empty();
       }
@@ -105,12 +106,8 @@ public sealed interface MetricReading {
    */
   record Bucket(double le, long count) {
     public Bucket {
-      if (!Double.isFinite(le)) {
-        throw new IllegalArgumentException("le must be finite, got: " + le);
-      }
-      if (count < 0) {
-        throw new IllegalArgumentException("count must be >= 0, got: " + count);
-      }
+      checkArgument(Double.isFinite(le), "le must be finite, got: %s", le);
+      Require.atLeast("count", count, 0);
     }
   }
 

@@ -1,5 +1,6 @@
 package org.etcdbench.core.result;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import java.time.Duration;
@@ -18,15 +19,12 @@ public record PeerDelayResult(
     double askedMs, double jitterMs, @Nullable Double reachedMs, double relayCpuPct) {
 
   public PeerDelayResult {
-    if (!(askedMs > 0 && jitterMs >= 0 && relayCpuPct >= 0)) {
-      throw new IllegalArgumentException(
-          "askedMs must be > 0, jitterMs and relayCpuPct >= 0, got: "
-              + askedMs
-              + ", "
-              + jitterMs
-              + ", "
-              + relayCpuPct);
-    }
+    checkArgument(
+        askedMs > 0 && jitterMs >= 0 && relayCpuPct >= 0,
+        "askedMs must be > 0, jitterMs and relayCpuPct >= 0, got: %s, %s, %s",
+        askedMs,
+        jitterMs,
+        relayCpuPct);
   }
 
   /** Returns the requested delay, such as {@code 1ms} or {@code 1ms + up to 0.2ms}. */

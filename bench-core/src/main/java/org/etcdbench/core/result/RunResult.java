@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,12 +158,8 @@ public record RunResult(
 
   public RunResult {
     Objects.requireNonNull(startedAt, "startedAt is null");
-    if (run < 1) {
-      throw new IllegalArgumentException("run must be >= 1, got: " + run);
-    }
-    if (position < 1) {
-      throw new IllegalArgumentException("position must be >= 1, got: " + position);
-    }
+    Require.atLeast("run", run, 1);
+    Require.atLeast("position", position, 1);
     pinned = List.copyOf(pinned);
     Objects.requireNonNull(before, "before is null");
     Objects.requireNonNull(after, "after is null");

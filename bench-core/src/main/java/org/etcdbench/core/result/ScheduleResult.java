@@ -1,5 +1,6 @@
 package org.etcdbench.core.result;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 /**
@@ -16,17 +17,13 @@ public record ScheduleResult(
     long due, long sent, long endedLate, long okLate, long waited, long mostBacklog) {
 
   public ScheduleResult {
-    if (sent < 0 || sent > due || okLate < 0 || okLate > endedLate) {
-      throw new IllegalArgumentException(
-          "sent must be 0.."
-              + due
-              + " and okLate 0.."
-              + endedLate
-              + ", got: "
-              + sent
-              + ", "
-              + okLate);
-    }
+    checkArgument(
+        sent >= 0 && sent <= due && okLate >= 0 && okLate <= endedLate,
+        "sent must be 0..%s and okLate 0..%s, got: %s, %s",
+        due,
+        endedLate,
+        sent,
+        okLate);
     if (waited < 0 || mostBacklog < 0) {
       throw new IllegalArgumentException(
           "waited and mostBacklog must be >= 0, got: " + waited + ", " + mostBacklog);

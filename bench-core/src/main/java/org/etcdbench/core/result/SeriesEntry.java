@@ -1,6 +1,7 @@
 package org.etcdbench.core.result;
 
 import java.util.Objects;
+import org.etcdbench.core.internal.Require;
 
 /**
  * A line of {@code timeseries.csv}: a data point with its scenario and run.
@@ -12,8 +13,6 @@ public record SeriesEntry(String scenario, int run, SeriesPoint point) {
   public SeriesEntry {
     Objects.requireNonNull(scenario, "scenario is null");
     Objects.requireNonNull(point, "point is null");
-    if (run < 1) {
-      throw new IllegalArgumentException("run must be >= 1, got: " + run);
-    }
+    Require.atLeast("run", run, 1);
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.scenario;
 
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,6 @@ public record ApiServers(int count, @Nullable Integer nodes, @Nullable String ho
   public static final Slo SUSTAINED_TARGET = Slo.parse("p99<150ms");
 
   public ApiServers {
-    if (count < 1 || count > MAX_COUNT) {
-      throw new IllegalArgumentException("api-servers must be 1.." + MAX_COUNT + ", got: " + count);
-    }
+    Require.inRange("api-servers", count, 1, MAX_COUNT);
   }
 }

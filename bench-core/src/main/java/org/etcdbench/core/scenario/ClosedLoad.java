@@ -1,5 +1,7 @@
 package org.etcdbench.core.scenario;
 
+import org.etcdbench.core.internal.Require;
+
 /**
  * A closed load: {@code clients} concurrent request slots, each of which sends its next request
  * when its last one is done, spread round robin over {@code conns} connections.
@@ -13,14 +15,8 @@ public record ClosedLoad(int conns, int clients) implements Load {
   public static final int MAX = MAX_CONNS;
 
   public ClosedLoad {
-    check("conns", conns);
-    check("clients", clients);
-  }
-
-  private static void check(String name, int value) {
-    if (value < 1 || value > MAX) {
-      throw new IllegalArgumentException(name + " must be 1.." + MAX + ", got: " + value);
-    }
+    Require.inRange("conns", conns, 1, MAX);
+    Require.inRange("clients", clients, 1, MAX);
   }
 
   /** The pair as the tables print it, conns first: {@code 100/1000}. */

@@ -1,5 +1,7 @@
 package org.etcdbench.core.scenario;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.math.BigDecimal;
 import java.util.OptionalDouble;
 
@@ -38,13 +40,11 @@ public sealed interface CpuShare {
     public static final double LEAST = 0.05;
 
     public Cpus {
-      if (!(count >= LEAST && count < Double.POSITIVE_INFINITY)) {
-        throw new IllegalArgumentException(
-            "member-cpus must be >= "
-                + LEAST
-                + " so that members can send heartbeats on time, got: "
-                + count);
-      }
+      checkArgument(
+          count >= LEAST && count < Double.POSITIVE_INFINITY,
+          "member-cpus must be >= %s so that members can send heartbeats on time, got: %s",
+          LEAST,
+          count);
     }
 
     @Override
@@ -65,12 +65,10 @@ public sealed interface CpuShare {
       }
     }
     OptionalDouble cpus = Quantities.cpus(text);
-    if (cpus.isEmpty()) {
-      throw new IllegalArgumentException(
-          "member-cpus must be equal, shared or a number of CPUs like 0.5 or 500m, got: '"
-              + text
-              + "'");
-    }
+    checkArgument(
+        !cpus.isEmpty(),
+        "member-cpus must be equal, shared or a number of CPUs like 0.5 or 500m, got: '%s'",
+        text);
     return new Cpus(cpus.getAsDouble());
   }
 }

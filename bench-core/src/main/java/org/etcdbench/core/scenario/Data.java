@@ -1,6 +1,7 @@
 package org.etcdbench.core.scenario;
 
 import java.util.Objects;
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +34,11 @@ public record Data(
   /** Checks the bounds, and that the key space fits in the key size. */
   public Data {
     Objects.requireNonNull(keyOrder, "keyOrder is null");
-    check("key-size", keySizeBytes, 1, MAX_KEY_BYTES);
-    check("value-size", valueSizeBytes, 0, MAX_VALUE_BYTES);
-    check("key-space", keySpace, 1, Long.MAX_VALUE);
+    Require.inRange("key-size", keySizeBytes, 1, MAX_KEY_BYTES);
+    Require.inRange("value-size", valueSizeBytes, 0, MAX_VALUE_BYTES);
+    Require.atLeast("key-space", keySpace, 1);
     if (leastValueBytes != null) {
-      check("the smallest value-size", leastValueBytes, 1, valueSizeBytes);
+      Require.inRange("the smallest value-size", leastValueBytes, 1, valueSizeBytes);
     }
     double largest = Math.pow(MAX_RADIX, keySizeBytes);
     if (keySpace > largest) {
@@ -60,13 +61,6 @@ public record Data(
   /** The length of values, as tables have it: {@code 256}, {@code 1024..65536}. */
   public String valueSizes() {
     return (leastValueBytes == null ? "" : leastValueBytes + "..") + valueSizeBytes;
-  }
-
-  private static void check(String name, long value, long least, long most) {
-    if (value < least || value > most) {
-      String bound = most == Long.MAX_VALUE ? ">= " + least : least + ".." + most;
-      throw new IllegalArgumentException(name + " must be " + bound + ", got: " + value);
-    }
   }
 
   /** Bytes of the shortest value. */

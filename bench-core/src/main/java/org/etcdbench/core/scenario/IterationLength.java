@@ -2,6 +2,7 @@ package org.etcdbench.core.scenario;
 
 import java.time.Duration;
 import java.util.Objects;
+import org.etcdbench.core.internal.Require;
 
 /** The condition that ends an iteration. */
 public sealed interface IterationLength {
@@ -16,9 +17,7 @@ public sealed interface IterationLength {
     public static final long MOST = 1_000_000_000_000L;
 
     public Requests {
-      if (count < 1 || count > MOST) {
-        throw new IllegalArgumentException("requests must be 1.." + MOST + ", got: " + count);
-      }
+      Require.inRange("requests", count, 1, MOST);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.etcdbench.core.scenario;
 
 import java.util.Objects;
+import org.etcdbench.core.internal.Require;
 
 /**
  * The number and length of a run's warm-up or measurement iterations.
@@ -13,8 +14,6 @@ public record Iterations(int count, IterationLength length) {
 
   public Iterations {
     Objects.requireNonNull(length, "length is null");
-    if (count < 0 || count > MAX) {
-      throw new IllegalArgumentException("iterations must be 0.." + MAX + ", got: " + count);
-    }
+    Require.inRange("iterations", count, 0, MAX);
   }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Objects;
+import org.etcdbench.core.internal.Require;
 
 /**
  * An open load: requests are scheduled at a rate regardless of earlier responses, round robin over
@@ -23,20 +24,14 @@ public record OpenLoad(int conns, Rate rate, Arrival arrival, int maxInFlight) i
   public OpenLoad {
     Objects.requireNonNull(rate, "rate is null");
     Objects.requireNonNull(arrival, "arrival is null");
-    check("conns", conns, MAX_CONNS);
-    check("max-in-flight", maxInFlight, MAX_IN_FLIGHT);
+    Require.inRange("conns", conns, 1, MAX_CONNS);
+    Require.inRange("max-in-flight", maxInFlight, 1, MAX_IN_FLIGHT);
     if (maxInFlight < conns) {
       throw new IllegalArgumentException(
           "max-in-flight must be >= conns so that each connection can have one request in flight, got: "
               + maxInFlight
               + " with conns "
               + conns);
-    }
-  }
-
-  private static void check(String name, int value, int max) {
-    if (value < 1 || value > max) {
-      throw new IllegalArgumentException(name + " must be 1.." + max + ", got: " + value);
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,9 +75,7 @@ public record Scenario(
     Objects.requireNonNull(data, "data is null");
     Objects.requireNonNull(warmup, "warmup is null");
     Objects.requireNonNull(measurement, "measurement is null");
-    if (members < 1 || members > MAX_MEMBERS) {
-      throw new IllegalArgumentException("members must be 1.." + MAX_MEMBERS + ", got: " + members);
-    }
+    Require.inRange("members", members, 1, MAX_MEMBERS);
     if (operation.hasConsistency() != (consistency != null)) {
       throw new IllegalArgumentException(
           "consistency is required for reads and not allowed for other operations, got: "

@@ -1,5 +1,6 @@
 package org.etcdbench.core.scenario;
 
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +25,7 @@ public record Watching(
   public static final int LEAST_VALUE_BYTES = 3 * Long.BYTES;
 
   public Watching {
-    if (watchers < 0 || watchers > MAX_WATCHERS) {
-      throw new IllegalArgumentException(
-          "watchers must be 0.." + MAX_WATCHERS + ", got: " + watchers);
-    }
+    Require.inRange("watchers", watchers, 0, MAX_WATCHERS);
   }
 
   /** Creates settings without API servers. */

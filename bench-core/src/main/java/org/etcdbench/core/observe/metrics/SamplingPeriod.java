@@ -2,6 +2,7 @@ package org.etcdbench.core.observe.metrics;
 
 import java.time.Duration;
 import java.util.List;
+import org.etcdbench.core.internal.Require;
 
 /**
  * Chooses the scrape interval: one second, or longer if scraping local members would otherwise use
@@ -25,9 +26,7 @@ public final class SamplingPeriod {
    * @param cpus this machine's CPU count, at least 1
    */
   public static Duration of(List<MetricsTarget> targets, int cpus) {
-    if (cpus < 1) {
-      throw new IllegalArgumentException("cpus must be >= 1, got: " + cpus);
-    }
+    Require.atLeast("cpus", cpus, 1);
     long here = targets.stream().filter(target -> Loopback.is(target.url())).count();
     double seconds = here * PAGE_CPU_MS / (MS_PER_S * LIMIT * cpus);
     return Duration.ofSeconds(Math.max(1, (long) Math.ceil(seconds)));

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result.store;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,9 +73,7 @@ public final class ResultStore implements Closeable {
    */
   public static ResultStore create(Path resultsRoot, Instant startedAt, String profileName)
       throws IOException {
-    if (profileName.isEmpty()) {
-      throw new IllegalArgumentException("profileName must not be empty");
-    }
+    checkArgument(!profileName.isEmpty(), "profileName must not be empty");
     try {
       Files.createDirectories(resultsRoot);
     } catch (IOException e) {
@@ -317,9 +317,7 @@ public final class ResultStore implements Closeable {
    *     id
    */
   public synchronized void finish(BenchResult result) throws IOException {
-    if (result.status() == Status.PARTIAL) {
-      throw new IllegalArgumentException("a finished result must not be PARTIAL");
-    }
+    checkArgument(result.status() != Status.PARTIAL, "a finished result must not be PARTIAL");
     byte[] json = encode(result);
     try {
       finishLog();
@@ -361,9 +359,7 @@ public final class ResultStore implements Closeable {
   }
 
   private static void checkName(String name) {
-    if (!NAME.matcher(name).matches()) {
-      throw new IllegalArgumentException("name must match " + NAME + ", got: '" + name + "'");
-    }
+    checkArgument(NAME.matcher(name).matches(), "name must match %s, got: '%s'", NAME, name);
   }
 
   /** Closes the logs and deletes the directory if empty. Does not {@link #finish} the result. */
