@@ -24,7 +24,7 @@ public final class SideFiles {
     this.err = err;
   }
 
-  /** Produces the text of a file. */
+  /** Produces the text of a file or stream. */
   @FunctionalInterface
   public interface Content {
     void write(Appendable out) throws IOException;

@@ -71,21 +71,13 @@ public final class SummaryOutput {
     PrintWriter colored = screen.coloured();
     PrintWriter to = colored == null ? out : colored;
     out.flush();
-    try {
-      text.write(screen.width(), colored != null, to);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(to, sink -> text.write(screen.width(), colored != null, sink));
     to.flush();
   }
 
   /** Prints the full text report. */
   public void printFull(BenchResult result) {
-    try {
-      ReportFormats.byName("text").write(result, out);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(out, to -> ReportFormats.byName("text").write(result, to));
     out.flush();
   }
 

@@ -1,6 +1,5 @@
 package org.etcdbench.cli.measure;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,8 +9,8 @@ import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
@@ -154,11 +153,7 @@ public final class CapacityCommand implements Callable<Integer> {
   private void print(BenchResult result) {
     PrintWriter to = spec.commandLine().getOut();
     if (json.asked()) {
-      try {
-        CapacityJson.write(result, to);
-      } catch (IOException e) {
-        throw new FailedException("cannot print: " + e.getMessage(), e);
-      }
+      StandardStreams.print(to, sink -> CapacityJson.write(result, sink));
     } else if (detail.full()) {
       new SummaryOutput(surroundings.screen(), to).printFull(result);
     } else {

@@ -1,6 +1,5 @@
 package org.etcdbench.cli.measure;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Collections;
 import java.util.List;
@@ -9,7 +8,7 @@ import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
@@ -100,23 +99,21 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
 
   private void printComparison(DisturbComparison comparison, List<BenchResult> measured) {
     PrintWriter out = session.command().commandLine().getOut();
-    try {
-      boolean storage = StorageAnswer.of(comparison.sides().get(0).result()).isPresent();
-      if (json && storage) {
-        StorageJson.write(new StorageComparison(comparison.sides()), out);
-      } else if (json) {
-        DisturbJson.write(comparison, out);
-      } else if (storage && !measured.isEmpty()) {
-        StorageText.write(
-            new StorageComparison(comparison.sides()),
-            session.surroundings().screen().width(),
-            out);
-      } else if (!measured.isEmpty()) {
-        DisturbComparisonText.write(comparison, session.surroundings().screen().width(), out);
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    boolean storage = StorageAnswer.of(comparison.sides().get(0).result()).isPresent();
+    int width = session.surroundings().screen().width();
+    StandardStreams.print(
+        out,
+        to -> {
+          if (json && storage) {
+            StorageJson.write(new StorageComparison(comparison.sides()), to);
+          } else if (json) {
+            DisturbJson.write(comparison, to);
+          } else if (storage && !measured.isEmpty()) {
+            StorageText.write(new StorageComparison(comparison.sides()), width, to);
+          } else if (!measured.isEmpty()) {
+            DisturbComparisonText.write(comparison, width, to);
+          }
+        });
     if (full && !json) {
       for (BenchResult result : measured) {
         out.println();
@@ -131,11 +128,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
     DisturbAnswer answer = DisturbAnswer.of(result).orElseThrow();
     PrintWriter to = session.command().commandLine().getOut();
     if (json) {
-      try {
-        DisturbJson.write(result, to);
-      } catch (IOException e) {
-        throw new FailedException("cannot print: " + e.getMessage(), e);
-      }
+      StandardStreams.print(to, sink -> DisturbJson.write(result, sink));
     } else if (outcome.measured() && full) {
       new SummaryOutput(session.surroundings().screen(), to).printFull(result);
     } else if (outcome.measured()) {

@@ -1,8 +1,7 @@
 package org.etcdbench.cli.members;
 
-import java.io.IOException;
 import java.io.PrintWriter;
-import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.report.operator.Listing;
@@ -28,10 +27,6 @@ final class OutputOption {
   }
 
   void print(Listing<?> listing, PrintWriter out) {
-    try {
-      listing.write(format(), out);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(out, to -> listing.write(format(), to));
   }
 }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
@@ -126,16 +126,15 @@ public final class PreflightCommand implements Callable<Integer> {
       return checkHosts();
     }
     PreflightReport report = new PreflightReport(checks(watched));
-    try {
-      PrintWriter out = spec.commandLine().getOut();
-      if (output.format() == OperatorFormat.TABLE && !detail.full()) {
-        report.writeSummary(out);
-      } else {
-        report.write(output.format(), out);
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(
+        spec.commandLine().getOut(),
+        out -> {
+          if (output.format() == OperatorFormat.TABLE && !detail.full()) {
+            report.writeSummary(out);
+          } else {
+            report.write(output.format(), out);
+          }
+        });
     return report.fit() ? ExitCode.OK : ExitCode.FAILED;
   }
 
@@ -158,15 +157,15 @@ public final class PreflightCommand implements Callable<Integer> {
             hosts.tls(),
             new SshClusters.Context(
                 surroundings.environment(), surroundings.time(), this::progress, warnings));
-    try {
-      if (output.format() == OperatorFormat.TABLE) {
-        PlainTableText.write(HostTables.of(setup), spec.commandLine().getOut());
-      } else {
-        OperatorTables.hosts(setup).write(output.format(), spec.commandLine().getOut());
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(
+        spec.commandLine().getOut(),
+        out -> {
+          if (output.format() == OperatorFormat.TABLE) {
+            PlainTableText.write(HostTables.of(setup), out);
+          } else {
+            OperatorTables.hosts(setup).write(output.format(), out);
+          }
+        });
     return ExitCode.OK;
   }
 

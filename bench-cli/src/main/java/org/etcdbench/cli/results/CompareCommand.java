@@ -1,6 +1,5 @@
 package org.etcdbench.cli.results;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
@@ -117,15 +116,15 @@ public final class CompareCommand implements Callable<Integer> {
       summarize(comparison, results);
       return ExitCode.OK;
     }
-    try {
-      if (json.asked()) {
-        ComparisonJson.write(comparison, results, spec.commandLine().getOut());
-      } else {
-        new ComparisonText(results).write(comparison, spec.commandLine().getOut());
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(
+        spec.commandLine().getOut(),
+        out -> {
+          if (json.asked()) {
+            ComparisonJson.write(comparison, results, out);
+          } else {
+            new ComparisonText(results).write(comparison, out);
+          }
+        });
     return ExitCode.OK;
   }
 

@@ -1,6 +1,5 @@
 package org.etcdbench.cli.results;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +10,8 @@ import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.options.Detail;
@@ -184,17 +183,17 @@ public final class GateCommand implements Callable<Integer> {
   }
 
   private void print(GateReport report) {
-    try {
-      if (json.asked()) {
-        GateJson.write(report, spec.commandLine().getOut());
-      } else if (detail.full()) {
-        GateText.write(report, spec.commandLine().getOut());
-      } else {
-        GateText.writeSummary(report, spec.commandLine().getOut());
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(
+        spec.commandLine().getOut(),
+        out -> {
+          if (json.asked()) {
+            GateJson.write(report, out);
+          } else if (detail.full()) {
+            GateText.write(report, out);
+          } else {
+            GateText.writeSummary(report, out);
+          }
+        });
   }
 
   private void warn(String text) {

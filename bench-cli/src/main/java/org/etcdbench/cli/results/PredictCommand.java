@@ -2,8 +2,6 @@ package org.etcdbench.cli.results;
 
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
-import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,8 +14,8 @@ import java.util.stream.Stream;
 import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
@@ -208,16 +206,15 @@ public final class PredictCommand implements Callable<Integer> {
   }
 
   private int print(Forecast forecast) {
-    PrintWriter out = spec.commandLine().getOut();
-    try {
-      if (json.asked()) {
-        ForecastJson.write(forecast, out);
-      } else {
-        new ForecastText(forecast).write(surroundings.screen().width(), out);
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(
+        spec.commandLine().getOut(),
+        out -> {
+          if (json.asked()) {
+            ForecastJson.write(forecast, out);
+          } else {
+            new ForecastText(forecast).write(surroundings.screen().width(), out);
+          }
+        });
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (markdown != null) {
       side.append(MARKDOWN, markdown, new ForecastText(forecast)::writeMarkdown);

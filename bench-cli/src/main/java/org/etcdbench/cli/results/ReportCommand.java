@@ -1,6 +1,5 @@
 package org.etcdbench.cli.results;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
@@ -164,10 +163,7 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   private void print(ReportFormat format, LoadedResult kept) {
-    try {
-      format.write(kept.result(), kept.series(), spec.commandLine().getOut());
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(
+        spec.commandLine().getOut(), out -> format.write(kept.result(), kept.series(), out));
   }
 }

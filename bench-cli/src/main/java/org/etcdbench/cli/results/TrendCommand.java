@@ -1,6 +1,5 @@
 package org.etcdbench.cli.results;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.options.Detail;
@@ -162,18 +161,17 @@ public final class TrendCommand implements Callable<Integer> {
   }
 
   private void print(Trend trend) {
-    PrintWriter out = spec.commandLine().getOut();
-    try {
-      if (json.asked()) {
-        TrendJson.write(trend, out);
-      } else if (detail.full()) {
-        new TrendText(trend).write(out);
-      } else {
-        new TrendText(trend).writeSummary(out);
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    StandardStreams.print(
+        spec.commandLine().getOut(),
+        out -> {
+          if (json.asked()) {
+            TrendJson.write(trend, out);
+          } else if (detail.full()) {
+            new TrendText(trend).write(out);
+          } else {
+            new TrendText(trend).writeSummary(out);
+          }
+        });
   }
 
   private void writeOtava(Trend trend, Path csv, SideFiles side) {
