@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.stats.RunsNeeded;
 import org.etcdbench.report.stats.StepDown;
 import org.jspecify.annotations.Nullable;
@@ -85,11 +86,12 @@ public final class Family {
     int base = worst.baseRuns();
     int runs = worst.runs();
     int needed = RunsNeeded.leastFor(GateRules.ALPHA / groups());
-    String have = base == runs ? count(base, "run") + " per side" : base + " and " + runs + " runs";
+    String have =
+        base == runs ? Units.count(base, "run") + " per side" : base + " and " + runs + " runs";
     return "with "
         + have
         + " and "
-        + count(candidates.size(), "metric")
+        + Units.count(candidates.size(), "metric")
         + ", no difference can be statistically significant: measure at least "
         + needed
         + " runs per side"
@@ -109,9 +111,5 @@ public final class Family {
       sides.add("the result has " + runs);
     }
     return " (" + String.join(", ", sides) + ")";
-  }
-
-  private static String count(int number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

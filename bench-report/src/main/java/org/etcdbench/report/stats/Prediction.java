@@ -3,7 +3,7 @@ package org.etcdbench.report.stats;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
-import java.util.stream.DoubleStream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,14 +73,10 @@ public record Prediction(
     return Math.sqrt(ofNow + ofOne / base.size());
   }
 
-  private interface Part {
-    OptionalDouble of(ResultLevel level);
-  }
-
   /** Uses the median, so that one result with an outlier run cannot dominate. */
-  private static double median(List<ResultLevel> base, Part part) {
+  private static double median(List<ResultLevel> base, Function<ResultLevel, OptionalDouble> part) {
     double[] sorted =
-        base.stream().flatMapToDouble(level -> part.of(level).stream()).sorted().toArray();
+        base.stream().flatMapToDouble(level -> part.apply(level).stream()).sorted().toArray();
     return sorted.length == 0 ? 0 : RatioEstimate.median(sorted);
   }
 
@@ -105,10 +101,7 @@ public record Prediction(
     if (errors.isEmpty()) {
       return null;
     }
-    double[] ends =
-        DoubleStream.of(-1, 1)
-            .map(side -> Math.exp(change + side * errors.getAsDouble() * error))
-            .toArray();
-    return new Interval(ends[0], ends[1]);
+    double margin = errors.getAsDouble() * error;
+    return new Interval(Math.exp(change - margin), Math.exp(change + margin));
   }
 }
