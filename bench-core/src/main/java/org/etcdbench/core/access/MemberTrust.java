@@ -1,5 +1,6 @@
 package org.etcdbench.core.access;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -114,7 +115,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
                   ? "that Java trusts; specify the CA with --cacert"
                   : "in " + tls.files().caCert())
               + " ("
-              + innermost(e)
+              + Throwables.getRootCause(e).getMessage()
               + ")",
           e);
     }
@@ -139,14 +140,6 @@ final class MemberTrust extends X509ExtendedTrustManager {
               + " onward; check the clocks on both machines",
           e);
     }
-  }
-
-  private static String innermost(Throwable thrown) {
-    Throwable innermost = thrown;
-    while (innermost.getCause() != null) {
-      innermost = innermost.getCause();
-    }
-    return String.valueOf(innermost.getMessage());
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.etcdbench.core.internal.Require;
 
 /**
  * The order in which to try members. The last member to respond comes first, so that an
@@ -17,9 +18,7 @@ public final class AskingOrder {
    * @param members the number of members, at least 1
    */
   public AskingOrder(int members) {
-    if (members < 1) {
-      throw new IllegalArgumentException("members must be >= 1, got: " + members);
-    }
+    Require.atLeast("members", members, 1);
     this.members = members;
   }
 

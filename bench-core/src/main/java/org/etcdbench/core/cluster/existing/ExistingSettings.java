@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
+import org.etcdbench.core.internal.Require;
 
 /**
  * The endpoints of an existing cluster and the actions allowed on it.
@@ -37,15 +38,9 @@ public record ExistingSettings(
     allowed = Set.copyOf(allowed);
     Objects.requireNonNull(runId, "runId is null");
     Objects.requireNonNull(version, "version is null");
-    if (urls.isEmpty()) {
-      throw new IllegalArgumentException("endpoints must be >= 1, got: 0");
-    }
-    if (hashUpToBytes < 0) {
-      throw new IllegalArgumentException("hash-up-to must be >= 0, got: " + hashUpToBytes);
-    }
-    if (growthBytes < 0) {
-      throw new IllegalArgumentException("growth must be >= 0, got: " + growthBytes);
-    }
+    Require.atLeast("endpoints", urls.size(), 1);
+    Require.atLeast("hash-up-to", hashUpToBytes, 0);
+    Require.atLeast("growth", growthBytes, 0);
   }
 
   /** Accepts any etcd version. */

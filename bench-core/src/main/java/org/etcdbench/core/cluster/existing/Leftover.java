@@ -3,6 +3,8 @@ package org.etcdbench.core.cluster.existing;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.internal.Units;
 
 /**
  * Keys found under another run's prefix.
@@ -15,9 +17,7 @@ public record Leftover(RunPrefix prefix, long keys, Origin origin) {
   public Leftover {
     Objects.requireNonNull(prefix, "prefix is null");
     Objects.requireNonNull(origin, "origin is null");
-    if (keys < 1) {
-      throw new IllegalArgumentException("keys must be >= 1, got: " + keys);
-    }
+    Require.atLeast("keys", keys, 1);
   }
 
   /** The state of the run that wrote the keys. */
@@ -40,7 +40,7 @@ public record Leftover(RunPrefix prefix, long keys, Origin origin) {
 
   /** Describes the keys for the user. */
   public String text() {
-    return keys + (keys == 1 ? " key" : " keys") + " under " + prefix.text() + ", " + origin.words;
+    return Units.count(keys, "key") + " under " + prefix.text() + ", " + origin.words;
   }
 
   /** Describes the keys and how to remove them through these client URLs. */

@@ -3,6 +3,7 @@ package org.etcdbench.core.cluster.local;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +22,7 @@ public record StandingMember(String name, URI url, long pid, @Nullable String ho
   public StandingMember {
     Objects.requireNonNull(name, "name is null");
     Objects.requireNonNull(url, "url is null");
-    if (pid < 1) {
-      throw new IllegalArgumentException("pid must be >= 1, got: " + pid);
-    }
+    Require.atLeast("pid", pid, 1);
   }
 
   static StandingMember of(MemberProcess member) {

@@ -22,6 +22,7 @@ import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
 import org.etcdbench.core.cluster.MemberStatuses;
 import org.etcdbench.core.driver.Tokens;
+import org.etcdbench.core.internal.Require;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.DataHashes;
@@ -62,9 +63,7 @@ public final class Operator implements AutoCloseable {
   /** Like {@link #open}, but treats a response from an unexpected member as a failure. */
   public static Operator openAt(List<MemberAddress> addresses, Access access, Time time)
       throws ClusterException {
-    if (addresses.isEmpty()) {
-      throw new IllegalArgumentException("endpoints must be >= 1, got: 0");
-    }
+    Require.atLeast("endpoints", addresses.size(), 1);
     GrpcControlPlane control = GrpcControlPlane.to(addresses, access, time);
     try {
       control.authenticate();

@@ -16,6 +16,7 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.cluster.binary.LinuxBinaries;
 import org.etcdbench.core.cluster.local.Restore;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.HostInfo;
 import org.etcdbench.core.result.HostSetup;
@@ -84,11 +85,7 @@ public final class SshClusters implements ClusterProvider {
       throws ClusterException, InterruptedException {
     context
         .progress()
-        .accept(
-            "Checking "
-                + settings.hosts().size()
-                + (settings.hosts().size() == 1 ? " host" : " hosts")
-                + " over SSH");
+        .accept("Checking " + Units.count(settings.hosts().size(), "host") + " over SSH");
     Connections connections =
         Connections.create(settings.config(), context.environment(), context.time());
     boolean ready = false;
