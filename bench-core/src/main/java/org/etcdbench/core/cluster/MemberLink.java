@@ -269,7 +269,7 @@ public final class MemberLink implements AutoCloseable {
         HashKVResponse::getHeader);
   }
 
-  /** Asks for alarms, or changes one. */
+  /** Lists, raises or disarms alarms. */
   public CompletableFuture<Answer<AlarmResponse>> alarm(AlarmRequest request) {
     return timed(() -> maintenance(ASKED).alarm(request), AlarmResponse::getHeader);
   }

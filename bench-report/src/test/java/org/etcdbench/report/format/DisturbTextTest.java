@@ -20,7 +20,7 @@ import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbAnswer.Standing;
 import org.junit.jupiter.api.Test;
 
-/** What is said of a cluster that was disturbed, on a terminal, in Markdown, JSON and on a page. */
+/** The reports of a disturb result in each format. */
 class DisturbTextTest {
   private static final WriteAudit CLEAN =
       new WriteAudit(1500, 12, 0, Map.of(), 0, List.of(), List.of("m1", "m2", "m3"));

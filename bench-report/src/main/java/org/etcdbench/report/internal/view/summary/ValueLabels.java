@@ -4,7 +4,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowWords;
 
-/** Values of the compared key as one would speak of them. */
+/** Readable labels for the values of the compared key, such as "3 members". */
 public final class ValueLabels {
   private ValueLabels() {}
 
