@@ -28,8 +28,10 @@ class ConstructorRulesTest {
       Set.of(
           "Database/1",
           "Difference/5",
-          "Quorum/3",
+          "Fact/2",
+"Quorum/3",
           "Run/0",
+"Section/4",
           "Session/5",
           "SshSettings/1",
           "Surroundings/3",
