@@ -39,7 +39,7 @@ public record CapacityAnswer(
   static final double CONFIRMED_SECONDS = 180;
 
   /** The minimum number of searches for an interval of their median. */
-  private static final int LEAST_FOR_INTERVAL = 5;
+  private static final int MIN_SEARCHES_FOR_INTERVAL = 5;
 
   public CapacityAnswer {
     Objects.requireNonNull(test, "test is null");
@@ -203,7 +203,7 @@ public record CapacityAnswer(
    */
   public Optional<List<Double>> interval() {
     List<Double> all = sorted();
-    return all.size() < LEAST_FOR_INTERVAL
+    return all.size() < MIN_SEARCHES_FOR_INTERVAL
         ? Optional.empty()
         : Optional.of(List.of(all.get(0), all.get(all.size() - 1)));
   }

@@ -94,10 +94,10 @@ record CapacitySentences(CapacityAnswer answer) {
   }
 
   private String capacity() {
-    String who = Units.count(answer.members(), "member");
+    String subject = Units.count(answer.members(), "member");
     Optional<CapacityEstimate> estimate = answer.estimate();
     if (estimate.isPresent()) {
-      return who
+      return subject
           + " can sustain about "
           + rate(estimate.get().perSec())
           + " with "
@@ -110,19 +110,24 @@ record CapacitySentences(CapacityAnswer answer) {
     }
     return answer
         .holds()
-        .map(perSec -> who + " sustained at least " + rate(perSec) + " with " + targets() + ".")
+        .map(perSec -> subject + " sustained at least " + rate(perSec) + " with " + targets() + ".")
         .or(
             () ->
                 answer
                     .fails()
                     .map(
                         perSec ->
-                            who + " did not meet " + targets() + " even at " + rate(perSec) + "."))
+                            subject
+                                + " did not meet "
+                                + targets()
+                                + " even at "
+                                + rate(perSec)
+                                + "."))
         .orElse(
             "No tested rate was shown to meet "
                 + targets()
                 + " with "
-                + who
+                + subject
                 + " ("
                 + answer.test()
                 + ").");
@@ -133,13 +138,13 @@ record CapacitySentences(CapacityAnswer answer) {
   }
 
   private String asked(CapacityResult search, double perSec) {
-    String who = Units.count(answer.members(), "member");
+    String subject = Units.count(answer.members(), "member");
     String what = rate(perSec) + " with " + targets() + ".";
     return switch (search.askedVerdict()) {
-      case HOLDS -> who + " sustained " + what;
-      case FAILS -> who + " did not sustain " + what;
+      case HOLDS -> subject + " sustained " + what;
+      case FAILS -> subject + " did not sustain " + what;
       case UNDECIDED ->
-          "There is not enough data to decide whether " + who + " can sustain " + what;
+          "There is not enough data to decide whether " + subject + " can sustain " + what;
     };
   }
 

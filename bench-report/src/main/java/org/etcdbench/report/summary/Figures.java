@@ -46,7 +46,7 @@ public record Figures(
   static final String PROBLEM_SEPARATOR = ", ";
 
   /** The share of the offered rate that a cluster must serve to count as keeping up. */
-  private static final double KEPT_SHARE = 0.98;
+  private static final double MIN_SERVED_SHARE = 0.98;
 
   public Figures {
     Objects.requireNonNull(value, "value is null");
@@ -97,7 +97,7 @@ public record Figures(
 
   /** Whether the cluster sustained the offered rate. */
   public boolean keptUp() {
-    return usable() && servedPerSec >= KEPT_SHARE * offeredPerSec;
+    return usable() && servedPerSec >= MIN_SERVED_SHARE * offeredPerSec;
   }
 
   /** Whether the offered rate exceeded the rate that the cluster served. */

@@ -176,7 +176,7 @@ final class Headlines {
         throughput ? "throughput" : source.metric().name().replace("latency.", "") + " latency";
     Change change = showsContention(figure) ? Change.NONE : change(figure);
     String text =
-        showsContention(figure) ? measurements(source, what) : ChangeWords.of(change, what);
+        showsContention(figure) ? measurements(source, what) : ChangeText.of(change, what);
     return new Headline.Line(
         operation,
         comparison.values().size() > 2 ? source.row().value() : "",

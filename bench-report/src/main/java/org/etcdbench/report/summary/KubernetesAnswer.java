@@ -39,7 +39,7 @@ record KubernetesAnswer(ScenarioResult row) {
   private static final int P99_PERMILLE = 990;
 
   /** A run that ended for one of these reasons shows that the cluster cannot sustain the load. */
-  private static final Set<Finding.Code> TOO_MUCH =
+  private static final Set<Finding.Code> OVERLOAD_CODES =
       EnumSet.of(
           Finding.Code.OVERLOADED,
           Finding.Code.ERRORS,
@@ -163,7 +163,7 @@ record KubernetesAnswer(ScenarioResult row) {
     boolean trusted =
         row.verdict().findings().stream()
             .filter(Finding::invalidates)
-            .allMatch(finding -> TOO_MUCH.contains(finding.code()));
+            .allMatch(finding -> OVERLOAD_CODES.contains(finding.code()));
     boolean complete = phases().size() == row.scenario().phases().size() && row.verdict().valid();
     return Optional.of(miss().isEmpty())
         .filter(met -> met ? complete && phases().stream().noneMatch(PhaseResult::late) : trusted);
@@ -179,12 +179,15 @@ record KubernetesAnswer(ScenarioResult row) {
   }
 
   private String verdict() {
-    String who = members() + (row.scenario().members() == 1 ? " is" : " are");
+    String subject = members() + (row.scenario().members() == 1 ? " is" : " are");
     String what = " sufficient for " + nodes();
     return sufficient()
         .map(
-            yes -> yes ? who + what + "." : who + " not" + what + ": " + miss().orElseThrow() + ".")
-        .orElse("This run does not show whether " + who + what + ".");
+            yes ->
+                yes
+                    ? subject + what + "."
+                    : subject + " not" + what + ": " + miss().orElseThrow() + ".")
+        .orElse("This run does not show whether " + subject + what + ".");
   }
 
   /** The most serious reason why the cluster is not sufficient. */

@@ -13,9 +13,9 @@ import org.etcdbench.core.text.BuiltInProfiles;
 /** Suggests a command that improves on a result; empty if no runnable command is known. */
 final class NextRun {
   /** The quick profile, and its counterpart with enough runs for a decision. */
-  private static final String FIRST_LOOK = "quick";
+  private static final String QUICK_PROFILE = "quick";
 
-  private static final String DECISION = "cluster-size";
+  private static final String FULL_PROFILE = "cluster-size";
 
   /** Settings that give each repetition its own process. */
   private static final Pattern FORKED = Pattern.compile("(?m)^(forks\\s*[:=]|driver=.*,)");
@@ -25,7 +25,7 @@ final class NextRun {
   private NextRun() {}
 
   /** Returns a command that resumes the result if possible, and otherwise repeats it. */
-  static String again(BenchResult result) {
+  static String resumeOrRepeat(BenchResult result) {
     EarlyStop stop = new EarlyStop(result);
     Optional<String> limit = stop.higherLimit();
     if (limit.isPresent()) {
@@ -41,7 +41,7 @@ final class NextRun {
   }
 
   /** Returns a command with enough runs for a reliable result. */
-  static String toDecideBy(BenchResult result) {
+  static String forReliableResult(BenchResult result) {
     if (result.kind() != ResultKind.RUN) {
       return "";
     }
@@ -75,17 +75,17 @@ final class NextRun {
     boolean alone = result.variant().isEmpty();
     boolean edited =
         ResultCommand.isRecorded(result)
-            && !BuiltInProfiles.text(FIRST_LOOK).equals(Optional.of(profile.text()));
+            && !BuiltInProfiles.text(QUICK_PROFILE).equals(Optional.of(profile.text()));
     if (alone
         && !edited
-        && profile.name().equals(FIRST_LOOK)
+        && profile.name().equals(QUICK_PROFILE)
         && profile.overrides().isEmpty()
         && result
             .environment()
             .kindOfCluster()
             .filter(kind -> kind.site() == ClusterKind.Site.LOCAL)
             .isPresent()) {
-      return command.withOperands(List.of(DECISION));
+      return command.withOperands(List.of(FULL_PROFILE));
     }
     boolean forked =
         alone

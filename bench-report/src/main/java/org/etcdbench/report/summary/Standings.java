@@ -15,7 +15,7 @@ import org.etcdbench.report.summary.Standing.Badge;
 
 /** Determines the {@link Standing} of results. */
 final class Standings {
-  private static final int MOST_REASONS = 2;
+  private static final int MAX_REASONS = 2;
   private static final String LOWER_RATE = "Set a lower rate with -p rate=N.";
 
   /**
@@ -42,7 +42,7 @@ final class Standings {
       return new Standing(
           Badge.PARTIAL,
           (results.size() > 1 ? partial.id() + ": " : "") + partial(partial),
-          NextRun.again(partial));
+          NextRun.resumeOrRepeat(partial));
     }
     if (measured.isEmpty()) {
       return nothingMeasured(results);
@@ -64,7 +64,9 @@ final class Standings {
                   steal(results).stream())
               .flatMap(sentences -> sentences)
               .collect(Collectors.joining(" ")),
-          errors.haveRemedy() || kubernetes || overloaded ? "" : common(results, NextRun::again));
+          errors.haveRemedy() || kubernetes || overloaded
+              ? ""
+              : common(results, NextRun::resumeOrRepeat));
     }
     if (results.size() == 1 && GentleRun.skipsTargets(last)) {
       return new Standing(
@@ -80,7 +82,7 @@ final class Standings {
         ? new Standing(
             Badge.PRELIMINARY,
             runs + "; a reliable result needs at least " + LEAST_RUNS + "." + workers,
-            common(results, NextRun::toDecideBy))
+            common(results, NextRun::forReliableResult))
         : new Standing(Badge.RESULT, runs + ".", "");
   }
 
@@ -136,7 +138,7 @@ final class Standings {
         "Nothing was measured"
             + cause.map(finding -> " (" + finding.message() + ")").orElse("")
             + ".",
-        common(results, NextRun::again));
+        common(results, NextRun::resumeOrRepeat));
   }
 
   private static String runs(List<Figures> measured, int fewest) {
@@ -194,8 +196,8 @@ final class Standings {
     long all = tests.stream().mapToLong(test -> test.figures().size()).sum();
     List<String> reasons = bad.stream().flatMap(Figures::problems).distinct().toList();
     String why =
-        reasons.stream().limit(MOST_REASONS).collect(Collectors.joining("; "))
-            + (reasons.size() > MOST_REASONS ? "; ..." : "");
+        reasons.stream().limit(MAX_REASONS).collect(Collectors.joining("; "))
+            + (reasons.size() > MAX_REASONS ? "; ..." : "");
     return bad.size()
         + " of "
         + Units.count(all, "measurement")

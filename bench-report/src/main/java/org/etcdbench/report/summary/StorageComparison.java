@@ -29,7 +29,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
 
   private static final double ALPHA = 0.05;
   private static final double NEGLIGIBLE = 1.1;
-  private static final int LEAST_PAIRS = 3;
+  private static final int MIN_PAIRS = 3;
 
   public StorageComparison {
     sides = List.copyOf(sides);
@@ -90,7 +90,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
     double other = StatUtils.geometricMean(pairs.other());
     Optional<LogEstimate> estimate =
         LogEstimate.paired(pairs.base(), pairs.other())
-            .filter(any -> pairs.base().length >= LEAST_PAIRS);
+            .filter(any -> pairs.base().length >= MIN_PAIRS);
     return new Change(
         pairs.variant(),
         pairs.figure(),

@@ -79,7 +79,7 @@ final class Summarizer {
     Function<Comparison.Group, TestRow> test = group -> Objects.requireNonNull(byGroup.get(group));
     List<TestRow> tests = comparison.groups().stream().map(test).toList();
     List<TestRow> wholes = tests.stream().filter(one -> !one.part()).toList();
-    List<TestRow> told =
+    List<TestRow> headlineTests =
         comparison.groups().stream()
             .filter(group -> KeyFigures.inHeadline(group.rows().get(0).result().scenario()))
             .map(test)
@@ -87,20 +87,21 @@ final class Summarizer {
     List<KeyFigure> figures = keyFigures.all();
     Function<KeyFigure, TestRow> testOf = figure -> test.apply(figure.source().group());
     Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
-    String tolerance = effects.comparesSizes() ? Tolerance.change(comparison.values()) : "";
+    String tolerance = effects.comparesSizes() ? FaultTolerance.change(comparison.values()) : "";
     Explanation explanation = Explanation.of(comparison);
     String sufficient =
         results.size() > 1
             ? ""
             : KubernetesAnswer.of(
                 comparison.groups().stream().flatMap(group -> group.rows().stream()).toList());
-    Headline headline = headlines.headline(List.of(sufficient, uncompared(told), tolerance));
-    Answer answer =
-        new Answer(
+    Headline headline =
+        headlines.headline(List.of(sufficient, uncompared(headlineTests), tolerance));
+    RunSentences answer =
+        new RunSentences(
             comparison.key(),
             members(),
             latency,
-            told,
+            headlineTests,
             throughputs(figures, testOf),
             singleClient(test));
     return new Summary(
@@ -113,9 +114,9 @@ final class Summarizer {
         latency,
         tests,
         slos.stream().map(slo -> Objectives.of(slo, results, comparison, words)).toList(),
-        Tolerance.of(rows().toList()),
+        FaultTolerance.of(rows().toList()),
         effects.limitedByOwnQuota() ? "" : bottleneck(wholes),
-        Caveats.of(results, comparison, OwnMachines.estimate(keyFigures, figures)),
+        Caveats.of(results, comparison, SeparateMachines.estimate(keyFigures, figures)),
         notes(),
         headline,
         aboutMembers(explanation));
@@ -145,7 +146,7 @@ final class Summarizer {
   }
 
   /** Empty if results are compared, because a sentence about one cluster would be ambiguous. */
-  private String text(Answer answer, String sufficient) {
+  private String text(RunSentences answer, String sufficient) {
     if (comparison.key() instanceof ComparedKey.OfResult && results.size() > 1) {
       return "";
     }
@@ -154,7 +155,7 @@ final class Summarizer {
 
   /** Describes timed tests that the baseline lacks, such as events if it has no watchers. */
   private String uncompared(List<TestRow> tests) {
-    return Times.sentence(
+    return DurationSentence.sentence(
         tests.stream()
             .filter(
                 test -> !test.times().isEmpty() && test.of(comparison.values().get(0)).isEmpty())

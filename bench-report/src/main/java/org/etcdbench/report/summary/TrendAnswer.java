@@ -153,7 +153,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
         parts.stream().map(Part::row).collect(Collectors.toCollection(LinkedHashSet::new));
     String since = "Since " + DAY.format(step.startedAt()) + ", ";
     String how = step.meaning() == Meaning.WORSE ? "worse" : "better";
-    String what = since + who(changed, all);
+    String what = since + subject(changed, all);
     String by = ": " + by(parts) + ".";
     if (step.badge() == Badge.WAIT) {
       int missing = parts.stream().mapToInt(Part::missing).max().orElse(1);
@@ -166,7 +166,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   /** Names the changed tests, such as {@code all writes} or {@code 2 of 7 tests}. */
-  private static String who(Set<TrendRow> changed, List<TrendRow> all) {
+  private static String subject(Set<TrendRow> changed, List<TrendRow> all) {
     if (changed.size() == 1) {
       return changed.iterator().next().fullName();
     }

@@ -90,7 +90,7 @@ class SizeAnswerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"summary", "text", "md", "html"})
-  void ourOwnQuotaIsNoBottleneck(String format) throws IOException {
+  void theDefaultQuotaIsNotReportedAsABottleneck(String format) throws IOException {
     assertThat(write(format))
         .contains("quota")
         .doesNotContain("Bottleneck: leader CPU", "bottleneck: leader CPU", "evidence");

@@ -34,7 +34,7 @@ class SummaryTest {
   }
 
   @Test
-  void saysWhatALargerClusterCostsAndHowSureThatIs() {
+  void reportsTheCostOfALargerClusterWithItsConfidence() {
     Summary summary = Summary.of(sizes(5, 3.2));
 
     assertThat(summary.title()).isEqualTo("etcd 3.6.4: 7 members compared with 3");
@@ -52,7 +52,7 @@ class SummaryTest {
   }
 
   @Test
-  void hasOneFigureForOneThing() {
+  void reportsConsistentFigures() {
     BenchResult result = sizes(5, 3.2);
     Figures seven = Summary.of(result).tests().get(0).of("7").orElseThrow();
     ScenarioResult row = result.scenarios().get(1);
@@ -78,7 +78,7 @@ class SummaryTest {
   }
 
   @Test
-  void processesStayProcessesInTheNextCommand() {
+  void theSuggestedCommandKeepsUsingForks() {
     BenchResult few = sizes(2, 3.2);
     ProfileSource forked =
         new ProfileSource("quick", "", List.of("forks=2", "driver=lean,jetcd"), List.of());
@@ -104,7 +104,7 @@ class SummaryTest {
   }
 
   @Test
-  void doesNotCallADifferenceWhatMayBeChance() {
+  void doesNotReportNoiseAsADifference() {
     Summary summary = Summary.of(sizes(5, 1.6));
 
     assertThat(summary.answer()).contains("Writes: no significant change (");
@@ -113,7 +113,7 @@ class SummaryTest {
   }
 
   @Test
-  void tellsReadsApartThatGoDifferentWays() {
+  void separatesReadsThatChangeInOppositeDirections() {
     BenchResult result =
         new ResultSamples()
             .row(ResultSamples.range(3, Consistency.LINEARIZABLE), 5, 1.6)
@@ -128,7 +128,7 @@ class SummaryTest {
   }
 
   @Test
-  void namesWhatMustNotBeUsedAndAnswersFromTheRest() {
+  void namesInvalidTestsAndAnswersFromTheValidOnes() {
     BenchResult result =
         new ResultSamples()
             .row(ResultSamples.put(3), 5, 1.6)
@@ -187,7 +187,7 @@ class SummaryTest {
   }
 
   @Test
-  void saysHowFarAStoppedRunCame() {
+  void reportsTheProgressOfAStoppedRun() {
     BenchResult result =
         new ResultSamples()
             .status(BenchResult.Status.INTERRUPTED)
@@ -254,7 +254,7 @@ class SummaryTest {
   }
 
   @Test
-  void saysWhichPhaseWasTooMuch() {
+  void namesThePhaseThatOverloadedTheCluster() {
     ResultSamples samples = new ResultSamples();
     Scenario scenario = OpenSamples.phases();
     samples.row(scenario, new OpenSamples().runs(samples, scenario, 4));
@@ -274,7 +274,7 @@ class SummaryTest {
   }
 
   @Test
-  void holdsEachSizeToTheUsersTargets() {
+  void checksEachSizeAgainstTheUsersTargets() {
     Summary summary =
         Summary.of(
             sizes(5, 3.2),

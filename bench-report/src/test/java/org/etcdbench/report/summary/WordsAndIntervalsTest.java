@@ -47,7 +47,7 @@ class WordsAndIntervalsTest {
       for (String words :
           List.of(
               change.text(),
-              ChangeWords.of(change, "throughput"),
+              ChangeText.of(change, "throughput"),
               DifferenceText.cell(difference))) {
         assertThat(words.matches("no .*|.*not significant.*|unclear|~"))
             .as("%s: %s", words, change)

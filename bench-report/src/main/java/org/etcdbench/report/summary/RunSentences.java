@@ -18,9 +18,9 @@ import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Metric;
 
 /** Describes the load that a cluster handled, for results without a {@link Headline}. */
-final class Answer {
+final class RunSentences {
   /** Above this number, tests at the same rate are summarized instead of listed. */
-  private static final int MOST_LISTED = 2;
+  private static final int MAX_LISTED = 2;
 
   private static final double PERCENT = 100;
 
@@ -38,7 +38,7 @@ final class Answer {
    * @param throughputs the key figures that are throughputs, with their table rows
    * @param singleClient the figures of tests with one client
    */
-  Answer(
+  RunSentences(
       ComparedKey key,
       String members,
       Metric latency,
@@ -65,14 +65,15 @@ final class Answer {
   /** Names each test's highest sustained rate and its lowest rate that was not sustained. */
   private String rates() {
     List<String> kept = new ArrayList<>();
-    List<String> tooMuch = new ArrayList<>();
+    List<String> notSustained = new ArrayList<>();
     tests.stream()
         .filter(test -> !test.part())
-        .forEach(test -> rates(test, test.figures(), kept, tooMuch));
-    return keepsUp(members, kept, tooMuch);
+        .forEach(test -> rates(test, test.figures(), kept, notSustained));
+    return keepsUp(members, kept, notSustained);
   }
 
-  private void rates(TestRow test, List<Figures> figures, List<String> kept, List<String> tooMuch) {
+  private void rates(
+      TestRow test, List<Figures> figures, List<String> kept, List<String> notSustained) {
     String what = " " + requestsPerSecond(test);
     figures.stream()
         .filter(Figures::keptUp)
@@ -82,7 +83,7 @@ final class Answer {
     figures.stream()
         .filter(Figures::fellBehind)
         .min(Comparator.comparingDouble(Figures::offeredPerSec))
-        .ifPresent(least -> tooMuch.add(Units.number(least.offeredPerSec()) + what));
+        .ifPresent(least -> notSustained.add(Units.number(least.offeredPerSec()) + what));
   }
 
   /**
@@ -105,10 +106,11 @@ final class Answer {
         tests.stream().allMatch(test -> test.open() && test.times().isEmpty())
             && all.stream().allMatch(one -> one.keptUp() && one.phases().isEmpty())
             && all.stream().map(one -> Units.number(one.offeredPerSec())).distinct().count() == 1;
-    if (!plain || tests.size() <= MOST_LISTED) {
+    if (!plain || tests.size() <= MAX_LISTED) {
       return Optional.empty();
     }
-    String label = tests.stream().map(Answer::throttled).max(Comparator.naturalOrder()).orElse("");
+    String label =
+        tests.stream().map(RunSentences::throttled).max(Comparator.naturalOrder()).orElse("");
     String worst =
         all.stream().mapToDouble(Figures::latencyMs).max().stream()
             .filter(Double::isFinite)
@@ -127,10 +129,12 @@ final class Answer {
             + worst);
   }
 
-  private String keepsUp(String subject, List<String> kept, List<String> tooMuch) {
-    String not = tooMuch.isEmpty() ? "" : "but not with " + Title.listed(tooMuch);
+  private String keepsUp(String subject, List<String> kept, List<String> notSustained) {
+    String not = notSustained.isEmpty() ? "" : "but not with " + Title.listed(notSustained);
     if (kept.isEmpty()) {
-      return not.isEmpty() ? "" : subject + " did not keep up with " + Title.listed(tooMuch) + ".";
+      return not.isEmpty()
+          ? ""
+          : subject + " did not keep up with " + Title.listed(notSustained) + ".";
     }
     return subject
         + " kept up with "
@@ -158,7 +162,7 @@ final class Answer {
             .collect(
                 Collectors.groupingBy(
                     rate -> rate.figures().value(), LinkedHashMap::new, Collectors.toList()));
-    List<String> sentences = new ArrayList<>(List.of(Times.sentence(timed)));
+    List<String> sentences = new ArrayList<>(List.of(DurationSentence.sentence(timed)));
     byValue.forEach(
         (value, rates) -> {
           String subject = byValue.size() == 1 ? members : subject(value);
@@ -183,15 +187,15 @@ final class Answer {
   /** Lists the fixed rates that the cluster did and did not sustain. */
   private String sustained(String subject, List<Rate> measured) {
     List<String> kept = new ArrayList<>();
-    List<String> tooMuch = new ArrayList<>();
+    List<String> notSustained = new ArrayList<>();
     for (Rate rate : measured) {
       Figures one = rate.figures();
       if (rate.test().open() && rate.test().times().isEmpty()) {
         boolean whole = one.phases().isEmpty() || !(one.usable() || one.fellBehind());
-        rates(rate.test(), whole ? List.of(one) : one.phases(), kept, tooMuch);
+        rates(rate.test(), whole ? List.of(one) : one.phases(), kept, notSustained);
       }
     }
-    return keepsUp(subject, kept, tooMuch);
+    return keepsUp(subject, kept, notSustained);
   }
 
   private record Rate(TestRow test, Figures figures) {}

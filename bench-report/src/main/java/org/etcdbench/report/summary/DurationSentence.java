@@ -11,8 +11,8 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
 
 /** Describes tests that measure durations, such as lock handovers. */
-final class Times {
-  private Times() {}
+final class DurationSentence {
+  private DurationSentence() {}
 
   /** A sentence with the medians; empty if there is none. */
   static String sentence(List<TestRow> tests) {

@@ -3,11 +3,11 @@ package org.etcdbench.report.summary;
 import org.etcdbench.core.internal.Units;
 
 /** Formats a change and its interval for the headline. */
-final class ChangeWords {
+final class ChangeText {
   /** At or above this ratio, a factor is easier to read than a percentage. */
   private static final double MANY_TIMES = 2;
 
-  private ChangeWords() {}
+  private ChangeText() {}
 
   /**
    * Returns text such as {@code 15% lower throughput (11% to 19%)}.

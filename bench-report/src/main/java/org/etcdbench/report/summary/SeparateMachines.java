@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 
 /** Estimates the effect of cluster size if each member had its own machine. */
-final class OwnMachines {
+final class SeparateMachines {
   private static final String BASIS =
       "CPU time per request (\u00b1" + Units.percent(CpuBoundRate.MODEL_ERROR_PCT, 0) + ")";
 
-  private OwnMachines() {}
+  private SeparateMachines() {}
 
   /**
    * Explains an estimate in the headline, or else gives one next to the measured headline; empty if

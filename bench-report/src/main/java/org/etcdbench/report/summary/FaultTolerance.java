@@ -8,8 +8,8 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /** How many member failures a cluster tolerates without losing quorum. */
-final class Tolerance {
-  private Tolerance() {}
+final class FaultTolerance {
+  private FaultTolerance() {}
 
   /** Such as {@code The cluster tolerates 1 member failure.}; empty if the sizes are unknown. */
   static String of(List<ScenarioResult> rows) {
