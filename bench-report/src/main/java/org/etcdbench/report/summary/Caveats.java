@@ -21,6 +21,9 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.summary.internal.run.DiskTimes;
+import org.etcdbench.report.summary.internal.status.EarlyStop;
+import org.etcdbench.report.summary.internal.status.RequestErrors;
 
 /** Describes the limitations of a result, including the resources that each member had. */
 final class Caveats {

@@ -28,6 +28,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.summary.internal.disturb.JoinTimes;
 
 /**
  * The summary of a disturb result.

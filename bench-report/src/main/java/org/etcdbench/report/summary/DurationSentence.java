@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.summary.internal.run.Title;
 
 /** Describes tests that measure durations, such as lock handovers. */
 final class DurationSentence {

@@ -18,6 +18,7 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.Sample;
+import org.etcdbench.report.summary.internal.run.Title;
 
 /** Builds the {@link Headline} of a comparison from its key figures. */
 final class Headlines {

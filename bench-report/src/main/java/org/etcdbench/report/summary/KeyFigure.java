@@ -8,6 +8,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.summary.internal.run.CpuBoundRate;
 import org.jspecify.annotations.Nullable;
 
 /**

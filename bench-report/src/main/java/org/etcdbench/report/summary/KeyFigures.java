@@ -24,6 +24,7 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.summary.internal.run.CpuBoundRate;
 
 /** Chooses the test that represents each operation in the headline, and computes its figures. */
 final class KeyFigures {

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.report.summary.internal.status.EarlyStop;
 
 /** Suggests a command that improves on a result; empty if no runnable command is known. */
 final class NextRun {

@@ -17,6 +17,7 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
+import org.etcdbench.report.summary.internal.status.GentleRun;
 
 /** Checks measured figures against user-defined targets. */
 final class Objectives {

@@ -16,6 +16,7 @@ import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.report.summary.internal.status.GentleRun;
 
 /**
  * The command that produced a result, as the basis of every command that is suggested for it.

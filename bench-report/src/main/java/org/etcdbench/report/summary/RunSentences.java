@@ -16,6 +16,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.summary.internal.run.Title;
 
 /** Describes the load that a cluster handled, for results without a {@link Headline}. */
 final class RunSentences {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.summary.internal.run.CpuBoundRate;
 
 /** Estimates the effect of cluster size if each member had its own machine. */
 final class SeparateMachines {

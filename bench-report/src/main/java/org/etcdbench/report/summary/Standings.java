@@ -12,6 +12,10 @@ import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.summary.Standing.Badge;
+import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
+import org.etcdbench.report.summary.internal.status.EarlyStop;
+import org.etcdbench.report.summary.internal.status.GentleRun;
+import org.etcdbench.report.summary.internal.status.RequestErrors;
 
 /** Determines the {@link Standing} of results. */
 final class Standings {

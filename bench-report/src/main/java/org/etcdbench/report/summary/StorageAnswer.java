@@ -10,6 +10,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.StorageRun;
+import org.etcdbench.report.summary.internal.sizing.RequiredQuota;
 
 /**
  * A cluster's resource use and client latency at each database size.

@@ -32,6 +32,9 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Explanation;
+import org.etcdbench.report.summary.internal.run.FaultTolerance;
+import org.etcdbench.report.summary.internal.run.Title;
+import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
 
 /** Assembles a {@link Summary} from its parts. */
 final class Summarizer {

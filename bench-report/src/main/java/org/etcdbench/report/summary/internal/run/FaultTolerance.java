@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.run;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,11 +8,11 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /** How many member failures a cluster tolerates without losing quorum. */
-final class FaultTolerance {
+public final class FaultTolerance {
   private FaultTolerance() {}
 
   /** Such as {@code The cluster tolerates 1 member failure.}; empty if the sizes are unknown. */
-  static String of(List<ScenarioResult> rows) {
+  public static String of(List<ScenarioResult> rows) {
     List<Integer> sizes =
         rows.stream()
             .flatMap(row -> row.key(ScenarioKey.MEMBERS).stream())
@@ -44,7 +44,7 @@ final class FaultTolerance {
   }
 
   /** Such as {@code Tolerates 3 member failures instead of 1.}, for sizes with the base first. */
-  static String change(List<String> sizes) {
+  public static String change(List<String> sizes) {
     int base = tolerated(Integer.parseInt(sizes.get(0)));
     List<Integer> others = sizes.stream().skip(1).map(Integer::valueOf).toList();
     int first = others.get(0);

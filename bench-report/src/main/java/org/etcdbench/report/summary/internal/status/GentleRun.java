@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.status;
 
 import java.util.Collections;
 import java.util.Set;
@@ -8,13 +8,13 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.text.BuiltInProfiles;
 
 /** Recognizes results whose built-in profile ran at the gentle load for existing clusters. */
-final class GentleRun {
+public final class GentleRun {
   private static final String RATE = "rate=" + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC;
 
   private GentleRun() {}
 
   /** The gentle load is stored as overrides of the rate, the connections and the duration. */
-  static boolean is(BenchResult result) {
+  public static boolean is(BenchResult result) {
     Set<String> keys = overriddenKeys(result);
     return result.environment().existingCluster()
         && result.kind() == ResultKind.RUN
@@ -25,7 +25,7 @@ final class GentleRun {
   }
 
   /** Whether a gentle run has the profile's targets, which apply only to the full load. */
-  static boolean skipsTargets(BenchResult result) {
+  public static boolean skipsTargets(BenchResult result) {
     return is(result)
         && !result.profile().objectives().isEmpty()
         && !overriddenKeys(result).contains("slo");

@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.status;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -12,9 +12,10 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.summary.internal.run.Title;
 
 /** Infers from its runs why a benchmark stopped early. */
-record EarlyStop(BenchResult result) {
+public record EarlyStop(BenchResult result) {
   private static final String STOP_IF = "stop-if=";
   private static final Pattern LIMIT = Pattern.compile(">\\s*([\\w.]+)");
   private static final Duration DEFAULT_LIMIT = Duration.ofMillis(100);
@@ -28,7 +29,7 @@ record EarlyStop(BenchResult result) {
    *
    * @param when such as {@code " after 2 runs"}
    */
-  String describe(String when) {
+  public String describe(String when) {
     List<String> hosts = lostHosts();
     if (!hosts.isEmpty()) {
       return "Stopped"
@@ -46,19 +47,19 @@ record EarlyStop(BenchResult result) {
         : "Stopped by an error" + when + ".";
   }
 
-  List<String> lostHosts() {
+  public List<String> lostHosts() {
     return runs().flatMap(run -> run.lostHosts().stream()).distinct().toList();
   }
 
   /** What to do if the probe exceeded its limit; empty if it did not. */
-  Optional<String> limitAdvice() {
+  public Optional<String> limitAdvice() {
     return Optional.of(
             "Reads were slower than --stop-if allows. Lower the load, or raise the limit if other clients tolerate that.")
         .filter(advice -> exceededLimit());
   }
 
   /** Suggests a {@code --stop-if} limit that would let the stopped load run. */
-  Optional<String> higherLimit() {
+  public Optional<String> higherLimit() {
     if (!exceededLimit()) {
       return Optional.empty();
     }
@@ -81,7 +82,7 @@ record EarlyStop(BenchResult result) {
   }
 
   /** Whether the benchmark failed on SSH hosts, with no crash in a run that resuming would keep. */
-  boolean resumableOnHosts() {
+  public boolean resumableOnHosts() {
     return result.status() == BenchResult.Status.FAILED
         && runs().anyMatch(run -> !run.placement().isEmpty())
         && runs().noneMatch(run -> has(run, Finding.Code.MEMBER_LOST) && run.lostHosts().isEmpty());

@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.status;
 
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
@@ -6,10 +6,10 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RequestError;
 
 /** The errors that made tests invalid. */
-record RequestErrors(List<RequestError> errors) {
+public record RequestErrors(List<RequestError> errors) {
   private static final int MAX_ERRORS = 2;
 
-  static RequestErrors of(List<BenchResult> results) {
+  public static RequestErrors of(List<BenchResult> results) {
     return new RequestErrors(
         results.stream()
             .flatMap(result -> result.scenarios().stream())
@@ -24,7 +24,7 @@ record RequestErrors(List<RequestError> errors) {
   }
 
   /** Each error with its remedy. */
-  List<String> sentences() {
+  public List<String> sentences() {
     return errors.stream()
         .map(
             error ->
@@ -37,7 +37,7 @@ record RequestErrors(List<RequestError> errors) {
   }
 
   /** Whether the user must change something before running the tests again. */
-  boolean haveRemedy() {
+  public boolean haveRemedy() {
     return errors.stream().anyMatch(error -> error.remedy().isPresent());
   }
 }

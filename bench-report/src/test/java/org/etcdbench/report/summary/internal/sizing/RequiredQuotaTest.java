@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.sizing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

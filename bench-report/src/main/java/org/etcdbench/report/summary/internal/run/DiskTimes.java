@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.run;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,11 +11,11 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 
 /** Reports the WAL sync time of a shared disk under write load, for each cluster size. */
-final class DiskTimes {
+public final class DiskTimes {
   private DiskTimes() {}
 
   /** Such as {@code WAL sync 0.65 ms, 0.96 ms with 7 members}; empty without the metrics. */
-  static Optional<String> of(Comparison comparison) {
+  public static Optional<String> of(Comparison comparison) {
     List<String> times = new ArrayList<>();
     for (String value : comparison.values()) {
       Optional<Double> ms = typicalMs(comparison, value);

@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.run;
 
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -16,14 +16,14 @@ import org.etcdbench.core.scenario.Consistency;
  * spent on requests. Compared with members that had equal shares, such ratios were off by up to
  * 15%. The rates themselves were off by up to 90%, so they are never printed.
  */
-final class CpuBoundRate {
+public final class CpuBoundRate {
   /** The maximum error of an estimated ratio, relative to the ratio on separate machines. */
-  static final double MODEL_ERROR_PCT = 15;
+  public static final double MODEL_ERROR_PCT = 15;
 
   private CpuBoundRate() {}
 
   /** One rate for each measured run; empty unless the row was CPU-bound and every run has one. */
-  static Optional<double[]> overRuns(ScenarioResult row) {
+  public static Optional<double[]> overRuns(ScenarioResult row) {
     boolean cpuBound =
         row.foundCause()
             .filter(

@@ -1,11 +1,11 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.sizing;
 
 import java.util.Optional;
 
 /** Recommends a database quota, because managed members have a larger one than etcd's default. */
-final class RequiredQuota {
+public final class RequiredQuota {
   /** A database should stay below this share of its quota. */
-  static final double MAX_USED_PCT = 80;
+  public static final double MAX_USED_PCT = 80;
 
   private static final long GIB = 1L << 30;
 
@@ -15,7 +15,7 @@ final class RequiredQuota {
   private RequiredQuota() {}
 
   /** The flag that a database of this size needs; empty if etcd's default is enough. */
-  static Optional<String> sentence(long databaseBytes) {
+  public static Optional<String> sentence(long databaseBytes) {
     long gib = (long) Math.ceil(100.0 * databaseBytes / MAX_USED_PCT / GIB);
     return gib <= DEFAULT_GIB
         ? Optional.empty()

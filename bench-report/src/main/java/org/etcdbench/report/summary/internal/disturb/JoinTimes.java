@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.disturb;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +12,14 @@ import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.DisturbStep.SeenChange.Kind;
 
 /** Describes how long a new member took to receive its data and to catch up. */
-final class JoinTimes {
+public final class JoinTimes {
 
   private static final Pattern STORED_JOIN = Pattern.compile("(\\S+) joined as a learner");
 
   private JoinTimes() {}
 
   /** The sentence for the member that a step added; empty if it added none that caught up. */
-  static Optional<String> sentence(DisturbStep step, List<DisturbStep> all) {
+  public static Optional<String> sentence(DisturbStep step, List<DisturbStep> all) {
     List<SeenChange> seen =
         all.stream().flatMap(one -> one.seen().stream()).map(JoinTimes::typed).toList();
     return joined(step).flatMap(member -> sentence(member, step.atSeconds(), seen));

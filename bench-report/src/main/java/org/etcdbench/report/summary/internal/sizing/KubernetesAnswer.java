@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.sizing;
 
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -28,7 +28,7 @@ import org.etcdbench.report.metric.Metrics;
  *
  * @param row the whole mix, over all its runs
  */
-record KubernetesAnswer(ScenarioResult row) {
+public record KubernetesAnswer(ScenarioResult row) {
   /** Kubernetes' own objective for 99% of API calls. It applies to every phase after the first. */
   private static final double PEAK_LIMIT_MS = 1000;
 
@@ -74,7 +74,7 @@ record KubernetesAnswer(ScenarioResult row) {
   }
 
   /** Whether a Kubernetes load overloaded the cluster. That is an answer, and needs no rerun. */
-  static boolean overloaded(BenchResult result) {
+  public static boolean overloaded(BenchResult result) {
     return result.scenarios().stream()
         .filter(row -> applies(row.scenario()))
         .flatMap(row -> row.verdict().findings().stream())
@@ -82,7 +82,7 @@ record KubernetesAnswer(ScenarioResult row) {
   }
 
   /** Describes the Kubernetes loads among these rows; empty if there are none. */
-  static String of(List<Comparison.Row> rows) {
+  public static String of(List<Comparison.Row> rows) {
     List<Comparison.Row> loads =
         rows.stream().filter(one -> applies(one.result().scenario())).toList();
     if (loads.size() == 1) {

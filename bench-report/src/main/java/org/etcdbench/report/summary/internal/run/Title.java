@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary;
+package org.etcdbench.report.summary.internal.run;
 
 import java.util.List;
 import java.util.Optional;
@@ -11,11 +11,11 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 
 /** Builds the title of a summary. */
-final class Title {
+public final class Title {
   private Title() {}
 
   /** Such as {@code etcd 3.5.16: 7 members compared with 3}. */
-  static String of(List<BenchResult> results, Comparison comparison) {
+  public static String of(List<BenchResult> results, Comparison comparison) {
     String subject = subject(results, comparison);
     boolean compares = comparison.groups().stream().anyMatch(group -> group.rows().size() > 1);
     Optional<ScenarioKey> key = comparison.key().ofScenario();
@@ -26,7 +26,7 @@ final class Title {
   }
 
   /** Such as {@code 7 members compared with 3}. */
-  static String compared(Comparison comparison) {
+  public static String compared(Comparison comparison) {
     List<String> values = comparison.values();
     return named(comparison.key(), listed(values.subList(1, values.size())))
         + " compared with "
@@ -34,7 +34,7 @@ final class Title {
   }
 
   /** Such as {@code 7 members} or {@code value size 256}. */
-  static String named(ComparedKey key, String value) {
+  public static String named(ComparedKey key, String value) {
     return counts(key)
         ? value + " " + (value.equals("1") ? key.label().replaceFirst("s$", "") : key.label())
         : name(key) + value;
@@ -108,7 +108,7 @@ final class Title {
   }
 
   /** Such as {@code 5 and 7}. */
-  static String listed(List<String> values) {
+  public static String listed(List<String> values) {
     int last = values.size() - 1;
     return last == 0
         ? values.get(0)
