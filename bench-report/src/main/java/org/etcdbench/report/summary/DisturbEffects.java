@@ -1,5 +1,7 @@
 package org.etcdbench.report.summary;
 
+import static org.etcdbench.report.compare.RowWords.capitalized;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -71,10 +73,6 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
       return count + " of " + events.size() + " events";
     }
     return count == 1 ? "the event" : "the " + count + " events";
-  }
-
-  private static String capitalized(String text) {
-    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 
   private Stream<RequestImpact> impacts() {

@@ -10,6 +10,7 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 
 /** Suggests a command that improves on a result; empty if no runnable command is known. */
 final class NextRun {
@@ -21,7 +22,7 @@ final class NextRun {
   /** Settings that give each repetition its own process. */
   private static final Pattern FORKED = Pattern.compile("(?m)^(forks\\s*[:=]|driver=.*,)");
 
-  private static final String ENOUGH = String.valueOf(Standings.LEAST_RUNS);
+  private static final String ENOUGH = String.valueOf(ReliableResult.MIN_RUNS);
 
   private NextRun() {}
 

@@ -15,18 +15,13 @@ import org.etcdbench.report.summary.Standing.Badge;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
 import org.etcdbench.report.summary.internal.status.GentleRun;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 import org.etcdbench.report.summary.internal.status.RequestErrors;
 
 /** Determines the {@link Standing} of results. */
 final class Standings {
   private static final int MAX_REASONS = 2;
   private static final String LOWER_RATE = "Set a lower rate with -p rate=N.";
-
-  /**
-   * The runs per test that a reliable result needs. With fewer, intervals are wide, and a rare slow
-   * run is easily missed.
-   */
-  static final int LEAST_RUNS = 5;
 
   private Standings() {}
 
@@ -80,12 +75,14 @@ final class Standings {
     }
     int fewest = measured.stream().mapToInt(Figures::runs).min().orElse(0);
     String workers =
-        NextRun.hadWorkers(last) ? " Use --runs " + LEAST_RUNS + " on every worker." : "";
+        NextRun.hadWorkers(last)
+            ? " Use --runs " + ReliableResult.MIN_RUNS + " on every worker."
+            : "";
     String runs = runs(measured, fewest);
-    return fewest < LEAST_RUNS
+    return fewest < ReliableResult.MIN_RUNS
         ? new Standing(
             Badge.PRELIMINARY,
-            runs + "; a reliable result needs at least " + LEAST_RUNS + "." + workers,
+            runs + "; a reliable result needs at least " + ReliableResult.MIN_RUNS + "." + workers,
             common(results, NextRun::forReliableResult))
         : new Standing(Badge.RESULT, runs + ".", "");
   }

@@ -91,9 +91,7 @@ public enum StorageFigure {
     public String number(double value) {
       return this == MIB
           ? Units.number(Math.rint(value))
-          : this == SECONDS && value < 1
-              ? String.format(Locale.ROOT, "%.1f", value)
-              : Units.ms(value);
+          : this == SECONDS && value < 1 ? Units.fixed(value, 1) : Units.ms(value);
     }
 
     /** Formats a value with a unit that suits its magnitude. */

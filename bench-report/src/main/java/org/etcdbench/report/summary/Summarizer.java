@@ -3,7 +3,6 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -372,15 +371,16 @@ final class Summarizer {
   }
 
   private int notes() {
-    Set<Finding> notes = new HashSet<>();
-    rows()
-        .flatMap(
-            row ->
-                Stream.concat(
-                    row.verdict().findings().stream(),
-                    row.runs().stream().flatMap(run -> run.findings().stream())))
-        .filter(finding -> !finding.invalidates())
-        .forEach(notes::add);
-    return notes.size();
+    return (int)
+        rows()
+            .flatMap(
+                row ->
+                    Stream.concat(
+                        row.verdict().findings().stream(),
+                        row.runs().stream().flatMap(run -> run.findings().stream())))
+            .filter(finding -> !finding.invalidates())
+            .map(Finding::code)
+            .distinct()
+            .count();
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 
 /** An element of a {@link Document}. */
 public sealed interface Block
@@ -35,9 +36,6 @@ public sealed interface Block
       String reason,
       String command)
       implements Block {
-    /** The runs that the status RESULT needs. With fewer, a repeatable result is PRELIMINARY. */
-    public static final int MIN_RUNS = 5;
-
     /** The first sentence is the answer, and the others are remarks. */
     public static Answer of(Tone tone, String word, List<String> sentences, String reason) {
       return new Answer(

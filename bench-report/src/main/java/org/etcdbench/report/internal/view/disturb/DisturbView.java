@@ -1,5 +1,6 @@
 package org.etcdbench.report.internal.view.disturb;
 
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,11 +51,11 @@ public final class DisturbView {
 
   static Block.Answer status(
       DisturbAnswer.Standing standing, List<String> sentences, int runs, boolean repeatable) {
-    if (standing == DisturbAnswer.Standing.RESULT && repeatable && runs < Block.Answer.MIN_RUNS) {
+    if (standing == DisturbAnswer.Standing.RESULT && repeatable && runs < ReliableResult.MIN_RUNS) {
       String reason =
           Units.count(runs, "run")
               + "; a reliable result needs at least "
-              + Block.Answer.MIN_RUNS
+              + ReliableResult.MIN_RUNS
               + " (--runs).";
       return Block.Answer.of(Tone.WARN, "PRELIMINARY", sentences, reason);
     }

@@ -2,11 +2,11 @@ package org.etcdbench.report.summary.internal.disturb;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.DisturbStep.SeenChange.Kind;
@@ -54,7 +54,7 @@ public final class JoinTimes {
   }
 
   private static String seconds(double value) {
-    return String.format(Locale.ROOT, "%.1f s", value);
+    return Units.fixed(value, 1) + " s";
   }
 
   /** Results that predate {@link DisturbStep#joined} have only this fixed text. */
