@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ByteSizes;
 
 /**
@@ -71,7 +72,10 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
             values().map(Value::sizeMib).distinct().sorted().toList());
     Axes axes = new Axes(svg, frame);
     axes.left(ys, unit, unit == Unit.MIB ? "size" : "time");
-    axes.bottom(xs, mib -> ByteSizes.exact(Math.round(mib * (1 << 20))), "database size");
+    axes.bottom(
+        xs,
+        mib -> Units.spaced(ByteSizes.exact(Math.round(mib * Units.BYTES_PER_MIB))),
+        "database size");
     for (int i = 0; i < lines.size(); i++) {
       draw(svg, lines.get(i), LineStyle.of(i), xs, ys);
     }

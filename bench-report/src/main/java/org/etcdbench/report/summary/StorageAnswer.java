@@ -130,7 +130,7 @@ public record StorageAnswer(
       for (Objective.Outcome outcome : objective.outcomes()) {
         if (outcome.verdict() == Objective.Verdict.MISSED) {
           sentences.add(
-              outcome.value()
+              Units.spaced(outcome.value())
                   + " misses "
                   + name
                   + ": "
@@ -140,7 +140,7 @@ public record StorageAnswer(
                   + ".");
         } else if (outcome.verdict() == Objective.Verdict.UNKNOWN) {
           sentences.add(
-              outcome.value()
+              Units.spaced(outcome.value())
                   + " has too few successful or valid measurements to check "
                   + name
                   + ".");
@@ -163,8 +163,8 @@ public record StorageAnswer(
     }
     return List.of(
         costs.isEmpty()
-            ? "The largest measured size is " + size.label() + "."
-            : "With " + size.label() + ", " + String.join(", ", costs) + ".");
+            ? "The largest measured size is " + Units.spaced(size.label()) + "."
+            : "With " + Units.spaced(size.label()) + ", " + String.join(", ", costs) + ".");
   }
 
   private static List<String> caveats(BenchResult result, List<StorageSize> sizes) {

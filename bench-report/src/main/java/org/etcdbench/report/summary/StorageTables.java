@@ -47,7 +47,8 @@ public final class StorageTables {
 
   /** The summary's rows for some of the sizes, starting with the headings. */
   public static List<List<String>> brief(StorageAnswer answer, List<StorageSize> sizes) {
-    List<List<String>> rows = new ArrayList<>(List.of(row("", sizes, StorageSize::label)));
+    List<List<String>> rows =
+        new ArrayList<>(List.of(row("", sizes, size -> Units.spaced(size.label()))));
     for (Line line : BRIEF) {
       if (!Collections.disjoint(line.figures(), answer.figures())) {
         rows.add(
@@ -78,7 +79,7 @@ public final class StorageTables {
             "Figures by database size",
             (answer.runs() > 1 ? "Medians of the runs, with their range. " : "")
                 + "A p99 during an event is that of the load's slowest operation, and needs 1,000 of its requests. Memory is that of the member with the most.",
-            row("", answer.sizes(), StorageSize::label),
+            row("", answer.sizes(), size -> Units.spaced(size.label())),
             1,
             answer.figures().stream()
                 .map(
@@ -99,7 +100,7 @@ public final class StorageTables {
                                     .map(
                                         peak ->
                                             List.of(
-                                                size.label(),
+                                                Units.spaced(size.label()),
                                                 Integer.toString(run.run()),
                                                 peak.member(),
                                                 Units.bytes(peak.residentBytes()),

@@ -29,8 +29,8 @@ class StorageAnswerTest {
   void namesTheLargestSizeThatMeetsTheTargetOutsideOfMaintenance() {
     assertThat(sentences(GROWING, "p99<100ms"))
         .startsWith(
-            "1GiB is the largest measured size that meets p99<100ms.",
-            "2GiB misses it: 180 ms for writes during compaction.");
+            "1 GiB is the largest measured size that meets p99<100ms.",
+            "2 GiB misses it: 180 ms for writes during compaction.");
     assertThat(Summary.of(StorageSamples.result(GROWING, "p99<200ms", "errors<0.1%")).objectives())
         .hasSize(2)
         .allMatch(Objective::met);
@@ -90,7 +90,7 @@ class StorageAnswerTest {
 
     assertThat(text.toString().lines()).allMatch(line -> line.length() <= 80);
     assertThat(text)
-        .contains("1GiB", "7GiB", "64 / 7,168", "With 7GiB, a member uses up to 7.1 GiB");
+        .contains("1 GiB", "7 GiB", "64 / 7,168", "With 7 GiB, a member uses up to 7.1 GiB");
   }
 
   @ParameterizedTest

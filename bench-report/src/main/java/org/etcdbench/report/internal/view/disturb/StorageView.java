@@ -66,9 +66,13 @@ public final class StorageView {
         answer.sizes().isEmpty()
             ? List.of()
             : List.of(Table.of("", "", rows.get(0), 1, rows.subList(1, rows.size())));
+    Block.Answer status =
+        DisturbView.status(answer.standing(), answer.sentences(), answer.runs(), true);
+    // for a single run, a caveat already gives the reason
+    String reason = answer.runs() == 1 ? "" : status.reason();
     List<Block> summary =
         List.of(
-            DisturbView.status(answer.standing(), answer.sentences(), answer.runs(), true),
+            Block.Answer.of(status.tone(), status.word(), answer.sentences(), reason),
             new Block.Fitted(List.of(), 1, variant -> brief),
             new Block.Prose(String.join(" ", answer.caveats())));
     return Document.of(answer.title(), summary).plus(() -> List.of(bySize(answer)));
@@ -94,7 +98,7 @@ public final class StorageView {
       blocks.add(
           new Block.Prose(
               "Values of "
-                  + ByteSizes.exact(database.valueSizeBytes())
+                  + Units.spaced(ByteSizes.exact(database.valueSizeBytes()))
                   + ", "
                   + Units.count(database.history(), "revision")
                   + " for each key, and "
