@@ -113,7 +113,7 @@ class RunIT {
 
     assertThat(run.code()).as(run.err()).isIn(ExitCode.INCONCLUSIVE, ExitCode.INVALID);
     assertThat(run.out())
-        .containsPattern(" a +b +a +b +change +95% interval")
+        .containsPattern(" a +b\\s")
         .contains(" --work-dir " + work + " -p members=1 --against etcd.args=--snapshot-count=5000")
         .contains("b: like a, with etcd.args=--snapshot-count=5000");
   }

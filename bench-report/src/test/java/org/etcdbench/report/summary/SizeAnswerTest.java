@@ -101,8 +101,8 @@ class SizeAnswerTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "text | VALID (throttled)",
-        "md | VALID (throttled)",
+        "text | 100 clients (latency throttled)",
+        "md | 100 clients (latency throttled)",
         "html | 100 clients (latency throttled)",
         "csv | ,true",
         "json | \"latency_throttled\" : true",

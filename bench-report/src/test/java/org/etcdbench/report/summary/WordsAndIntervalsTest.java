@@ -1,5 +1,7 @@
 package org.etcdbench.report.summary;
 
+import org.etcdbench.report.format.ComparisonText;
+import org.etcdbench.report.compare.Comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -92,7 +94,10 @@ class WordsAndIntervalsTest {
         DENIED_RATIO.matcher(text).results().forEach(ratios::add);
         DENIED_CHANGE.matcher(text).results().forEach(changes::add);
       }
-      json.addAll(new JsonMapper().readTree(write("json", result)).findParents("unconfirmed"));
+      StringBuilder comparison = new StringBuilder();
+new ComparisonText(List.of(result)).write(Comparison.by(Comparison.mostTelling(result), result), comparison);
+DENIED_RATIO.matcher(comparison.toString().replaceAll("\\s+", " ")).results().forEach(ratios::add);
+json.addAll(new JsonMapper().readTree(write("json", result)).findParents("unconfirmed"));
     }
 
     assertThat(ratios)
