@@ -15,6 +15,7 @@ import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.EtcdArgs;
 
@@ -85,11 +86,11 @@ record DisturbPlanner(
   DisturbPlan plan(Plan plan, Experiment asked) throws ClusterException, InterruptedException {
     boolean allowQuorumLoss =
         asked instanceof Experiment.Disturb disturb && disturb.allowQuorumLoss();
-    boolean sizesStorage = asked instanceof Experiment.Run;
+    ScriptKind kind = asked instanceof Experiment.Run ? ScriptKind.STORAGE : ScriptKind.IMPACT;
     Script script = script(plan);
     int members = plan.sizes().get(0);
     // mistakes that do not depend on the version are reported before any download
-    RunRefusedException.checked(() -> new DisturbPlan(plan, script, Map.of(), sizesStorage));
+    RunRefusedException.checked(() -> kind.plan(plan, script, Map.of()));
     check(script, members, allowQuorumLoss, new Script.JoinRules(Integer.MAX_VALUE, true));
     if (script.events().stream().anyMatch(event -> event.action() == Action.CUT_OFF)) {
       requireCutOff();
@@ -109,7 +110,7 @@ record DisturbPlanner(
     }
     check(
         script, members, allowQuorumLoss, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
-    return new DisturbPlan(plan, script, binaries, sizesStorage);
+    return kind.plan(plan, script, binaries);
   }
 
   private static void check(

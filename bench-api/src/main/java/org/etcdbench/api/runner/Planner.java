@@ -21,6 +21,7 @@ import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.ObserveBenchmark;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Scenario;
@@ -90,7 +91,7 @@ record Planner(
   private Planned run(Experiment.Run asked) throws ClusterException, InterruptedException {
     boolean gentle = isGentle(asked);
     Plan plan = planOf(profile(), gentle);
-    if (DisturbPlan.sizesStorage(plan)) {
+    if (ScriptKind.ofRun(plan).isPresent()) {
       if (!asked.fixed() || plan.forked() || options.ownTests().isPresent()) {
         throw new RunRefusedException(
             "a profile with events and db-size cannot be used with --precision, --max-time, --resume, forks or custom operations; use runs");
@@ -242,11 +243,7 @@ record Planner(
         new DisturbPlanner(etcd, clusters, options.environment(), progress, warnings::add)
             .plan(plan, asked);
     return planned(
-        List.of(
-            new Job(
-                plan.source().name() + (disturb.sizesStorage() ? "" : "-disturbed"),
-                plan,
-                options.site())),
+        List.of(new Job(ScriptKind.of(disturb).resultName(plan), plan, options.site())),
         disturb.expected().plus(DISTURB_OVERHEAD),
         List.of(),
         warnings,
@@ -280,7 +277,7 @@ record Planner(
 
   private Planned compare(List<Experiment.Compare.Variant> variants)
       throws ClusterException, InterruptedException {
-    if (DisturbPlan.sizesStorage(read(variants.get(0).profile()))) {
+    if (ScriptKind.ofRun(read(variants.get(0).profile())).isPresent()) {
       return new DisturbVariants(options, clusters, progress).plan(variants, new Experiment.Run());
     }
     List<Job> jobs = new ArrayList<>();

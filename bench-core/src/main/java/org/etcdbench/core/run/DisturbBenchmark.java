@@ -22,6 +22,7 @@ import org.etcdbench.core.run.internal.disturb.DisturbedRun;
 import org.etcdbench.core.run.internal.disturb.DisturbedRuns;
 import org.etcdbench.core.run.internal.disturb.EventExecutor;
 import org.etcdbench.core.run.internal.disturb.MemberTimeline;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.run.internal.disturb.StepImpacts;
 import org.etcdbench.core.run.internal.disturb.StepRecord;
 import org.etcdbench.core.run.internal.prefill.KeySet;
@@ -135,8 +136,8 @@ public final class DisturbBenchmark {
     }
 
     @Override
-    public boolean sizesStorage() {
-      return disturb.sizesStorage();
+    public ScriptKind kind() {
+      return ScriptKind.of(disturb);
     }
 
     @Override

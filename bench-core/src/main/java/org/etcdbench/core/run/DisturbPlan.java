@@ -16,6 +16,7 @@ import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.disturb.When;
 import org.etcdbench.core.run.internal.disturb.AuditedKeys;
 import org.etcdbench.core.run.internal.disturb.LargeList;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.run.internal.prefill.DatabaseTimes;
 import org.etcdbench.core.run.internal.prefill.KeySet;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -32,11 +33,7 @@ import org.etcdbench.core.scenario.SteadyLoads;
  */
 public record DisturbPlan(
     Plan plan, Script script, Map<String, Path> binaries, boolean sizesStorage) {
-  /** How long the load continues after the last event, to measure its effect. */
-  static final Duration CALM = Duration.ofSeconds(20);
-
-  /** The figures of a database end with the last event; this lets its requests complete. */
-  private static final Duration SHORT_CALM = Duration.ofSeconds(7);
+  static final Duration CALM = ScriptKind.IMPACT.loadAfterEvents();
 
   /** The time for the audit, starting new members, and the warm-up. */
   private static final Duration BETWEEN_RUNS = Duration.ofSeconds(15);
@@ -94,7 +91,7 @@ public record DisturbPlan(
 
   /** How long the load continues after the last event. */
   Duration calm() {
-    return sizesStorage ? SHORT_CALM : CALM;
+    return ScriptKind.of(this).loadAfterEvents();
   }
 
   /**

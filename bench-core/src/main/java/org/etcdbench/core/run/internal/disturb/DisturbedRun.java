@@ -103,9 +103,8 @@ public final class DisturbedRun {
       return false;
     }
 
-    /** Whether to record the figures that depend on the size of the database. */
-    default boolean sizesStorage() {
-      return false;
+    default ScriptKind kind() {
+      return ScriptKind.IMPACT;
     }
 
     /** All members, including those that were added. */
@@ -122,7 +121,7 @@ public final class DisturbedRun {
   public DisturbedRun(
       Plan plan, Session session, DisturbListener listener, Changes changes, Turn turn) {
     this.turn = turn;
-    this.storage = changes.sizesStorage() ? List.of() : null;
+    this.storage = changes.kind().storageRuns(List::of);
     this.plan = plan;
     this.session = session;
     this.time = session.time();
@@ -227,8 +226,9 @@ public final class DisturbedRun {
           impacts.measure(loads.logs(), pauses.pausesNs(originNs)).stream()
               .map(step -> step.inRun(turn.run()).on(plan.scenarios().get(0).database()))
               .toList();
-      if (changes.sizesStorage() && !steps.isEmpty()) {
-        storage = List.of(storageRun(before, new StoragePhases(impacts, loads.logs()), sampler));
+      if (!steps.isEmpty()) {
+        StoragePhases phases = new StoragePhases(impacts, loads.logs());
+        storage = changes.kind().storageRuns(() -> List.of(storageRun(before, phases, sampler)));
       }
       findings.addAll(ofDatabase(before, impacts, sampler));
       trouble.map(ClusterFindings::of).ifPresent(findings::add);

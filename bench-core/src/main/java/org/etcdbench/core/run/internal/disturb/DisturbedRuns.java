@@ -10,6 +10,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.run.Benchmark;
@@ -73,15 +74,10 @@ public final class DisturbedRuns {
   }
 
   private DisturbResult withStorage(DisturbResult merged, List<DisturbResult> runs) {
-    return disturb.sizesStorage()
-        ? new DisturbResult(
-            merged.steps(),
-            merged.audit(),
-            runs.stream()
-                .flatMap(run -> Stream.ofNullable(run.storage()))
-                .flatMap(List::stream)
-                .toList())
-        : merged;
+    Stream<StorageRun> all =
+        runs.stream().flatMap(run -> Stream.ofNullable(run.storage())).flatMap(List::stream);
+    return new DisturbResult(
+        merged.steps(), merged.audit(), ScriptKind.of(disturb).storageRuns(all::toList));
   }
 
   private static ScenarioResult merge(ScenarioResult first, ScenarioResult second) {
