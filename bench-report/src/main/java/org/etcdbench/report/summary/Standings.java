@@ -47,25 +47,7 @@ final class Standings {
       return nothingMeasured(results);
     }
     if (tests.stream().anyMatch(test -> !bad(test).isEmpty())) {
-      RequestErrors errors = RequestErrors.of(results);
-      boolean kubernetes = results.stream().anyMatch(KubernetesAnswer::overloaded);
-      boolean overloaded =
-          tests.stream()
-              .flatMap(test -> bad(test).stream())
-              .allMatch(figures -> figures.problem().equals(Figures.OVERLOADED));
-      return new Standing(
-          Badge.INVALID,
-          Stream.of(
-                  errors.sentences().stream(),
-                  Stream.of(invalid(tests)),
-                  Stream.of(LOWER_RATE).filter(advice -> overloaded && !kubernetes),
-                  new EarlyStop(last).limitAdvice().stream(),
-                  steal(results).stream())
-              .flatMap(sentences -> sentences)
-              .collect(Collectors.joining(" ")),
-          errors.haveRemedy() || kubernetes || overloaded
-              ? ""
-              : common(results, NextRun::resumeOrRepeat));
+      return invalidStanding(results, tests);
     }
     if (results.size() == 1 && GentleRun.skipsTargets(last)) {
       return new Standing(
@@ -111,6 +93,29 @@ final class Standings {
   private static String common(List<BenchResult> results, Function<BenchResult, String> command) {
     List<String> commands = results.stream().map(command).distinct().toList();
     return commands.size() == 1 ? commands.get(0) : "";
+  }
+
+  private static Standing invalidStanding(List<BenchResult> results, List<TestRow> tests) {
+    BenchResult last = results.get(results.size() - 1);
+    RequestErrors errors = RequestErrors.of(results);
+    boolean kubernetes = results.stream().anyMatch(KubernetesAnswer::overloaded);
+    boolean overloaded =
+        tests.stream()
+            .flatMap(test -> bad(test).stream())
+            .allMatch(figures -> figures.problem().equals(Figures.OVERLOADED));
+    return new Standing(
+        Badge.INVALID,
+        Stream.of(
+                errors.sentences().stream(),
+                Stream.of(invalid(tests)),
+                Stream.of(LOWER_RATE).filter(advice -> overloaded && !kubernetes),
+                new EarlyStop(last).limitAdvice().stream(),
+                steal(results).stream())
+            .flatMap(sentences -> sentences)
+            .collect(Collectors.joining(" ")),
+        errors.haveRemedy() || kubernetes || overloaded
+            ? ""
+            : common(results, NextRun::resumeOrRepeat));
   }
 
   private static Standing nothingMeasured(List<BenchResult> results) {

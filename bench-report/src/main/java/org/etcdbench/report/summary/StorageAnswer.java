@@ -119,7 +119,7 @@ public record StorageAnswer(
                                 objective.outcomes().get(i).verdict() == Objective.Verdict.MET))
             .mapToObj(
                 i ->
-                    sizes.get(i).label()
+                    Units.spaced(sizes.get(i).label())
                         + " is the largest measured size that meets "
                         + names
                         + ".")

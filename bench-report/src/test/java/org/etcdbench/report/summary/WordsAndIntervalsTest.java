@@ -1,7 +1,5 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.format.ComparisonText;
-import org.etcdbench.report.compare.Comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,9 +14,11 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.DifferenceText;
 import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.format.ComparisonText;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -85,7 +85,8 @@ class WordsAndIntervalsTest {
     List<JsonNode> json = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       BenchResult result = result();
-      for (String format : List.of("summary", "text", "md", "html")) {
+      // the text report has the same cells as Markdown, but prints their intervals on another line
+      for (String format : List.of("summary", "md", "html")) {
         String text =
             write(format, result)
                 .replace("\\", "")
@@ -95,9 +96,13 @@ class WordsAndIntervalsTest {
         DENIED_CHANGE.matcher(text).results().forEach(changes::add);
       }
       StringBuilder comparison = new StringBuilder();
-new ComparisonText(List.of(result)).write(Comparison.by(Comparison.mostTelling(result), result), comparison);
-DENIED_RATIO.matcher(comparison.toString().replaceAll("\\s+", " ")).results().forEach(ratios::add);
-json.addAll(new JsonMapper().readTree(write("json", result)).findParents("unconfirmed"));
+      new ComparisonText(List.of(result))
+          .write(Comparison.by(Comparison.mostTelling(result), result), comparison);
+      DENIED_RATIO
+          .matcher(comparison.toString().replaceAll("\\s+", " "))
+          .results()
+          .forEach(ratios::add);
+      json.addAll(new JsonMapper().readTree(write("json", result)).findParents("unconfirmed"));
     }
 
     assertThat(ratios)

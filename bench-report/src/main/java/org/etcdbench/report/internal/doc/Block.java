@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.summary.internal.status.ReliableResult;
 
 /** An element of a {@link Document}. */
 public sealed interface Block

@@ -189,9 +189,10 @@ public final class CapacityView {
   }
 
   private String reason(Standing standing) {
-boolean estimated = answers.stream().allMatch(answer -> answer.estimate().isPresent());
+    boolean estimated = answers.stream().allMatch(answer -> answer.estimate().isPresent());
     return switch (standing) {
-      case RESULT -> estimated ? "The estimate is precise, and a rate near it passed for minutes." : "";
+      case RESULT ->
+          estimated ? "The estimate is precise, and a rate near it passed for minutes." : "";
       case PRELIMINARY -> "The estimate has a wide interval, or rests on short trials.";
       case UNDECIDED -> "The trials were too inconsistent for a useful interval.";
       case NONE -> "A target was missed at every rate tested.";

@@ -1,6 +1,5 @@
 package org.etcdbench.report.internal.view.disturb;
 
-import org.etcdbench.report.summary.internal.status.ReliableResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 import org.etcdbench.report.table.DisturbCells;
 import org.etcdbench.report.table.DisturbRows;
 
