@@ -52,7 +52,6 @@ final class Interruption {
     cleanupRequired = true;
   }
 
-  /** Records that the command has finished. */
   void finished(int exitCode) {
     code.set(exitCode);
     finished.countDown();

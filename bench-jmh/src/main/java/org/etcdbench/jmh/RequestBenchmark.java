@@ -53,14 +53,12 @@ public class RequestBenchmark {
     elapsedNs = 0;
   }
 
-  /** Generates the key and value of a put. */
   @Benchmark
   public Request fillPut() {
     puts.fill(put, index++);
     return put;
   }
 
-  /** Generates the key of a range request. */
   @Benchmark
   public Request fillRange() {
     reads.fill(read, index++);

@@ -64,7 +64,6 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         + " at its full load";
   }
 
-  /** Returns the notice for a capacity search. */
   List<String> ofSearches() {
     return lines(
         "starts at a tenth of "
@@ -88,7 +87,6 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + "; continues through leader changes; stops before a database is full, or on Ctrl-C");
   }
 
-  /** The warning for members whose quota is unknown. */
   static String unknownQuota(List<String> members) {
     return "The quota of "
         + String.join(", ", members)

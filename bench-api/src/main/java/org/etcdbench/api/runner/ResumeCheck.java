@@ -17,7 +17,6 @@ import org.etcdbench.core.run.Session;
 /** Refuses to add runs that would not be comparable with those of a stored result. */
 record ResumeCheck(Resumption resumed) {
 
-  /** Whether a plan has every test that the result has. */
   boolean coversStoredTests(Plan plan) {
     return plan.scenarios()
         .containsAll(

@@ -19,7 +19,6 @@ public record RunOutcome(
     Optional<Path> directory,
     List<String> saveErrors) {
 
-  /** Whether anything was measured. */
   public boolean measured() {
     return !result.scenarios().isEmpty() || !result.searches().isEmpty();
   }

@@ -10,7 +10,6 @@ public interface RunnerListener {
   /** Reports a setup step, such as finding an etcd binary. */
   void progress(String line);
 
-  /** Reports a warning to the user. */
   void warning(String line);
 
   /** From now on, killing this process may leave keys. The advice says how to delete them. */

@@ -75,7 +75,6 @@ public final class SummaryOutput {
     to.flush();
   }
 
-  /** Prints the full text report. */
   public void printFull(BenchResult result) {
     StandardStreams.print(out, to -> ReportFormats.byName("text").write(result, to));
     out.flush();

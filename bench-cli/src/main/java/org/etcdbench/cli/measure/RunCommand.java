@@ -377,7 +377,6 @@ public final class RunCommand implements Callable<Integer> {
                     + ResultCommand.quoted(saved.toString())));
   }
 
-  /** Maps a result to its exit code. */
   static int code(BenchResult result) {
     return switch (result.status()) {
       case INTERRUPTED -> ExitCode.INTERRUPTED;

@@ -92,7 +92,6 @@ public final class AccessOptions {
         .toList();
   }
 
-  /** The first option that was given. */
   public Optional<String> given() {
     return tlsOption()
         .or(() -> Optional.ofNullable(user).map(name -> "--user"))

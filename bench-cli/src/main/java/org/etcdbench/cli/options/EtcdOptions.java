@@ -37,7 +37,6 @@ public final class EtcdOptions {
           "Directory for the data of managed members; with --hosts, an existing directory on each host. Set it to benchmark another disk. Default: below ~/.cache/etcd-bench.")
   private @Nullable Path workDir;
 
-  /** Whether any of these options was given. */
   public boolean given() {
     return binaryGiven() || workDir != null;
   }

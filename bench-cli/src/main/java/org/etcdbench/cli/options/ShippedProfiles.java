@@ -64,7 +64,6 @@ public final class ShippedProfiles {
     }
   }
 
-  /** Whether the file is an unmodified built-in profile. */
   public boolean isUnchanged(Path file) {
     String name = String.valueOf(file.getFileName()).replace(EXTENSION, "");
     Optional<Path> builtIn = BuiltInProfiles.file(name);

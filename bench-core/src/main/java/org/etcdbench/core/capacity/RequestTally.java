@@ -135,7 +135,6 @@ public final class RequestTally {
     return (int) Math.min(Integer.MAX_VALUE, ns / SLOT_NS);
   }
 
-  /** Returns the current lateness for each criterion. */
   public List<Lateness> lateness(long nowNs) {
     return criteria.stream().map(criterion -> lateness(criterion, nowNs)).toList();
   }

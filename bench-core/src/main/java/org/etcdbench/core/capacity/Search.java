@@ -19,7 +19,6 @@ public interface Search {
   /** A trial took this long but does not count, so the search proposes it again if time allows. */
   default void skipped(Duration took) {}
 
-  /** Returns the current capacity bounds. */
   Bounds bounds();
 
   /** The capacity with its interval; empty until one trial has met the targets and one has not. */

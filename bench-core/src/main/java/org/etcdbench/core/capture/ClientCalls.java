@@ -80,7 +80,6 @@ record ClientCalls(
     return member.perSec(SENT_BYTES).isPresent();
   }
 
-  /** The reason why a member's metrics are missing. */
   static String missingReason(MemberMetrics member) {
     return member.failure() == null ? "the member restarted" : member.failure();
   }

@@ -35,7 +35,6 @@ final class KeySet {
     sample.offer(key);
   }
 
-  /** Records a change to a key. */
   void changed(byte[] key, KeyChange change) {
     changedKeyBytes += sizeOf(key);
     switch (change.kind()) {
@@ -80,7 +79,6 @@ final class KeySet {
     return sample.keys();
   }
 
-  /** The current number of keys. */
   long keys() {
     return Math.max(0, listed + created - deleted);
   }
@@ -107,7 +105,6 @@ final class KeySet {
     return created + updated;
   }
 
-  /** The number of writes with a lease. */
   long leased() {
     return leased;
   }
@@ -117,7 +114,6 @@ final class KeySet {
     return writtenBytes;
   }
 
-  /** The mean key size. */
   double keySizeBytes() {
     return listed > 0
         ? (double) keyBytes / listed

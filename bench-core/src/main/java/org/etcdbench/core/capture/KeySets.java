@@ -47,7 +47,6 @@ final class KeySets {
     return List.copyOf(byPath.values());
   }
 
-  /** The set that a key belongs to. */
   KeySet of(byte[] key) {
     String text = new String(key, StandardCharsets.UTF_8);
     int run = text.startsWith(RUNS) ? text.indexOf('/', RUNS.length()) : -1;

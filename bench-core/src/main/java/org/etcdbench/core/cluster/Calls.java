@@ -37,7 +37,6 @@ final class Calls implements AutoCloseable {
     return members;
   }
 
-  /** Returns the authentication tokens for requests. */
   Tokens tokens() {
     return keeper == null ? Tokens.NONE : keeper;
   }

@@ -307,7 +307,6 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
         .toList();
   }
 
-  /** Returns the cluster's member list. */
   public List<Member> members() throws ClusterException {
     calls.authenticate();
     try {

@@ -122,7 +122,6 @@ public final class MemberLink implements AutoCloseable {
     return answered;
   }
 
-  /** Requests the member's status. */
   public CompletableFuture<Answer<StatusResponse>> status() {
     return statusWithin(ASKED);
   }

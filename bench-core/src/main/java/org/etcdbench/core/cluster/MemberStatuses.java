@@ -20,7 +20,6 @@ public final class MemberStatuses {
     return silent(endpoint, answer.reason());
   }
 
-  /** Converts a successful status response. */
   public static MemberStatus answered(Endpoint endpoint, StatusResponse status) {
     long id = status.getHeader().getMemberId();
     return new MemberStatus(

@@ -29,7 +29,6 @@ public final class StatusPoller implements AutoCloseable {
    */
   public record Poll(MemberStatus status, boolean refused) {}
 
-  /** Reads the status once. */
   public Poll poll() throws InterruptedException {
     MemberLink link = links.links().get(0);
     Answer<StatusResponse> answer =

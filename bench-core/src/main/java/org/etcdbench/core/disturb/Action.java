@@ -66,7 +66,6 @@ public enum Action {
     return label;
   }
 
-  /** Whether the action targets a specific member. */
   boolean targetsMember() {
     return of != DefaultTarget.NONE;
   }

@@ -23,7 +23,6 @@ public final class WriteLedger {
   private final List<String> examples = new ArrayList<>();
   private final List<String> asked = new ArrayList<>();
 
-  /** Records the outcome of a write. */
   public synchronized void ended(int number, Outcome outcome) {
     if (outcome == Outcome.OK) {
       acknowledged.set(number);
@@ -58,7 +57,6 @@ public final class WriteLedger {
         .forEach(number -> examples.add(before + number + behind));
   }
 
-  /** Returns the audit result. */
   public synchronized WriteAudit audit() {
     return new WriteAudit(
         acknowledged.cardinality(),

@@ -20,7 +20,6 @@ final class DirectResolver extends NameResolverProvider {
 
   private DirectResolver() {}
 
-  /** The gRPC target string for an endpoint. */
   static String target(Endpoint endpoint) {
     // IPv6 brackets are not legal in a URI path.
     String host = endpoint.uri().getHost().replace("[", "%5B").replace("]", "%5D");

@@ -42,7 +42,6 @@ public interface StorageClient extends AutoCloseable {
   /** Reads all keys under a prefix in one response. */
   CompletableFuture<Void> list(String prefix);
 
-  /** Counts the keys under a prefix. */
   CompletableFuture<Void> count(String prefix);
 
   /** Passes on the revision of each key under a prefix, page by page. */

@@ -31,7 +31,6 @@ final class InFlightSampler {
     meanIntervalNs = meanInterval.toNanos();
   }
 
-  /** The time of the next sample. */
   long nextNs() {
     return nextNs;
   }

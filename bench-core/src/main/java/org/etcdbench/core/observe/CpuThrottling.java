@@ -20,7 +20,6 @@ public record CpuThrottling(
     processes = List.copyOf(processes);
   }
 
-  /** Describes the throttling in one sentence. */
   public String sentence() {
     return String.format(
         Locale.ROOT,

@@ -36,7 +36,6 @@ public final class GeneratorProbe {
     this.threadCpuNs = threads();
   }
 
-  /** Starts the first interval. */
   public static GeneratorProbe start(Time time) {
     return new GeneratorProbe(time);
   }

@@ -24,7 +24,6 @@ public record Silence(
     leaderChanges = List.copyOf(leaderChanges);
   }
 
-  /** Describes the period in one sentence. */
   public String sentence() {
     String during = leaderChanges.isEmpty() ? "" : "; " + String.join("; ", leaderChanges);
     return "member "

@@ -30,7 +30,6 @@ final class ScenarioEntries {
     this.problems = problems;
   }
 
-  /** Reads and checks all entries. */
   static ScenarioEntries read(
       Section top, MemberNames names, Duration shortestLease, Problems problems) {
     ScenarioEntries rows = new ScenarioEntries(names, problems);

@@ -68,7 +68,6 @@ final class Section {
     map.find(key).ifPresent(entry -> problems.add(entry.place(), prefix + what));
   }
 
-  /** Reports a problem at the given location. */
   void reportAt(SourceLocation place, String what) {
     problems.add(place, prefix + what);
   }

@@ -21,9 +21,7 @@ public interface CapacityListener {
   /** Called when the search starts waiting for the cluster to recover from an overload. */
   default void recovering() {}
 
-  /** Called when a trial ends. */
   default void trialEnded(CapacityTrial trial) {}
 
-  /** Called when a search ends. */
   default void searchEnded(CapacityResult result) {}
 }

@@ -80,7 +80,6 @@ public record DisturbPlan(
         .toList();
   }
 
-  /** The keys that its events need. */
   List<KeySet> keys() {
     return script.has(Action.LIST, Action.PAGED_LIST) ? List.of(LargeList.keys()) : List.of();
   }

@@ -259,7 +259,6 @@ public record Plan(
         observe);
   }
 
-  /** Returns a copy with different scenarios. */
   public Plan with(List<Scenario> others) {
     return new Plan(
         source,
@@ -304,7 +303,6 @@ public record Plan(
         forked);
   }
 
-  /** Returns the plan's CPU requirements. */
   public CpuDemand cpuDemand() {
     List<Scenario> saturating = scenarios.stream().filter(Scenario::saturates).toList();
     boolean together = sizes().size() > 1 && saturating.stream().allMatch(Plan::canRunInStep);

@@ -44,7 +44,6 @@ public interface RunListener {
   /** Reports the connection count per member, such as {@code m1=50}, once connected. */
   default void connected(List<String> pinned) {}
 
-  /** Called when an iteration starts. */
   default void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {}
 
   /** Returns the listener for the current iteration's requests. */
@@ -52,7 +51,6 @@ public interface RunListener {
     return RequestListener.NONE;
   }
 
-  /** Called when an iteration ends. */
   default void iterationEnded(Scenario scenario, IterationResult iteration) {}
 
   /** Reports the per-second recordings of a measured iteration. */

@@ -59,7 +59,6 @@ public final class SteadySeries {
     }
   }
 
-  /** Returns the length of the series in seconds. */
   public int seconds() {
     return throughputPerSec.length;
   }

@@ -48,7 +48,6 @@ public final class DatabaseChecks {
                                     + ", because of the tests' own keys and writes")));
   }
 
-  /** Whether these metrics show a compaction. */
   public static boolean compacted(List<MemberMetrics> members) {
     return members.stream()
         .anyMatch(

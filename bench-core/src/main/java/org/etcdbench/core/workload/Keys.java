@@ -49,7 +49,6 @@ public final class Keys {
     this.radix = numbers <= Math.pow(10, data.keySizeBytes()) ? 10 : DIGITS.length;
   }
 
-  /** Returns the prefix of every key. */
   public String prefix() {
     return new String(prefix, StandardCharsets.UTF_8);
   }

@@ -63,12 +63,10 @@ public final class Request {
     return page;
   }
 
-  /** Creates a serializable read of one key. */
   public static Request serializableRange(byte[] key) {
     return new Request(Operation.RANGE, Consistency.SERIALIZABLE, key.clone(), new byte[0]);
   }
 
-  /** Creates a linearizable read of one key. */
   public static Request linearizableRange(byte[] key) {
     return new Request(Operation.RANGE, Consistency.LINEARIZABLE, key.clone(), new byte[0]);
   }
@@ -100,7 +98,6 @@ public final class Request {
     return operation;
   }
 
-  /** Returns whether this is a serializable read. */
   public boolean serializable() {
     return consistency == Consistency.SERIALIZABLE;
   }

@@ -121,7 +121,6 @@ final class Svg {
     return start("g");
   }
 
-  /** Starts a group with a tooltip. */
   Svg groupWithTip(String tip) {
     return group().start("title").text(tip).end();
   }

@@ -30,7 +30,6 @@ public record SizeSentence(String from, String to, String subject, String statem
     return (subject.isEmpty() ? "" : subject + ": ") + statement + ".";
   }
 
-  /** The complete sentence. */
   public String text() {
     return step() + ", " + item();
   }

@@ -65,12 +65,10 @@ public record Candidate(
     return estimate.design() == RatioEstimate.Design.WITHIN_RUN;
   }
 
-  /** The number of runs in the baseline. */
   public int baseRuns() {
     return singleRuns() ? 1 : estimate.baseSize();
   }
 
-  /** The number of runs in the result. */
   public int runs() {
     return singleRuns() ? 1 : estimate.size();
   }

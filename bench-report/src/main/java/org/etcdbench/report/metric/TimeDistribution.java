@@ -26,7 +26,6 @@ public sealed interface TimeDistribution {
   /** The number of values; NaN if missing from imported data. */
   double count();
 
-  /** The exact mean in nanoseconds. */
   double meanNs();
 
   /** The exact greatest value in nanoseconds. */

@@ -62,7 +62,6 @@ public record Forecast(
    */
   public record Range(double value, double low, double high) {}
 
-  /** Whether any figure is predicted. */
   public boolean predictsAnything() {
     return tests.stream()
         .flatMap(test -> test.sizes().stream())

@@ -257,7 +257,6 @@ public record CapacityAnswer(
     return new CapacitySentences(this).headline();
   }
 
-  /** Additional remarks that follow the answer. */
   public List<String> remarks() {
     return new CapacitySentences(this).remarks();
   }

@@ -70,7 +70,6 @@ public record CapacityChange(
     return changes;
   }
 
-  /** The change in a sentence. */
   public String sentence() {
     if (base.capacityPerSec().isEmpty() || other.capacityPerSec().isEmpty()) {
       return test

@@ -72,7 +72,6 @@ public record Change(Kind kind, double ratio, double low, double high) {
     return ratio > 1 == (metric.better() == Metric.Better.HIGHER);
   }
 
-  /** Whether the change is statistically significant. */
   public boolean significant() {
     return kind == Kind.BETTER || kind == Kind.WORSE;
   }

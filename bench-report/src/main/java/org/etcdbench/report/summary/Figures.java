@@ -90,7 +90,6 @@ public record Figures(
         perSec);
   }
 
-  /** Whether the figures are valid. */
   public boolean usable() {
     return problem.isEmpty();
   }

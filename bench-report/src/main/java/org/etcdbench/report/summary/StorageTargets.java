@@ -119,7 +119,6 @@ final class StorageTargets {
         .findFirst();
   }
 
-  /** Whether targets apply in this kind of phase. */
   static boolean appliesTo(Kind kind) {
     return PHASES.containsKey(kind);
   }

@@ -194,7 +194,6 @@ public record Summary(
     return tests.stream().anyMatch(test -> test.figures().size() > 1);
   }
 
-  /** The distinct marks of all tests. */
   public List<Mark> marks() {
     return tests.stream().flatMap(test -> test.marks().stream()).distinct().sorted().toList();
   }

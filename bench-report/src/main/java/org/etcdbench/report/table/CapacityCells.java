@@ -62,7 +62,6 @@ public final class CapacityCells {
         .orElse("on one shared machine");
   }
 
-  /** The table row of a trial. */
   public static List<String> cells(CapacityTrial trial) {
     return List.of(
         Units.number(trial.perSec()),

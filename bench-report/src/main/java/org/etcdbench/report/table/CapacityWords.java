@@ -9,7 +9,6 @@ import org.etcdbench.core.result.TrialReason;
 public final class CapacityWords {
   private CapacityWords() {}
 
-  /** A trial's verdict. */
   public static String verdict(CapacityTrial trial) {
     Optional<TrialExclusion> excluded = trial.exclusion();
     if (excluded.isPresent()) {

@@ -24,7 +24,6 @@ public final class DisturbRows {
     this.repeated = runs > 1;
   }
 
-  /** The column headers. */
   public List<String> headers() {
     return repeated
         ? List.of(
@@ -50,7 +49,6 @@ public final class DisturbRows {
         : Optional.empty();
   }
 
-  /** The lines of one event. */
   public List<List<String>> lines(DisturbedEvent event) {
     return repeated ? overRuns(event) : List.of(once(event));
   }

@@ -49,7 +49,6 @@ public record Pair(Row base, Row other, List<Difference> differences) {
     return other.value() + " vs " + base.value();
   }
 
-  /** Whether both rows are valid. */
   public boolean valid() {
     return base.valid() && other.valid();
   }

@@ -64,12 +64,10 @@ public final class MarkdownTable {
 
   private record Row(Style style, List<String> cells) {}
 
-  /** Adds a row with a cell for each column. */
   public void add(List<String> cells) {
     add(Style.PLAIN, cells);
   }
 
-  /** Adds a row with a cell for each column. */
   public void add(Style style, List<String> cells) {
     if (cells.size() != columns.size()) {
       throw new IllegalArgumentException(

@@ -23,7 +23,6 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
     where = Map.copyOf(where);
   }
 
-  /** The test bed of a result. */
   public static TestBed of(ResultSummary result) {
     Map<EnvironmentKey, String> where = new EnumMap<>(EnvironmentKey.class);
     Arrays.stream(EnvironmentKey.values())

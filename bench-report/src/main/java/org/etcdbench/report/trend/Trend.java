@@ -80,7 +80,6 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
     return series.stream().filter(TrendSeries::current);
   }
 
-  /** The test beds of all series. */
   public Set<TestBed> beds() {
     return series.stream().map(TrendSeries::bed).collect(Collectors.toSet());
   }

@@ -26,7 +26,6 @@ public interface OwnMember {
   /** Suspends the member's process. */
   void pause() throws ClusterException, InterruptedException;
 
-  /** Resumes a paused member. */
   void resume() throws ClusterException, InterruptedException;
 
   /** Kills the member if it is alive, and waits for it to exit. */

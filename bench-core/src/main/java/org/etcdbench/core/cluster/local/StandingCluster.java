@@ -35,7 +35,6 @@ public record StandingCluster(
     members = List.copyOf(members);
   }
 
-  /** Returns the members' client URLs. */
   public List<URI> urls() {
     return members.stream().map(StandingMember::url).toList();
   }

@@ -142,12 +142,10 @@ public final class DataWatch implements AutoCloseable {
     return established;
   }
 
-  /** Returns the number of bytes received. */
   public synchronized long bytes() {
     return bytes;
   }
 
-  /** Returns the number of watch responses received. */
   public synchronized long answers() {
     return answers;
   }

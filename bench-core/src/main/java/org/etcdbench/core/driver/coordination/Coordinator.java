@@ -40,7 +40,6 @@ public interface Coordinator extends AutoCloseable {
   /** Requests a lock; completes when the lock is acquired. */
   CompletableFuture<Place> lock(String name, long lease);
 
-  /** Releases a lock. */
   CompletableFuture<Void> unlock(Place held);
 
   /** Campaigns in an election; completes when elected. */

@@ -36,7 +36,6 @@ final class HeaderBlocks {
     Arrays.fill(known, null);
   }
 
-  /** Decodes a complete block. */
   ResponseHead decode(int streamId, ByteBuf in, int at, int length) throws Http2Exception {
     for (Known one : known) {
       if (one != null

@@ -103,7 +103,6 @@ final class MemberSeries {
     return started > startedBefore && started - startedBefore >= up / 2;
   }
 
-  /** Records a failed scrape. */
   void fail(String why) {
     failures++;
     failure = why;

@@ -39,7 +39,6 @@ public final class TextGrid {
   /** A heading that spans one or more columns. Its text may be empty. */
   public record Head(String text, int columns) {}
 
-  /** Adds a line with a cell for each column. */
   public void addCells(List<String> cells) {
     if (cells.size() != columns) {
       throw new IllegalArgumentException(

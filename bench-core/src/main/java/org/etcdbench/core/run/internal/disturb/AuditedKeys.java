@@ -76,7 +76,6 @@ public final class AuditedKeys {
         writes.variant());
   }
 
-  /** The number that a key ends with. */
   static int number(byte[] key) {
     int number = 0;
     for (int i = key.length - DIGITS; i < key.length; i++) {

@@ -93,7 +93,6 @@ public final class DisturbedRun {
     /** Starts the loads, and returns when they are to end. */
     void await(Stage stage) throws ClusterException, InterruptedException;
 
-    /** The keys that the changes need. */
     default List<KeySet> keys() {
       return List.of();
     }

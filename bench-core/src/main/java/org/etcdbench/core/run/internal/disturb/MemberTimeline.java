@@ -269,7 +269,6 @@ public final class MemberTimeline implements AutoCloseable {
     return leader.isEmpty() ? Optional.empty() : Optional.of(leader);
   }
 
-  /** Whether a member has responded since the given time. */
   synchronized boolean respondedSince(String member, long sinceNs) {
     PolledMember followed = members.get(member);
     return followed != null && followed.last != null && followed.answeredNs - sinceNs > 0;

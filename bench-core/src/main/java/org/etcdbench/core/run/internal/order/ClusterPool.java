@@ -126,7 +126,6 @@ public final class ClusterPool {
     }
   }
 
-  /** Whether the next run is scheduled to reuse this cluster. */
   static boolean reusesCluster(Loan loan, RunOrder.Entry entry, Optional<RunOrder.Entry> next) {
     return loan.place() != null && next.filter(entry::sharesClusterWith).isPresent();
   }

@@ -30,7 +30,6 @@ record SummaryBars(Summary summary) {
   /** The share of a cell that the longest bar fills. The rest holds its figure. */
   private static final double LONGEST_BAR = 0.85;
 
-  /** The charts and their footnotes. */
   List<Block> blocks() {
     int maxTests = Math.max(1, MAX_BARS / Math.max(1, summary.values().size()));
     int omitted = summary.tests().size() - maxTests;
