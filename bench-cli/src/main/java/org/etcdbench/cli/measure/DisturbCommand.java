@@ -21,6 +21,7 @@ import org.etcdbench.cli.options.ShippedProfiles;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.DisturbEvent;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.Durations;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -145,7 +146,8 @@ public final class DisturbCommand implements Callable<Integer> {
     session.announce(runner);
     List<String> names = variants.stream().map(Variant::suffix).toList();
     if (!dryRun || !observe) {
-      return new DisturbRun(session, json.asked(), detail.full()).runOrPrint(runner, names, dryRun);
+      return new DisturbRun(session, json.asked(), detail.full())
+          .runOrPrint(runner, ScriptKind.IMPACT, names, dryRun);
     }
     PrintWriter out = spec.commandLine().getOut();
     DisturbDryRun.printObservation(runner.preview(), watched, out);

@@ -10,6 +10,7 @@ import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.summary.DisturbAnswer;
 
@@ -24,10 +25,9 @@ final class DisturbDryRun {
    * @param names the configuration name of each plan
    */
   static void printScript(
-      RunPreview preview, List<String> names, boolean sizesStorage, PrintWriter out) {
+      RunPreview preview, List<String> names, ScriptKind kind, PrintWriter out) {
     Plan plan = preview.plan();
-    DisturbPlan disturb =
-        new DisturbPlan(plan, Script.parse(plan.source().script()), Map.of(), sizesStorage);
+    DisturbPlan disturb = kind.plan(plan, Script.parse(plan.source().script()), Map.of());
     List<DisturbEvent> events = disturb.script().events();
     out.println(
         plan.source().name()
@@ -45,9 +45,7 @@ final class DisturbDryRun {
             + DurationText.text(preview.expected()));
     for (int i = 0; i < names.size(); i++) {
       printLoad(
-          new DisturbPlan(preview.plans().get(i), disturb.script(), Map.of(), sizesStorage)
-              .byDatabase()
-              .get(0),
+          kind.plan(preview.plans().get(i), disturb.script(), Map.of()).byDatabase().get(0),
           names.size() > 1 ? "Load of " + names.get(i) + ":" : "Load:",
           out);
       DryRun.printDatabases(preview.plans().get(i), out);

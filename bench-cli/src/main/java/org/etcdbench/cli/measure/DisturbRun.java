@@ -15,6 +15,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.CapacityListener;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.report.format.DisturbComparisonText;
 import org.etcdbench.report.format.DisturbJson;
 import org.etcdbench.report.format.StorageJson;
@@ -33,13 +34,13 @@ import org.etcdbench.report.summary.Summary;
  */
 record DisturbRun(RunSession session, boolean json, boolean full) {
   /** Prints the plan of a script, or runs it; returns the exit code. */
-  int runOrPrint(Runner runner, List<String> names, boolean dryRun)
+  int runOrPrint(Runner runner, ScriptKind kind, List<String> names, boolean dryRun)
       throws ClusterException, InterruptedException {
     if (!dryRun) {
       return run(runner, names);
     }
     PrintWriter out = session.command().commandLine().getOut();
-    DisturbDryRun.printScript(runner.preview(), names, "run".equals(session.command().name()), out);
+    DisturbDryRun.printScript(runner.preview(), names, kind, out);
     out.flush();
     return ExitCode.OK;
   }

@@ -22,9 +22,9 @@ import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.ComparisonText;
@@ -87,9 +87,11 @@ final class InterleavedRun {
             variants.get(0).etcd(),
             false);
     session.announce(runner);
-    if (DisturbPlan.sizesStorage(runner.preview().plan())) {
+    Optional<ScriptKind> script = ScriptKind.ofRun(runner.preview().plan());
+    if (script.isPresent()) {
       return new DisturbRun(session, json, full)
-          .runOrPrint(runner, variants.stream().map(Variant::suffix).toList(), dryRun);
+          .runOrPrint(
+              runner, script.get(), variants.stream().map(Variant::suffix).toList(), dryRun);
     }
     List<ProgressLine> lines = new ArrayList<>();
     for (int i = 0; i < variants.size(); i++) {

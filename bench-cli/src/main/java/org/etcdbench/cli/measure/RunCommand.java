@@ -36,9 +36,9 @@ import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.DisturbListener;
-import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.report.format.KeptResultJson;
 import org.etcdbench.report.summary.Objective;
@@ -171,13 +171,14 @@ public final class RunCommand implements Callable<Integer> {
       runner = prepare(session);
     }
     session.announce(runner);
-    if (DisturbPlan.sizesStorage(runner.preview().plan())) {
+    Optional<ScriptKind> script = ScriptKind.ofRun(runner.preview().plan());
+    if (script.isPresent()) {
       if (served.isPresent()) {
         throw new UsageException(
             LiveMetrics.OPTION + " cannot be used with a profile that has events");
       }
       return new DisturbRun(session, json.asked(), detail.full())
-          .runOrPrint(runner, List.of(""), dryRun);
+          .runOrPrint(runner, script.get(), List.of(""), dryRun);
     }
     if (dryRun) {
       DryRun.print(
