@@ -3,9 +3,7 @@ package org.etcdbench.jmh;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.local.LocalClusters;
@@ -13,7 +11,6 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
-import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
@@ -71,14 +68,7 @@ public class DriverBenchmark {
     Members.prefill(started, workload, KEY_SPACE);
     Driver kind = Drivers.open(driver, new DriverSettings(TIMEOUT));
     opened = kind;
-    Endpoint member = started.endpoints().get(0);
-    connections =
-        IntStream.range(0, load.load().conns()).mapToObj(i -> kind.connect(member)).toList();
-    CompletableFuture.allOf(
-            connections.stream()
-                .map(connection -> connection.ready().toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new))
-        .get(1, TimeUnit.MINUTES);
+    connections = Members.connect(kind, started.endpoints(), load.load().conns());
     slots = new Slots(workload, connections, load.load().clients());
   }
 

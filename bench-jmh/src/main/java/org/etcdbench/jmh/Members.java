@@ -3,6 +3,8 @@ package org.etcdbench.jmh;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.BinaryRequest;
@@ -13,6 +15,9 @@ import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
@@ -79,5 +84,18 @@ public final class Members {
               workload.values().write(number, value);
               return value;
             });
+  }
+
+  /** Opens connections to the members in turn, and waits until all are ready. */
+  public static List<Connection> connect(Driver driver, List<Endpoint> members, int count)
+      throws Exception {
+    List<Connection> connections =
+        IntStream.range(0, count)
+            .mapToObj(i -> driver.connect(members.get(i % members.size())))
+            .toList();
+    for (Connection connection : connections) {
+      connection.ready().toCompletableFuture().get(1, TimeUnit.MINUTES);
+    }
+    return connections;
   }
 }

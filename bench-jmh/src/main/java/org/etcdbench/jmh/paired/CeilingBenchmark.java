@@ -1,8 +1,6 @@
 package org.etcdbench.jmh.paired;
 
-import java.io.PrintWriter;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +37,6 @@ public final class CeilingBenchmark {
   private CeilingBenchmark() {}
 
   public static void main(String[] args) {
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     int cpus = Runtime.getRuntime().availableProcessors();
     measure(cpus);
     Map<Integer, List<GeneratorResult>> byLoops = new TreeMap<>();
@@ -48,11 +45,11 @@ public final class CeilingBenchmark {
         byLoops.computeIfAbsent(loops, first -> new ArrayList<>()).add(measure(loops));
       }
     }
-    out.println(
+    System.out.println(
         "loops    requests/s  CPU ns each   (puts at 100/100, medians of " + ROUNDS + " rounds)");
     byLoops.forEach(
         (loops, rounds) ->
-            out.printf(
+            System.out.printf(
                 Locale.ROOT,
                 "%5d  %,12.0f  %11.0f%n",
                 loops,

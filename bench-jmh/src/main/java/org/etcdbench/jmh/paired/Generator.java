@@ -24,7 +24,7 @@ import org.etcdbench.jmh.Scenarios;
  * The child process of one driver. Runs the measurements requested on stdin and prints their
  * results. Marks each iteration's start and end, so that the parent can read the CPU clock.
  */
-final class Generator {
+record Generator(DriverKind driver, PrintWriter out) {
   /** Printed when the measured iteration begins. */
   static final String BEGINS = "begins";
 
@@ -33,14 +33,6 @@ final class Generator {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int ALL_MAY_FAIL_PCT = 100;
-
-  private final DriverKind driver;
-  private final PrintWriter out;
-
-  private Generator(DriverKind driver, PrintWriter out) {
-    this.driver = driver;
-    this.out = out;
-  }
 
   /** The driver's name is the only argument. */
   public static void main(String[] args) throws IOException {

@@ -45,8 +45,7 @@ final class GoPeer implements Peer {
   }
 
   private Sample run(TestBed bed, Cell cell, long total) throws IOException, InterruptedException {
-    long clientBeforeNs = ProcessCpu.ofEndedChildrenNs();
-    long serverBeforeNs = bed.membersCpuNs();
+    CpuSnapshot begin = new CpuSnapshot(ProcessCpu.ofEndedChildrenNs(), bed.membersCpuNs());
     Process process =
         new ProcessBuilder(command(bed, cell, total)).redirectErrorStream(true).start();
     String printed;
@@ -59,13 +58,9 @@ final class GoPeer implements Peer {
     if (exit != 0) {
       throw new IOException(binary + " failed, exit code " + exit + ":\n" + printed);
     }
-    GoOutput output = GoOutput.parse(printed);
-    return new Sample(
-        output.okPerSec(),
-        (double) (ProcessCpu.ofEndedChildrenNs() - clientBeforeNs) / total,
-        (double) (bed.membersCpuNs() - serverBeforeNs) / total,
-        output.meanNs(),
-        output.failed());
+    ClientOutput output = ClientOutput.ofGo(printed);
+    CpuSnapshot end = new CpuSnapshot(ProcessCpu.ofEndedChildrenNs(), bed.membersCpuNs());
+    return begin.until(end, (double) total, output.okPerSec(), output.meanNs(), output.failed());
   }
 
   private List<String> command(TestBed bed, Cell cell, long total) throws IOException {
@@ -92,10 +87,5 @@ final class GoPeer implements Peer {
     }
     command.add("--total=" + total);
     return command;
-  }
-
-  @Override
-  public void close() {
-    // nothing to close: each measurement starts its own process
   }
 }

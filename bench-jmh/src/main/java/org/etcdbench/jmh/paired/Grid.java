@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.report.format.terminal.TextGrid;
 
 /**
  * A simple table.
@@ -13,27 +14,11 @@ import java.util.stream.Stream;
 record Grid(int words, List<String> head, List<List<String>> rows) {
 
   String text() {
-    int[] widths =
-        IntStream.range(0, head.size())
-            .map(i -> all().mapToInt(row -> row.get(i).length()).max().orElse(0))
-            .toArray();
-    return all()
-        .map(
-            row ->
-                IntStream.range(0, row.size())
-                    .mapToObj(i -> pad(row.get(i), widths[i], i < words))
-                    .collect(Collectors.joining("  "))
-                    .stripTrailing())
-        .collect(Collectors.joining("\n", "", "\n"));
-  }
-
-  private Stream<List<String>> all() {
-    return Stream.concat(Stream.of(head), rows.stream());
-  }
-
-  private static String pad(String word, int width, boolean left) {
-    String blanks = " ".repeat(width - word.length());
-    return left ? word + blanks : blanks + word;
+    TextGrid grid =
+        new TextGrid(head.size(), IntStream.range(0, words).boxed().collect(Collectors.toSet()));
+    grid.addCells(head);
+    rows.forEach(grid::addCells);
+    return String.join("\n", grid.lines()) + "\n";
   }
 
   String markdown() {

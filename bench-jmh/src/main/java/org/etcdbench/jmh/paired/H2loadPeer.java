@@ -9,26 +9,11 @@ import java.util.List;
 import org.etcdbench.core.driver.Endpoint;
 
 /** nghttp2's h2load, one thread, posting a gRPC message from a file. */
-final class H2loadPeer implements Peer {
+record H2loadPeer(String name, Path binary, Path scratch) implements Peer {
   static final String NAME = "h2load";
 
   private static final String BEGINS = "Main benchmark duration is started";
   private static final String ENDS = "Main benchmark duration is over";
-
-  private final String name;
-  private final Path binary;
-  private final Path scratch;
-
-  H2loadPeer(String name, Path binary, Path scratch) {
-    this.name = name;
-    this.binary = binary;
-    this.scratch = scratch;
-  }
-
-  @Override
-  public String name() {
-    return name;
-  }
 
   /** h2load closes its connections with one request per client in flight. */
   @Override
@@ -72,7 +57,7 @@ final class H2loadPeer implements Peer {
 
   private static Sample sample(CpuSnapshot begin, CpuSnapshot end, String printed, Lengths lengths)
       throws IOException {
-    H2loadOutput output = H2loadOutput.parse(printed);
+    ClientOutput output = ClientOutput.ofH2load(printed);
     double requests = output.okPerSec() * lengths.measured().toMillis() / 1e3;
     return begin.until(end, requests, output.okPerSec(), output.meanNs(), output.failed());
   }
@@ -97,10 +82,5 @@ final class H2loadPeer implements Peer {
         "-H",
         "te: trailers",
         leader.uri() + "/etcdserverpb.KV/" + cell.asked().operation().method());
-  }
-
-  @Override
-  public void close() {
-    // nothing to close: each measurement starts its own process
   }
 }

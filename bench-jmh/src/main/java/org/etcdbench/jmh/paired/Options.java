@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.etcdbench.core.scenario.DriverKind;
-import org.jspecify.annotations.Nullable;
 
 /** The command-line options of the paired benchmark. */
 final class Options {
@@ -45,9 +44,9 @@ final class Options {
   List<DriverKind> drivers =
       DriverKind.ours().stream().filter(kind -> kind != DriverKind.LOOPBACK).toList();
   List<Cell> cells = Cell.ALL;
-  @Nullable Path h2load;
-  @Nullable Path go;
-  @Nullable Path markdown;
+  Optional<Path> h2load = Optional.empty();
+  Optional<Path> go = Optional.empty();
+  Optional<Path> markdown = Optional.empty();
 
   private Options() {}
 
@@ -59,7 +58,7 @@ final class Options {
    */
   static Options parse(List<String> args, String searchPath) {
     Options options = new Options();
-    options.h2load = find("h2load", searchPath).orElse(null);
+    options.h2load = find("h2load", searchPath);
     for (Iterator<String> words = args.iterator(); words.hasNext(); ) {
       String name = words.next();
       if (!words.hasNext()) {
@@ -67,7 +66,7 @@ final class Options {
       }
       options.set(name, words.next());
     }
-    if (options.h2load == null && (options.control || options.withinPct.isPresent())) {
+    if (options.h2load.isEmpty() && (options.control || options.withinPct.isPresent())) {
       throw new IllegalArgumentException(
           "--within and --control need h2load: put it on the PATH, or name it with --h2load");
     }
@@ -88,9 +87,9 @@ final class Options {
       case "--control" -> control = flag(name, value);
       case "--drivers" -> drivers = list(value).stream().map(DriverKind::parse).toList();
       case "--cells" -> cells = list(value).stream().map(Cell::parse).toList();
-      case "--h2load" -> h2load = program(name, value);
-      case "--go" -> go = program(name, value);
-      case "--markdown" -> markdown = Path.of(value);
+      case "--h2load" -> h2load = Optional.of(program(name, value));
+      case "--go" -> go = Optional.of(program(name, value));
+      case "--markdown" -> markdown = Optional.of(Path.of(value));
       default -> throw new IllegalArgumentException("there is no option " + name);
     }
   }
@@ -142,15 +141,20 @@ final class Options {
     return new Lengths(warmup, measured);
   }
 
-  Optional<Path> h2loadProgram() {
-    return Optional.ofNullable(h2load);
-  }
-
-  Optional<Path> goProgram() {
-    return Optional.ofNullable(go);
-  }
-
-  Optional<Path> markdownFile() {
-    return Optional.ofNullable(markdown);
+  /** Describes the benchmark's environment and settings in one line. */
+  String describe(String etcdOrigin) {
+    return String.join(
+        "; ",
+        PairedRun.MEMBERS + " members of etcd (" + etcdOrigin + ") on loopback",
+        Runtime.getRuntime().availableProcessors() + " CPUs",
+        System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version"),
+        "medians of "
+            + (withinPct.isPresent() ? "up to " : "")
+            + rounds
+            + " rounds of "
+            + measured.toMillis() / 1e3
+            + " s after "
+            + warmup.toMillis() / 1e3
+            + " s of warm-up");
   }
 }

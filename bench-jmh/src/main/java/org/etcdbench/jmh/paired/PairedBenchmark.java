@@ -51,7 +51,7 @@ public final class PairedBenchmark {
     List<Peer> peers = new ArrayList<>();
     try (ClusterProvider clusters = Members.prepare(options.etcdVersion, scratch, options.tls)) {
       addPeers(peers, options, scratch);
-      err.println("# " + SetupDescription.of(options, clusters.etcdOrigin()));
+      err.println("# " + options.describe(clusters.etcdOrigin()));
       err.printf(
           Locale.ROOT,
           "# This takes %s %.0f minutes.%n",
@@ -63,14 +63,12 @@ public final class PairedBenchmark {
       PairedTable table = new PairedTable(samples, peers.stream().map(Peer::name).toList());
       Grid grid = table.grid(options.cells);
       out.print(grid.text());
-      options
-          .h2loadProgram()
-          .ifPresent(program -> out.print("\n" + table.intervals(options.cells).text()));
+      options.h2load.ifPresent(program -> out.print("\n" + table.intervals(options.cells).text()));
       out.flush();
-      if (options.markdownFile().isPresent()) {
+      if (options.markdown.isPresent()) {
         Files.writeString(
-            options.markdownFile().get(),
-            SetupDescription.of(options, clusters.etcdOrigin()) + "\n\n" + grid.markdown());
+            options.markdown.get(),
+            options.describe(clusters.etcdOrigin()) + "\n\n" + grid.markdown());
       }
     } finally {
       peers.forEach(Peer::close);
@@ -83,12 +81,10 @@ public final class PairedBenchmark {
       peers.add(DriverPeer.start(kind));
     }
     if (options.control) {
-      peers.add(new H2loadPeer("control", options.h2loadProgram().orElseThrow(), scratch));
+      peers.add(new H2loadPeer("control", options.h2load.orElseThrow(), scratch));
     }
-    options
-        .h2loadProgram()
-        .ifPresent(path -> peers.add(new H2loadPeer(H2loadPeer.NAME, path, scratch)));
-    options.goProgram().ifPresent(path -> peers.add(new GoPeer(path)));
+    options.h2load.ifPresent(path -> peers.add(new H2loadPeer(H2loadPeer.NAME, path, scratch)));
+    options.go.ifPresent(path -> peers.add(new GoPeer(path)));
   }
 
   private static double seconds(Options options, int peers) {

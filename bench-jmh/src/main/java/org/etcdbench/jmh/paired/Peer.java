@@ -22,6 +22,7 @@ interface Peer extends AutoCloseable {
    */
   Sample measure(TestBed bed, Cell cell, Lengths lengths) throws IOException, InterruptedException;
 
+  /** Stops a client whose process outlives a measurement. */
   @Override
-  void close();
+  default void close() {}
 }

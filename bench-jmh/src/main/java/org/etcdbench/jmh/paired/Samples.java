@@ -1,7 +1,7 @@
 package org.etcdbench.jmh.paired;
 
+import com.google.common.math.Quantiles;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,12 +69,6 @@ final class Samples {
   }
 
   static double median(double[] values) {
-    if (values.length == 0) {
-      return Double.NaN;
-    }
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    int half = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
+    return values.length == 0 ? Double.NaN : Quantiles.median().compute(values);
   }
 }

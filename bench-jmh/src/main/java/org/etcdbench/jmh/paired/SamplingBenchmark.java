@@ -4,15 +4,12 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 import static org.etcdbench.core.internal.Units.NS_PER_US;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.cluster.Cluster;
@@ -22,7 +19,6 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
-import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.scenario.DriverKind;
@@ -51,7 +47,6 @@ public final class SamplingBenchmark {
   private final TestBed bed;
   private final EngineAccess engine;
   private final long periodNs;
-  private final PrintWriter out;
 
   /**
    * The measurements of one window.
@@ -61,18 +56,15 @@ public final class SamplingBenchmark {
    */
   private record Observation(double okPerSec, double cpuNs) {}
 
-  private SamplingBenchmark(
-      Cluster cluster, TestBed bed, EngineAccess engine, long periodNs, PrintWriter out) {
+  private SamplingBenchmark(Cluster cluster, TestBed bed, EngineAccess engine, long periodNs) {
     this.cluster = cluster;
     this.periodNs = periodNs;
     this.bed = bed;
     this.engine = engine;
-    this.out = out;
   }
 
   /** Arguments: members, pairs, milliseconds between scrapes, and an etcd version or prefix. */
   public static void main(String[] args) throws Exception {
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     if (args.length != 4
         || !args[0].matches("[1-9]")
         || !args[1].matches("[6-9]|[1-9]\\d{1,2}")
@@ -87,33 +79,21 @@ public final class SamplingBenchmark {
         Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(TIMEOUT))) {
       Cluster cluster = clusters.open(Integer.parseInt(args[0]), "sampling");
       try (TestBed bed = new TestBed(cluster, Time.SYSTEM)) {
-        List<Connection> connections = connect(driver, cluster.endpoints());
+        List<Connection> connections =
+            Members.connect(driver, cluster.endpoints(), LoadParam.C100_100.load().conns());
         EngineAccess engine =
             new EngineAccess(
                 Scenarios.of(Asked.LINEARIZABLE, LoadParam.C100_100.load(), TestBed.KEY_SPACE),
                 connections);
-        out.println(clusters.etcdOrigin() + ", " + cluster.endpoints().size() + " members");
+        System.out.println(clusters.etcdOrigin() + ", " + cluster.endpoints().size() + " members");
         long periodNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(args[2]));
-        new SamplingBenchmark(cluster, bed, engine, periodNs, out)
-            .measure(Integer.parseInt(args[1]));
+        new SamplingBenchmark(cluster, bed, engine, periodNs).measure(Integer.parseInt(args[1]));
         connections.forEach(Connection::close);
       }
     } finally {
       WorkDirectory.delete(scratch);
     }
     System.exit(0);
-  }
-
-  private static List<Connection> connect(Driver driver, List<Endpoint> members) throws Exception {
-    List<Connection> connections = new ArrayList<>();
-    for (int i = 0; i < LoadParam.C100_100.load().conns(); i++) {
-      connections.add(driver.connect(members.get(i % members.size())));
-    }
-    for (Connection connection : connections) {
-      CompletableFuture<?> ready = connection.ready().toCompletableFuture();
-      ready.get(1, TimeUnit.MINUTES);
-    }
-    return connections;
   }
 
   private void measure(int pairs) throws IOException {
@@ -133,10 +113,10 @@ public final class SamplingBenchmark {
         without.add(observedFirst ? second : first);
       }
     }
-    out.printf(Locale.ROOT, "%d pairs of windows of %d requests%n", pairs, requests);
+    System.out.printf(Locale.ROOT, "%d pairs of windows of %d requests%n", pairs, requests);
     RatioEstimate qps = print("qps", "%.0f", 1, without, with, Observation::okPerSec);
     print("CPU us", "%.2f", 1 / NS_PER_US, without, with, Observation::cpuNs);
-    out.printf(
+    System.out.printf(
         Locale.ROOT,
         "so one reading per second takes %.2f %% of the qps (%.2f to %.2f)%n",
         perSecond(qps.ratio()),
@@ -199,7 +179,7 @@ public final class SamplingBenchmark {
     double[] base = without.stream().mapToDouble(value).toArray();
     double[] other = with.stream().mapToDouble(value).toArray();
     RatioEstimate estimate = RatioEstimate.paired(base, other);
-    out.printf(
+    System.out.printf(
         Locale.ROOT,
         "%-6s without " + form + ", with " + form + ": %.4fx (%.4f to %.4f)%n",
         name,

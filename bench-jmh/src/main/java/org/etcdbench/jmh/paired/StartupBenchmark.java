@@ -1,8 +1,6 @@
 package org.etcdbench.jmh.paired;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,25 +30,21 @@ public final class StartupBenchmark {
 
   private final Path launcher;
   private final int rounds;
-  private final PrintWriter out;
 
-  private StartupBenchmark(Path launcher, int rounds, PrintWriter out) {
+  private StartupBenchmark(Path launcher, int rounds) {
     this.launcher = launcher;
     this.rounds = rounds;
-    this.out = out;
   }
 
   /** Arguments: the launcher's path and the number of rounds. */
   public static void main(String[] args) throws Exception {
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     if (args.length != 2 || !args[1].matches("[1-9]\\d?")) {
       System.err.println("startup: give the number of rounds, 1..99");
       System.exit(2);
     }
     Path scratch = Files.createTempDirectory("etcd-bench-startup");
     try {
-      StartupBenchmark startup =
-          new StartupBenchmark(Path.of(args[0]), Integer.parseInt(args[1]), out);
+      StartupBenchmark startup = new StartupBenchmark(Path.of(args[0]), Integer.parseInt(args[1]));
       startup.firstIterations(scratch);
       startup.steadiness(scratch);
     } finally {
@@ -60,7 +54,8 @@ public final class StartupBenchmark {
   }
 
   private void firstIterations(Path scratch) throws IOException, InterruptedException {
-    out.println("From Enter to the first measured iteration, medians of " + rounds + " rounds");
+    System.out.println(
+        "From Enter to the first measured iteration, medians of " + rounds + " rounds");
     Map<String, List<String>> runs = new LinkedHashMap<>();
     runs.put("run quick", List.of());
     runs.put(
@@ -86,7 +81,7 @@ public final class StartupBenchmark {
     }
     measured.forEach(
         (archive, firsts) ->
-            out.printf(
+            System.out.printf(
                 Locale.ROOT,
                 "  %-24s archive %-3s  %6.2f s  %5.2f s of CPU%n",
                 name,
@@ -101,7 +96,7 @@ public final class StartupBenchmark {
   }
 
   private void steadiness(Path scratch) throws Exception {
-    out.println("From the first request until steady, range linearizable 100/100");
+    System.out.println("From the first request until steady, range linearizable 100/100");
     try (ClusterProvider clusters = Members.prepare("", scratch);
         TestBed bed = new TestBed(clusters.open(PairedRun.MEMBERS, "startup"), Time.SYSTEM)) {
       for (int round = 0; round < rounds; round++) {
@@ -118,7 +113,7 @@ public final class StartupBenchmark {
     try (DriverPeer peer = DriverPeer.start(kind)) {
       Optional<Steadiness> steady =
           Steadiness.of(peer.measure(bed, Cell.of(Asked.LINEARIZABLE, 100, 100), WINDOW, WINDOWS));
-      out.println(
+      System.out.println(
           steady
               .map(
                   s ->

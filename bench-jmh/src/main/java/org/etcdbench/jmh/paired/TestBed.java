@@ -62,10 +62,6 @@ final class TestBed implements AutoCloseable {
     return cluster.endpoints();
   }
 
-  Time time() {
-    return time;
-  }
-
   Endpoint leader() throws IOException {
     try {
       String name = cluster.control().leadership().leader();

@@ -1,8 +1,6 @@
 package org.etcdbench.jmh.paired;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,26 +32,23 @@ public final class TrendBenchmark {
 
   private final Path launcher;
   private final Path scratch;
-  private final PrintWriter out;
   private final Random random = new Random(1);
   private final Histogram resolution = new Histogram(3);
 
-  private TrendBenchmark(Path launcher, Path scratch, PrintWriter out) {
+  private TrendBenchmark(Path launcher, Path scratch) {
     this.launcher = launcher;
     this.scratch = scratch;
-    this.out = out;
   }
 
   /** Arguments: the launcher's path, a template {@code run.json} and the number of results. */
   public static void main(String[] args) throws Exception {
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     if (args.length != 3 || !args[2].matches("[1-9]\\d{0,4}")) {
       System.err.println("trend: give the number of results, 1..99999");
       System.exit(2);
     }
     Path scratch = Files.createTempDirectory("etcd-bench-trend");
     try {
-      new TrendBenchmark(Path.of(args[0]), scratch, out)
+      new TrendBenchmark(Path.of(args[0]), scratch)
           .measure(Files.readString(Path.of(args[1])), Integer.parseInt(args[2]));
     } finally {
       WorkDirectory.delete(scratch);
@@ -114,7 +109,7 @@ public final class TrendBenchmark {
     if (process.exitValue() != 0) {
       throw new IOException("trend failed:\n" + Files.readString(output));
     }
-    out.printf(Locale.ROOT, "%6.2f s  %4.0f MB  %s%n", seconds, peakBytes / 1e6, what);
+    System.out.printf(Locale.ROOT, "%6.2f s  %4.0f MB  %s%n", seconds, peakBytes / 1e6, what);
   }
 
   /** Returns the peak resident memory so far; empty if the process has exited. */

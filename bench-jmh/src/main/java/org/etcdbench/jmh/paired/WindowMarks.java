@@ -6,12 +6,7 @@ import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Prints a marker at the start and end of each measured iteration. */
-final class WindowMarks implements RunListener {
-  private final PrintWriter out;
-
-  WindowMarks(PrintWriter out) {
-    this.out = out;
-  }
+record WindowMarks(PrintWriter out) implements RunListener {
 
   @Override
   public void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {

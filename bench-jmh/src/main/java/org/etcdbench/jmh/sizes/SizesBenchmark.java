@@ -1,8 +1,6 @@
 package org.etcdbench.jmh.sizes;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,8 +43,7 @@ public final class SizesBenchmark {
     for (int done = results(folder).size(); done < Integer.parseInt(args[1]); done++) {
       measure(plan, options.contains(SAME), folder);
     }
-    new SizesTable(results(folder))
-        .write(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+    new SizesTable(results(folder)).write();
     System.exit(0);
   }
 

@@ -1,6 +1,5 @@
 package org.etcdbench.jmh.sizes;
 
-import java.io.PrintWriter;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,18 +15,19 @@ import org.etcdbench.report.summary.Summary;
  */
 record SizesTable(List<BenchResult> results) {
 
-  void write(PrintWriter out) {
+  void write() {
     Map<String, List<KeyFigure>> byName =
         results.stream()
             .flatMap(result -> KeyFigure.of(result).stream())
             .collect(
                 Collectors.groupingBy(KeyFigure::name, LinkedHashMap::new, Collectors.toList()));
-    out.println("figure                      starts  mean ratio  lowest  highest  SD of a run");
+    System.out.println(
+        "figure                      starts  mean ratio  lowest  highest  SD of a run");
     byName.forEach(
         (name, figures) -> {
           DoubleSummaryStatistics ratios =
               figures.stream().mapToDouble(KeyFigure::estimate).summaryStatistics();
-          out.printf(
+          System.out.printf(
               Locale.ROOT,
               "%-27s %6d %11.2f %7.2f %8.2f %11.1f%%%n",
               name,
@@ -37,7 +37,7 @@ record SizesTable(List<BenchResult> results) {
               ratios.getMax(),
               runDeviationPct(figures));
         });
-    out.printf(
+    System.out.printf(
         Locale.ROOT,
         "%d of %d starts reported a difference.%n",
         results.stream().filter(SizesTable::differs).count(),

@@ -1,8 +1,6 @@
 package org.etcdbench.jmh.starts;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +21,6 @@ public final class StartsBenchmark {
 
   /** Arguments: the launcher, a profile, a results directory, a result count and run options. */
   public static void main(String[] args) throws Exception {
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     if (args.length < 4 || !args[3].matches("[1-9]\\d{0,3}")) {
       System.err.println("starts: give a directory and the number of starts, 1..9999");
       System.exit(2);
@@ -31,7 +28,7 @@ public final class StartsBenchmark {
     Path folder = Files.createDirectories(Path.of(args[2]));
     start(args, folder, Integer.parseInt(args[3]));
     List<BenchResult> results = results(folder);
-    new StartsTable(results).write(out);
+    new StartsTable(results).write();
     System.exit(0);
   }
 

@@ -1,6 +1,5 @@
 package org.etcdbench.jmh.starts;
 
-import java.io.PrintWriter;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,17 +38,17 @@ final class StartsTable {
     this.results = all.stream().filter(BenchResult::valid).toList();
   }
 
-  void write(PrintWriter out) {
-    out.printf(Locale.ROOT, "%d valid results%n%n", results.size());
+  void write() {
+    System.out.printf(Locale.ROOT, "%d valid results%n%n", results.size());
     if (results.size() <= StartSpread.LEAST_RESULTS) {
-      out.println("too few results to compare");
+      System.out.println("too few results to compare");
       return;
     }
-    out.println("held against             gates  worse  better  inconclusive  pass");
-    write(out, "the last 10 results", StartSpread.LEAST_RESULTS, this::byResults);
-    write(out, "the one before, by runs", 1, this::byRuns);
-    out.println();
-    writeSpreads(out);
+    System.out.println("held against             gates  worse  better  inconclusive  pass");
+    write("the last 10 results", StartSpread.LEAST_RESULTS, this::byResults);
+    write("the one before, by runs", 1, this::byRuns);
+    System.out.println();
+    writeSpreads();
   }
 
   private GateReport byResults(int place) {
@@ -63,7 +62,7 @@ final class StartsTable {
     return new Gate(results.get(place - 1), results.get(place), RULES, List.of()).judge();
   }
 
-  private void write(PrintWriter out, String name, int first, IntFunction<GateReport> gate) {
+  private void write(String name, int first, IntFunction<GateReport> gate) {
     Map<GateVerdict, Integer> counts = new EnumMap<>(GateVerdict.class);
     for (int place = first; place < results.size(); place++) {
       GateReport report = gate.apply(place);
@@ -71,7 +70,7 @@ final class StartsTable {
           report.verdict() == GateVerdict.PASS && report.count(GateVerdict.IMPROVEMENT) > 0;
       counts.merge(better ? GateVerdict.IMPROVEMENT : report.verdict(), 1, Integer::sum);
     }
-    out.printf(
+    System.out.printf(
         Locale.ROOT,
         "%-23s  %5d  %5d  %6d  %12d  %4d%n",
         name,
@@ -83,7 +82,7 @@ final class StartsTable {
   }
 
   /** Prints the variation between and within invocations, and the smallest detectable change. */
-  private void writeSpreads(PrintWriter out) {
+  private void writeSpreads() {
     GateReport last = byResults(results.size() - 1);
     Map<String, Double> visible = new LinkedHashMap<>();
     last.figures()
@@ -93,12 +92,13 @@ final class StartsTable {
                     figure.candidate().row().lasting()
                         + figure.candidate().difference().metric().name(),
                     figure.visible().orElse(Double.NaN)));
-    out.println("differ by (standard deviation)         figure       starts  runs   would show");
+    System.out.println(
+        "differ by (standard deviation)         figure       starts  runs   would show");
     RowLabels labels = RowLabels.of(results.get(0).scenarios(), Set.of());
     for (ScenarioResult row : results.get(0).scenarios()) {
       for (Metric metric : RULES.metrics()) {
         List<List<Double>> scores = scores(row, metric);
-        out.printf(
+        System.out.printf(
             Locale.ROOT,
             "%-37s  %-11s  %5.1f%%  %4.1f%%  %5.1f%%%n",
             labels.of(row),

@@ -40,33 +40,33 @@ class ClientOutputTest {
 
   @Test
   void readsRateMeanAndAllKindsOfFailuresOfH2load() throws IOException {
-    assertThat(H2loadOutput.parse(H2LOAD)).isEqualTo(new H2loadOutput(21495.5, 4.58e6, 7));
+    assertThat(ClientOutput.ofH2load(H2LOAD)).isEqualTo(new ClientOutput(21495.5, 4.58e6, 7));
   }
 
   @Test
   void readsEachUnitOfH2load() throws IOException {
-    assertThat(H2loadOutput.parse(H2LOAD.replace("4.58ms", "323us")).meanNs()).isEqualTo(323e3);
-    assertThat(H2loadOutput.parse(H2LOAD.replace("4.58ms", "1.02s")).meanNs()).isEqualTo(1.02e9);
+    assertThat(ClientOutput.ofH2load(H2LOAD.replace("4.58ms", "323us")).meanNs()).isEqualTo(323e3);
+    assertThat(ClientOutput.ofH2load(H2LOAD.replace("4.58ms", "1.02s")).meanNs()).isEqualTo(1.02e9);
   }
 
   @Test
   void readsRateAndMeanOfTheGoTool() throws IOException {
-    assertThat(GoOutput.parse(GO)).isEqualTo(new GoOutput(6005.656844691758, 1662374.3, 0));
+    assertThat(ClientOutput.ofGo(GO)).isEqualTo(new ClientOutput(6005.656844691758, 1662374.3, 0));
   }
 
   @Test
   void countsTheFailuresOfTheGoTool() throws IOException {
     String failing = GO + "\nError distribution:\n  [3]\trequest timed out\n  [40]\tno space\n";
 
-    assertThat(GoOutput.parse(failing).failed()).isEqualTo(43);
+    assertThat(ClientOutput.ofGo(failing).failed()).isEqualTo(43);
   }
 
   @Test
   void showsWhatWasPrintedIfItCannotBeRead() {
-    assertThatThrownBy(() -> H2loadOutput.parse("no such host"))
+    assertThatThrownBy(() -> ClientOutput.ofH2load("no such host"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("no such host");
-    assertThatThrownBy(() -> GoOutput.parse("dial failed"))
+    assertThatThrownBy(() -> ClientOutput.ofGo("dial failed"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("dial failed");
   }

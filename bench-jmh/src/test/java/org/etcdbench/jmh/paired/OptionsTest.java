@@ -30,7 +30,7 @@ class OptionsTest {
 
     assertThat(options.cells).isEqualTo(Cell.ALL).hasSize(9);
     assertThat(options.drivers).contains(DriverKind.JETCD).doesNotContain(DriverKind.LOOPBACK);
-    assertThat(options.h2loadProgram()).isEmpty();
+    assertThat(options.h2load).isEmpty();
   }
 
   @Test
@@ -38,7 +38,7 @@ class OptionsTest {
     Path h2load = Files.createFile(directory.resolve("h2load"));
     assertThat(h2load.toFile().setExecutable(true)).isTrue();
 
-    assertThat(Options.parse(List.of(), "/nowhere::" + directory).h2loadProgram()).contains(h2load);
+    assertThat(Options.parse(List.of(), "/nowhere::" + directory).h2load).contains(h2load);
   }
 
   @Test
