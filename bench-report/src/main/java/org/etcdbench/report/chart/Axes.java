@@ -3,6 +3,7 @@ package org.etcdbench.report.chart;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Draws axes: grid lines, ticks with their labels, and a title. */
 final class Axes {
@@ -26,12 +27,7 @@ final class Axes {
   void left(Scale scale, Unit unit, String title, double titleY) {
     DoubleFunction<String> label = unit.ticks(scale);
     List<Double> ticks = scale.ticks();
-    String lines =
-        ticks.stream()
-            .map(t -> "M" + Svg.number(frame.left()) + " " + Svg.number(scale.at(t)))
-            .map(move -> move + "H" + Svg.number(frame.right()))
-            .collect(Collectors.joining());
-    grid(lines);
+    grid(ticks.stream().map(tick -> Svg.horizontal(frame.left(), scale.at(tick), frame.right())));
     texts();
     for (double tick : ticks) {
       svg.labelBefore(frame.left() - GAP, scale.at(tick) + MIDDLE, label.apply(tick));
@@ -77,27 +73,20 @@ final class Axes {
 
   /** Draws a vertical grid line at each tick. */
   void verticals(Scale scale) {
-    grid(
-        scale.ticks().stream()
-            .map(t -> "M" + Svg.number(scale.at(t)) + " " + Svg.number(frame.top()))
-            .map(move -> move + "V" + Svg.number(frame.bottom()))
-            .collect(Collectors.joining()));
+    grid(scale.ticks().stream().map(t -> Svg.vertical(scale.at(t), frame.top(), frame.bottom())));
   }
 
   /** Draws the baseline. */
   void base() {
-    svg.path(
-            "M%s %sH%s"
-                .formatted(
-                    Svg.number(frame.left()),
-                    Svg.number(frame.bottom()),
-                    Svg.number(frame.right())))
+    svg.path(Svg.horizontal(frame.left(), frame.bottom(), frame.right()))
         .ink(Ink.AXIS)
         .stroked(1)
         .end();
   }
 
-  private void grid(String lines) {
+  /** Draws grid lines, given the path data of each. */
+  void grid(Stream<String> paths) {
+    String lines = paths.collect(Collectors.joining());
     if (!lines.isEmpty()) {
       svg.path(lines).ink(Ink.GRID).stroked(1).end();
     }

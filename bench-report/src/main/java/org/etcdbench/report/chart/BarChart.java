@@ -164,9 +164,8 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
 
   /** Draws a group's baseline and returns its own scale. */
   private static Scale ofGroup(Svg svg, Group group, double y, Frame frame) {
-    String line = "M%s %sV%s";
     double bottom = y + group.height();
-    svg.path(line.formatted(Svg.number(frame.left()), Svg.number(y), Svg.number(bottom)));
+    svg.path(Svg.vertical(frame.left(), y, bottom));
     svg.ink(Ink.AXIS).stroked(1).end();
     double largest = group.largest();
     return Scale.exact(0, largest > 0 ? largest : 1, frame.left(), frame.right(), 1);
@@ -184,7 +183,7 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     if (!Double.isNaN(bar.value())) {
       double end = scale.at(bar.value());
       svg.group().ink(ink);
-      Swatch.draw(svg, frame.left(), y - BAR / 2, end - frame.left(), BAR).endWithTip(text(bar));
+      svg.swatch(frame.left(), y - BAR / 2, end - frame.left(), BAR).endWithTip(text(bar));
       right = Math.max(end, whisker(svg, bar, y, scale));
       svg.end();
     }
@@ -200,7 +199,7 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
     double from = scale.at(interval.low());
     double to = scale.at(interval.high());
     String cap = "M%s %sv8";
-    String line = "M%s %sH%s".formatted(Svg.number(from), Svg.number(y), Svg.number(to));
+    String line = Svg.horizontal(from, y, to);
     String caps =
         cap.formatted(Svg.number(from), Svg.number(y - 4))
             + cap.formatted(Svg.number(to), Svg.number(y - 4));

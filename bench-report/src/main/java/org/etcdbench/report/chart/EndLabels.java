@@ -50,7 +50,7 @@ final class EndLabels {
                   Svg.number(y),
                   Svg.number(x - 3));
       svg.path(leader).stroked(1).attr("stroke-opacity", 0.6);
-      svg.attr("stroke-dasharray", "1 2").end();
+      svg.dashed("1 2").end();
       svg.path(end.style().marker().path(x + 3, y, 3.5)).end();
       svg.end();
       svg.label(x + 12, y + 4, end.label());

@@ -71,7 +71,7 @@ record EventMarks(List<TimeChart.Event> events, List<SideLabels.Place> places) {
       }
     }
     svg.path(lines.toString()).stroked(1.25);
-    svg.attr("stroke-dasharray", "3 2").attr("stroke-opacity", 0.8).end();
+    svg.dashed("3 2").attr("stroke-opacity", 0.8).end();
     svg.end();
   }
 

@@ -83,10 +83,13 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     Frame frame = new Frame(left, TOP, right, bottom);
     Svg svg = Svg.of(this, id, Svg.WIDE, bottom + BELOW);
     Scale scale = scale(frame);
-    between(svg, height);
+    Axes axes = new Axes(svg, frame);
+    axes.grid(
+        IntStream.range(1, rows.size())
+            .mapToObj(i -> Svg.horizontal(0, TOP + i * height, Svg.WIDE)));
     tolerance(svg, frame, scale);
-    new Axes(svg, frame).bottom(scale, Ratios::text);
-    one(svg, frame, scale);
+    axes.bottom(scale, Ratios::text);
+    svg.path(Svg.vertical(scale.at(1), TOP, bottom)).ink(Ink.AXIS).stroked(1.5).end();
     for (int i = 0; i < rows.size(); i++) {
       draw(svg, rows.get(i), TOP + (i + 0.5) * height, frame, scale, words);
     }
@@ -122,17 +125,6 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
         .orElse(1);
   }
 
-  /** Draws separator lines between the rows. */
-  private void between(Svg svg, double height) {
-    String lines =
-        IntStream.range(1, rows.size())
-            .mapToObj(i -> "M0 " + Svg.number(TOP + i * height) + "H" + Svg.number(Svg.WIDE))
-            .collect(Collectors.joining());
-    if (!lines.isEmpty()) {
-      svg.path(lines).ink(Ink.GRID).stroked(1).end();
-    }
-  }
-
   private void tolerance(Svg svg, Frame frame, Scale scale) {
     if (tolerancePct > 0) {
       double from = scale.at(1 - tolerancePct / 100);
@@ -143,16 +135,6 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     }
   }
 
-  private static void one(Svg svg, Frame frame, Scale scale) {
-    String line = "M%s %sV%s";
-    svg.path(
-            line.formatted(
-                Svg.number(scale.at(1)), Svg.number(frame.top()), Svg.number(frame.bottom())))
-        .ink(Ink.AXIS)
-        .stroked(1.5)
-        .end();
-  }
-
   private void draw(Svg svg, Row row, double y, Frame frame, Scale scale, double words) {
     RowLabel.draw(svg, row.label(), y, frame.left() - 16);
     if (!Double.isNaN(row.ratio())) {
@@ -160,7 +142,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
       Interval interval = row.interval();
       if (interval == null) {
         svg.path(Marker.CIRCLE.path(scale.at(row.ratio()), y, 4.5)).stroked(1.5);
-        svg.attr("stroke-dasharray", "2 1.5").endWithTip(row.sentence());
+        svg.dashed("2 1.5").endWithTip(row.sentence());
       } else {
         whisker(svg, interval, y, scale);
         svg.path(Marker.CIRCLE.path(scale.at(row.ratio()), y, 4.5)).endWithTip(row.sentence());
@@ -176,7 +158,6 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   private static void whisker(Svg svg, Interval interval, double y, Scale scale) {
     double from = scale.at(interval.low());
     double to = scale.at(interval.high());
-    String at = Svg.number(y);
     String low =
         interval.low() < scale.low()
             ? "M%s %sl-5 4l5 4".formatted(Svg.number(from + 5), Svg.number(y - 4))
@@ -185,7 +166,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
         interval.high() > scale.high()
             ? "M%s %sl5 4l-5 4".formatted(Svg.number(to - 5), Svg.number(y - 4))
             : "M%s %sv10".formatted(Svg.number(to), Svg.number(y - 5));
-    String line = "M%s %sH%s".formatted(Svg.number(from), at, Svg.number(to));
+    String line = Svg.horizontal(from, y, to);
     svg.path(line + low + high).stroked(2).end();
   }
 }

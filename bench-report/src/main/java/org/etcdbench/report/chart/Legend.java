@@ -2,15 +2,10 @@ package org.etcdbench.report.chart;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/**
- * A legend that wraps onto as many lines as needed.
- *
- * @param entries in drawing order
- * @param left the x of the left edge
- * @param width the available width
- */
-record Legend(List<Entry> entries, double left, double width) {
+/** A legend as wide as a half-page chart, which wraps onto as many lines as needed. */
+record Legend(List<Entry> entries) {
   private static final double LINE = 18;
   private static final double SAMPLE = 26;
   private static final double GAP = 16;
@@ -26,6 +21,13 @@ record Legend(List<Entry> entries, double left, double width) {
   }
 
   private record Place(Entry entry, String text, double x, int line) {}
+
+  /** Returns a line entry for each label, styled by its index. */
+  static List<Entry> lines(List<String> labels) {
+    return IntStream.range(0, labels.size())
+        .mapToObj(i -> new Entry(labels.get(i), LineStyle.of(i), Kind.LINE))
+        .toList();
+  }
 
   double height() {
     List<Place> places = places();
@@ -49,10 +51,7 @@ record Legend(List<Entry> entries, double left, double width) {
       case LINE -> {
         svg.path("M%s %sh20".formatted(Svg.number(x), Svg.number(middle)));
         svg.ink(style.ink()).stroked(2);
-        if (!style.dash().isEmpty()) {
-          svg.attr("stroke-dasharray", style.dash());
-        }
-        svg.end();
+        svg.dashed(style.dash()).end();
         svg.path(style.marker().path(x + 10, middle, 3.5)).ink(style.ink()).end();
       }
       case MARK -> svg.path(style.marker().path(x + 5, middle, 4)).ink(style.ink()).end();
@@ -63,7 +62,7 @@ record Legend(List<Entry> entries, double left, double width) {
         svg.path("M%s %sh20".formatted(Svg.number(x), Svg.number(middle)));
         svg.ink(style.ink()).stroked(2.5).end();
       }
-      case BOX -> Swatch.draw(svg, style.ink(), x, middle - 6, 14, 12).end();
+      case BOX -> svg.swatch(x, middle - 6, 14, 12).ink(style.ink()).end();
     }
   }
 
@@ -77,14 +76,14 @@ record Legend(List<Entry> entries, double left, double width) {
 
   private List<Place> places() {
     List<Place> places = new ArrayList<>();
-    double x = left;
+    double x = 0;
     int line = 0;
     for (Entry entry : entries) {
       double sample = sampleWidth(entry);
-      String text = TextWidth.cut(entry.label(), width - sample, Svg.FONT);
+      String text = TextWidth.cut(entry.label(), Svg.WIDTH - sample, Svg.FONT);
       double needed = sample + TextWidth.of(text, Svg.FONT);
-      if (x > left && x + needed > left + width) {
-        x = left;
+      if (x > 0 && x + needed > Svg.WIDTH) {
+        x = 0;
         line++;
       }
       places.add(new Place(entry, text, x, line));

@@ -2,10 +2,12 @@ package org.etcdbench.report.chart;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -113,20 +115,14 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
   }
 
   private static At nearest(List<At> points, double x) {
-    At nearest = points.get(0);
-    for (At point : points) {
-      if (Math.abs(point.x() - x) < Math.abs(nearest.x() - x)) {
-        nearest = point;
-      }
-    }
-    return nearest;
+    return Collections.min(points, Comparator.comparingDouble(point -> Math.abs(point.x() - x)));
   }
 
   @Override
   public String svg(String id) {
     List<String> labels = curves.stream().map(Curve::label).toList();
     boolean atEnds = EndLabels.fit(labels, PLOT_HEIGHT);
-    Legend legend = new Legend(atEnds ? List.of() : entries(), 0, Svg.WIDTH);
+    Legend legend = new Legend(atEnds ? List.of() : Legend.lines(labels));
     double bottom = TOP + PLOT_HEIGHT;
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW + legend.height());
     Scale ys = Scale.fitting(latencies(), bottom, TOP, 8);
@@ -149,12 +145,6 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
     }
     legend.draw(svg, bottom + BELOW);
     return svg.finish();
-  }
-
-  private List<Legend.Entry> entries() {
-    return IntStream.range(0, curves.size())
-        .mapToObj(i -> new Legend.Entry(curves.get(i).label(), LineStyle.of(i), Legend.Kind.LINE))
-        .toList();
   }
 
   private DoubleStream latencies() {
@@ -193,10 +183,7 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
     }
     svg.group().ink(style.ink());
     svg.path(path).stroked(2).attr("stroke-linejoin", "round").attr("stroke-linecap", "round");
-    if (!style.dash().isEmpty()) {
-      svg.attr("stroke-dasharray", style.dash());
-    }
-    svg.end();
+    svg.dashed(style.dash()).end();
     for (At at : marked(curve)) {
       if (ys.has(at.ms())) {
         svg.path(style.marker().path(xs.at(at.x()), ys.at(at.ms()), 3.5))
@@ -207,19 +194,16 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
   }
 
   private List<EndLabels.End> ends(Scale xs, Scale ys) {
-    return IntStream.range(0, curves.size())
-        .boxed()
-        .flatMap(
-            i ->
-                marked(curves.get(i)).stream()
-                    .filter(at -> ys.has(at.ms()))
-                    .reduce((a, b) -> b)
-                    .map(at -> end(i, at, xs, ys))
-                    .stream())
-        .toList();
-  }
-
-  private EndLabels.End end(int i, At at, Scale xs, Scale ys) {
-    return new EndLabels.End(curves.get(i).label(), LineStyle.of(i), xs.at(at.x()), ys.at(at.ms()));
+    List<EndLabels.End> ends = new ArrayList<>();
+    for (int i = 0; i < curves.size(); i++) {
+      Curve curve = curves.get(i);
+      LineStyle style = LineStyle.of(i);
+      marked(curve).stream()
+          .filter(at -> ys.has(at.ms()))
+          .reduce((a, b) -> b)
+          .map(at -> new EndLabels.End(curve.label(), style, xs.at(at.x()), ys.at(at.ms())))
+          .ifPresent(ends::add);
+    }
+    return ends;
   }
 }

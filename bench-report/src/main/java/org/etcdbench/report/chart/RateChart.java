@@ -209,11 +209,7 @@ public record RateChart(
       double x = xs.at(mark.perSec());
       double y = frame.top() + MARK_LINE_HEIGHT * (marks.size() - i);
       svg.group().ink(Ink.LABEL);
-      svg.path(
-              "M%s %sV%s"
-                  .formatted(Svg.number(x), Svg.number(y - Svg.FONT), Svg.number(frame.bottom())))
-          .stroked(1)
-          .end();
+      svg.path(Svg.vertical(x, y - Svg.FONT, frame.bottom())).stroked(1).end();
 
       svg.label(
           Math.max(frame.left(), x - TextWidth.of(mark.text(), Svg.FONT) - 4), y, mark.text());
@@ -252,6 +248,6 @@ public record RateChart(
       LineStyle band = new LineStyle(Ink.BAND, "", Marker.SQUARE);
       entries.add(new Legend.Entry("capacity interval", band, Legend.Kind.MARK));
     }
-    return new Legend(entries, 0, Svg.WIDTH);
+    return new Legend(entries);
   }
 }

@@ -1,14 +1,17 @@
 package org.etcdbench.report.chart;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** Lays out marker labels above a chart, in a limited number of rows. */
 final class SideLabels {
   static final double LANE = 15;
   private static final double SIGN = 6;
   private static final double BESIDE = 9;
+  private static final double GAP = 8;
 
   private SideLabels() {}
 
@@ -36,14 +39,16 @@ final class SideLabels {
 
   /** Puts each marker in the highest free row, or unlabeled in an extra row if none is free. */
   static List<Place> place(List<Mark> marks, double fontSize, int lanes) {
-    Lanes free = new Lanes(lanes);
+    double[] ends = new double[lanes];
+    Arrays.fill(ends, Double.NEGATIVE_INFINITY);
     List<Place> places = new ArrayList<>();
     for (Mark mark : marks) {
       double width = BESIDE + TextWidth.of(mark.label(), fontSize);
       boolean leftwards = mark.x() + width > Svg.WIDTH;
       double from = mark.x() - (leftwards ? width : SIGN);
       double to = mark.x() + (leftwards ? SIGN : width);
-      OptionalInt lane = free.take(from, to);
+      OptionalInt lane = IntStream.range(0, lanes).filter(i -> from >= ends[i] + GAP).findFirst();
+      lane.ifPresent(i -> ends[i] = to);
       places.add(
           new Place(mark.x(), mark.label(), lane.orElse(lanes), lane.isPresent(), leftwards));
     }

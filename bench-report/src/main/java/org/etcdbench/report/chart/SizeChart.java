@@ -2,7 +2,6 @@ package org.etcdbench.report.chart;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ByteSizes;
@@ -50,14 +49,7 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
 
   @Override
   public String svg(String id) {
-    Legend legend =
-        new Legend(
-            IntStream.range(0, lines.size())
-                .mapToObj(
-                    i -> new Legend.Entry(lines.get(i).label(), LineStyle.of(i), Legend.Kind.LINE))
-                .toList(),
-            0,
-            Svg.WIDTH);
+    Legend legend = new Legend(Legend.lines(lines.stream().map(Line::label).toList()));
     double bottom = TOP + PLOT_HEIGHT;
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW + legend.height());
     Scale ys = Scale.fromZero(values().mapToDouble(Value::max), bottom, TOP, MAX_TICKS);
@@ -98,20 +90,12 @@ public record SizeChart(String title, Unit unit, List<Line> lines) implements Ch
                   ys))
           .ink(style.ink())
           .stroked(1.75);
-      if (!style.dash().isEmpty()) {
-        svg.attr("stroke-dasharray", style.dash());
-      }
-      svg.end();
+      svg.dashed(style.dash()).end();
     }
     for (Value value : line.values()) {
       double x = xs.at(value.sizeMib());
       if (value.max() > value.min()) {
-        svg.path(
-                "M%s %sV%s"
-                    .formatted(
-                        Svg.number(x),
-                        Svg.number(ys.at(value.min())),
-                        Svg.number(ys.at(value.max()))))
+        svg.path(Svg.vertical(x, ys.at(value.min()), ys.at(value.max())))
             .ink(style.ink())
             .stroked(1)
             .end();

@@ -107,7 +107,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
             .filter(this::isShown)
             .map(n -> new Legend.Entry(n, LineStyle.of(names.indexOf(n)), Legend.Kind.BOX))
             .toList();
-    Legend legend = new Legend(entries, 0, Svg.WIDTH);
+    Legend legend = new Legend(entries);
     double top = legend.height() + 4;
     double bottom = top + Math.max(1, rows.size()) * STEP + (divider == null ? 0 : DIVIDER);
     double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
@@ -156,7 +156,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
       double width = scale.at(before) - from;
       Ink ink = LineStyle.of(names.indexOf(part.name())).ink();
       svg.groupWithTip(row.label() + ": " + text(part));
-      Swatch.draw(svg, ink, from, y - BAR / 2, width, BAR).end();
+      svg.swatch(from, y - BAR / 2, width, BAR).ink(ink).end();
       String text = fitting(part, width - 6);
       if (!text.isEmpty()) {
         svg.labelAround(from + width / 2, y + 4, text);

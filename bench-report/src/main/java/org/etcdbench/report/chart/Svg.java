@@ -16,6 +16,7 @@ final class Svg {
   static final double FONT = 12;
   static final double SMALL_FONT = 11;
 
+  private static final double TINT = 0.28;
   private static final Pattern ID = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
   private final StringBuilder out = new StringBuilder();
@@ -86,6 +87,11 @@ final class Svg {
     return attr("fill", "none").attr("stroke", "currentColor").attr("stroke-width", width);
   }
 
+  /** Sets the dash pattern of the current element; an empty pattern leaves it solid. */
+  Svg dashed(String pattern) {
+    return pattern.isEmpty() ? this : attr("stroke-dasharray", pattern);
+  }
+
   Svg text(String content) {
     closeTag();
     escape(content);
@@ -133,6 +139,11 @@ final class Svg {
     return start("rect").attr("x", x).attr("y", y).attr("width", width).attr("height", height);
   }
 
+  /** Starts an outlined, tinted box, on which text is readable in light and dark themes. */
+  Svg swatch(double x, double y, double width, double height) {
+    return rect(x, y, width, height).attr("fill-opacity", TINT).attr("stroke", "currentColor");
+  }
+
   /** Starts a text element with its baseline at y. The caller must end it. */
   Svg textAt(double x, double y) {
     return start("text").attr("x", x).attr("y", y);
@@ -151,6 +162,16 @@ final class Svg {
   /** Writes text that is centered on x. */
   Svg labelAround(double x, double y, String content) {
     return textAt(x, y).attr("text-anchor", "middle").text(content).end();
+  }
+
+  /** Returns the path data of a horizontal line. */
+  static String horizontal(double x, double y, double toX) {
+    return "M" + number(x) + " " + number(y) + "H" + number(toX);
+  }
+
+  /** Returns the path data of a vertical line. */
+  static String vertical(double x, double y, double toY) {
+    return "M" + number(x) + " " + number(y) + "V" + number(toY);
   }
 
   /** Formats a coordinate rounded to 0.1 pixel. */

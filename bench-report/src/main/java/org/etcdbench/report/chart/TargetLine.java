@@ -6,10 +6,10 @@ final class TargetLine {
 
   /** Draws from the left edge to (x, y), then down to the axis unless x is the right edge. */
   static void draw(Svg svg, String label, Frame frame, double y, double x) {
-    String line = "M%s %sH%s".formatted(Svg.number(frame.left()), Svg.number(y), Svg.number(x));
+    String line = Svg.horizontal(frame.left(), y, x);
     String down = x < frame.right() ? "V" + Svg.number(frame.bottom()) : "";
     svg.group().ink(Ink.LABEL);
-    svg.path(line + down).stroked(1.25).attr("stroke-dasharray", "6 4").end();
+    svg.path(line + down).stroked(1.25).dashed("6 4").end();
     svg.label(frame.left() + 6, y - 5, label);
     svg.end();
   }

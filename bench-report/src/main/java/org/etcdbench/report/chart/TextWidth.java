@@ -1,6 +1,5 @@
 package org.etcdbench.report.chart;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -63,9 +62,6 @@ final class TextWidth {
     if (last < 0) {
       return List.of(cut(text, room, fontSize));
     }
-    List<String> lines = new ArrayList<>();
-    lines.add(text.substring(0, last));
-    lines.add(cut(text.substring(last + 1), room, fontSize));
-    return List.copyOf(lines);
+    return List.of(text.substring(0, last), cut(text.substring(last + 1), room, fontSize));
   }
 }

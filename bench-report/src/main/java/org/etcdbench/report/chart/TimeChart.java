@@ -274,7 +274,7 @@ public record TimeChart(
     axes.labels(xs, TimeTicks.labels(xs.ticks()));
     axes.title(timeTitle());
     marks.draw(svg, marksAt, bottom);
-    TimeTooltips.draw(svg, this, all, xs, COLUMNS);
+    new TimeTooltips(svg, this, all, xs).draw(COLUMNS);
     legend.draw(svg, bottom + BELOW);
     return svg.finish();
   }
@@ -290,12 +290,9 @@ public record TimeChart(
   }
 
   private static Legend legend(List<String> names, EventMarks marks) {
-    List<Legend.Entry> entries = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      entries.add(new Legend.Entry(names.get(i), LineStyle.of(i), Legend.Kind.LINE));
-    }
+    List<Legend.Entry> entries = new ArrayList<>(Legend.lines(names));
     entries.addAll(marks.legend());
-    return new Legend(entries, 0, Svg.WIDTH);
+    return new Legend(entries);
   }
 
   private double left(double panelHeight) {
@@ -330,8 +327,8 @@ public record TimeChart(
       double x = xs.at(section.fromSec());
       double end = i + 1 < sections.size() ? xs.at(sections.get(i + 1).fromSec()) : all.right();
       svg.group().ink(Ink.MUTED).attr("font-size", Svg.SMALL_FONT);
-      svg.path("M%s %sV%s".formatted(Svg.number(x), Svg.number(top), Svg.number(all.bottom())));
-      svg.stroked(1).attr("stroke-dasharray", "4 3").end();
+      svg.path(Svg.vertical(x, top, all.bottom()));
+      svg.stroked(1).dashed("4 3").end();
       String text = TextWidth.cut(section.label(), end - x - 8, Svg.SMALL_FONT);
       if (text.length() > 1) {
         svg.label(x + 4, top + 11, text);

@@ -83,10 +83,7 @@ record TimePanel(TimeChart.Panel panel, Frame frame, Scale xs, List<String> name
     if (many) {
       svg.attr("stroke-opacity", 0.7);
     }
-    if (!style.dash().isEmpty()) {
-      svg.attr("stroke-dasharray", style.dash());
-    }
-    svg.end();
+    svg.dashed(style.dash()).end();
     List<Point> places =
         line.points().stream().filter(point -> ys.has(point.y()) && xs.has(point.x())).toList();
     if (places.size() < FEW_POINTS) {

@@ -6,30 +6,14 @@ import java.util.function.DoubleFunction;
 import java.util.stream.DoubleStream;
 
 /** Draws invisible tooltip columns over a {@link TimeChart}. No column spans two sections. */
-final class TimeTooltips {
-  private final Svg svg;
-  private final TimeChart chart;
-  private final Frame frame;
-  private final Scale xs;
-
-  private TimeTooltips(Svg svg, TimeChart chart, Frame frame, Scale xs) {
-    this.svg = svg;
-    this.chart = chart;
-    this.frame = frame;
-    this.xs = xs;
-  }
+record TimeTooltips(Svg svg, TimeChart chart, Frame frame, Scale xs) {
 
   /** A period of time; the label is empty outside any section. */
   private record Part(double fromSec, double toSec, String label) {}
 
   /** Draws about {@code columns} columns, and at least one per section. */
-  static void draw(Svg svg, TimeChart chart, Frame frame, Scale xs, int columns) {
+  void draw(int columns) {
     svg.group().attr("fill-opacity", 0);
-    new TimeTooltips(svg, chart, frame, xs).draw(columns);
-    svg.end();
-  }
-
-  private void draw(int columns) {
     for (Part part : parts()) {
       double length = part.toSec() - part.fromSec();
       int count = (int) Math.max(1, Math.round(columns * length / (xs.high() - xs.low())));
@@ -40,6 +24,7 @@ final class TimeTooltips {
         column(part.label(), from, to, last);
       }
     }
+    svg.end();
   }
 
   private List<Part> parts() {

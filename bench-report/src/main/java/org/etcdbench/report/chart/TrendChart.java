@@ -155,23 +155,22 @@ public record TrendChart(
 
   private Legend legend() {
     List<Legend.Entry> entries = new ArrayList<>();
-    entries.add(entry("result", new LineStyle(Ink.S1, "", Marker.CIRCLE), Legend.Kind.MARK));
+    entries.add(
+        new Legend.Entry("result", new LineStyle(Ink.S1, "", Marker.CIRCLE), Legend.Kind.MARK));
     if (!segments.isEmpty()) {
       LineStyle style = new LineStyle(Ink.LABEL, "", Marker.BAR);
-      entries.add(entry("mean between changes", style, Legend.Kind.STEP));
+      entries.add(new Legend.Entry("mean between changes", style, Legend.Kind.STEP));
     }
     sorted().stream()
         .map(Change::call)
         .distinct()
-        .forEach(call -> entries.add(entry(call.word(), call.style(), Legend.Kind.MARK)));
+        .forEach(
+            call -> entries.add(new Legend.Entry(call.word(), call.style(), Legend.Kind.MARK)));
     if (scores.stream().anyMatch(Score::spike)) {
-      entries.add(entry("spike", new LineStyle(Ink.LABEL, "", Marker.CIRCLE), Legend.Kind.RING));
+      entries.add(
+          new Legend.Entry("spike", new LineStyle(Ink.LABEL, "", Marker.CIRCLE), Legend.Kind.RING));
     }
-    return new Legend(entries, 0, Svg.WIDTH);
-  }
-
-  private static Legend.Entry entry(String label, LineStyle style, Legend.Kind kind) {
-    return new Legend.Entry(label, style, kind);
+    return new Legend(entries);
   }
 
   /** Pads the x axis by half a step at each end. */
@@ -194,8 +193,8 @@ public record TrendChart(
     String tip = "%s: %s, %s".formatted(date(change.at()), change.label(), change.call().word());
     double y = TITLE + place.lane() * SideLabels.LANE - 4;
     svg.groupWithTip(tip);
-    svg.path("M%s %sV%s".formatted(Svg.number(place.x()), Svg.number(y), Svg.number(bottom)));
-    svg.ink(change.call().ink()).stroked(1.5).attr("stroke-dasharray", "4 3").end();
+    svg.path(Svg.vertical(place.x(), y, bottom));
+    svg.ink(change.call().ink()).stroked(1.5).dashed("4 3").end();
     change.call().drawSign(svg, place.x(), y);
     place.draw(svg, y);
     svg.end();
@@ -217,7 +216,7 @@ public record TrendChart(
       double from = xs.at(segment.first() - 0.5);
       double to = xs.at(segment.last() + 0.5);
       double y = ys.at(segment.mean());
-      svg.path("M%s %sH%s".formatted(Svg.number(from), Svg.number(y), Svg.number(to)));
+      svg.path(Svg.horizontal(from, y, to));
       svg.ink(Ink.LABEL).stroked(2);
       svg.endWithTip(
           "%s to %s: mean %s"
