@@ -2,6 +2,7 @@ package org.etcdbench.report.gate;
 
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.commons.math3.util.CombinatoricsUtils;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -83,11 +84,8 @@ public record Candidate(
 
   /** The smallest p-value that these run counts allow, reached when the sides do not overlap. */
   double minPValue() {
-    double choices = 1;
-    for (int i = 1; i <= runs(); i++) {
-      choices = choices * (baseRuns() + i) / i;
-    }
-    return Math.min(1, 2 / choices);
+    return Math.min(
+        1, 2 / CombinatoricsUtils.binomialCoefficientDouble(baseRuns() + runs(), runs()));
   }
 
   private boolean inverted() {

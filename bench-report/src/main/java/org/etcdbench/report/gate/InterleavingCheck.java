@@ -2,7 +2,7 @@ package org.etcdbench.report.gate;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,11 +46,7 @@ final class InterleavingCheck {
       }
     }
     return starts.values().stream()
-        .map(
-            all ->
-                new Span(
-                    all.stream().min(Comparator.naturalOrder()).orElseThrow(),
-                    all.stream().max(Comparator.naturalOrder()).orElseThrow()))
+        .map(all -> new Span(Collections.min(all), Collections.max(all)))
         .toList();
   }
 

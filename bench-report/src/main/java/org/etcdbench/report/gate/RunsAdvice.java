@@ -1,5 +1,7 @@
 package org.etcdbench.report.gate;
 
+import org.etcdbench.core.internal.Require;
+
 /**
  * The runs needed to detect a change as large as the tolerance with 80% power. A regression also
  * needs an estimate beyond the tolerance, which this count does not guarantee.
@@ -13,9 +15,7 @@ public record RunsAdvice(int perSide, boolean leastOnly) {
   public static final int MOST = 100;
 
   public RunsAdvice {
-    if (perSide < 1) {
-      throw new IllegalArgumentException("perSide must be >= 1, got: " + perSide);
-    }
+    Require.atLeast("perSide", perSide, 1);
   }
 
   /** Whether the run count is impractically large. */

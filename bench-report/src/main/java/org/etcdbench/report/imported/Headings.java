@@ -52,20 +52,9 @@ final class Headings {
     key(ScenarioKey.CONNS, "connections", "connection", "conns", "conn", "连接数", "连接", "并发连接数");
     key(ScenarioKey.CLIENTS, "clients", "client", "concurrency", "threads", "workers", "客户端数");
     key(ScenarioKey.CLIENTS, "客户端", "并发数", "并发客户端数", "并发", "并发度", "并发量", "线程数", "客户数");
-    key(ScenarioKey.RATE, "rate");
-    key(ScenarioKey.ARRIVAL, "arrival");
-    key(ScenarioKey.DRIVER, "driver");
-    key(ScenarioKey.LIMIT, "limit");
-    key(ScenarioKey.KEY_SET, "key set");
-    key(ScenarioKey.MIX, "mix");
-    key(ScenarioKey.TTL, "ttl");
-    key(ScenarioKey.WATCHERS, "watchers");
-    key(ScenarioKey.WATCHER, "watcher");
-    key(ScenarioKey.DB_SIZE, "db size");
-    key(ScenarioKey.DB_HISTORY, "db history");
-    key(ScenarioKey.DB_FREE, "db free");
-    key(ScenarioKey.DB_VALUE_SIZE, "db value size");
-    key(ScenarioKey.VARIANT, "variant");
+    for (ScenarioKey key : ScenarioKey.values()) {
+      key(key, plain(key.label()));
+    }
     put(Column.Plain.REQUESTS, "requests", "number of keys", "keys", "key count", "operations");
     put(Column.Plain.REQUESTS, "request count", "request number", "number of operations");
     put(Column.Plain.REQUESTS, "请求数", "请求总数", "总请求数", "请求", "请求量", "key 数量", "key数量");

@@ -1,6 +1,5 @@
 package org.etcdbench.report.imported;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -134,18 +133,12 @@ public final class Importer {
       throws ImportException {
     return switch (format) {
       case BENCHMARK -> BenchmarkText.rows(name, lines, notes);
-      case PERFDASH -> perfdash(name, text, notes);
+      case PERFDASH -> PerfdashJson.rows(name, PerfdashJson.parse(name, text), notes);
       case MARKDOWN -> tables(name, MarkdownTables.of(name, lines, notes), notes);
       case DBTESTER -> DbtesterText.rows(name, lines, notes);
       case CHECK_PERF -> CheckPerfText.rows(name, lines, notes);
       case CSV -> tables(name, CsvTables.of(name, lines), notes);
     };
-  }
-
-  private static List<RowDraft> perfdash(String name, String text, Notes notes)
-      throws ImportException {
-    JsonNode root = PerfdashJson.parse(name, text);
-    return PerfdashJson.rows(name, root, notes);
   }
 
   private List<RowDraft> tables(String name, List<TextTable> tables, Notes notes)

@@ -4,7 +4,6 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +53,6 @@ final class LatencyUnits {
           "the latency has no unit, and the rows imply different units: throughput x latency /"
               + " clients suggests "
               + fitting.entrySet().stream()
-                  .sorted(Comparator.comparing(Map.Entry::getKey))
                   .map(entry -> entry.getKey() + " in " + entry.getValue().get(0).source())
                   .collect(Collectors.joining(", and "))
               + ". Add the unit to each cell, like '31.9 ms'");

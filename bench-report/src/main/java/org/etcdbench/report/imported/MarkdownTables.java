@@ -3,6 +3,7 @@ package org.etcdbench.report.imported;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Parses GitHub Markdown tables, and terminal tables with {@code +---+} or box characters. */
 final class MarkdownTables {
@@ -27,12 +28,7 @@ final class MarkdownTables {
 
   /** Whether the lines contain a table. */
   static boolean in(List<String> lines) {
-    for (int i = 0; i < lines.size(); i++) {
-      if (begins(lines, i)) {
-        return true;
-      }
-    }
-    return false;
+    return IntStream.range(0, lines.size()).anyMatch(i -> begins(lines, i));
   }
 
   /** Whether the line is a header row, that is, a row followed by a rule. */

@@ -10,24 +10,12 @@ import org.etcdbench.core.scenario.ScenarioKey;
  * Restores vertically merged cells by filling a row's leading blank cells from the row above.
  * Applies only if the first recognized column needs a value in every row. Not thread-safe.
  */
-final class MergedCells {
+record MergedCells(String file, TextTable table, List<Column> columns, Notes notes) {
   private static final Set<Column> OF_EVERY_ROW =
       Set.of(
           new Column.Key(ScenarioKey.MEMBERS),
           new Column.Key(ScenarioKey.OPERATION),
           Column.Plain.ETCD_VERSION);
-
-  private final String file;
-  private final TextTable table;
-  private final List<Column> columns;
-  private final Notes notes;
-
-  MergedCells(String file, TextTable table, List<Column> columns, Notes notes) {
-    this.file = file;
-    this.table = table;
-    this.columns = columns;
-    this.notes = notes;
-  }
 
   /** Returns the filled rows, and warns about the affected columns. */
   List<TextTable.Row> filled() {

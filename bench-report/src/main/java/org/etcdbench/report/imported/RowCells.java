@@ -1,6 +1,6 @@
 package org.etcdbench.report.imported;
 
-import java.util.Arrays;
+import com.google.common.base.Enums;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -154,16 +154,11 @@ final class RowCells {
       return;
     }
     for (String code : text.split("\\+", -1)) {
-      Finding.Code known =
-          Arrays.stream(Finding.Code.values())
-              .filter(constant -> constant.name().equals(code))
-              .findFirst()
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "must be VALID or finding codes like ERRORS+NOT_STEADY, got: '"
-                              + text
-                              + "'"));
+      Finding.Code known = Enums.getIfPresent(Finding.Code.class, code).orNull();
+      if (known == null) {
+        throw new IllegalArgumentException(
+            "must be VALID or finding codes like ERRORS+NOT_STEADY, got: '" + text + "'");
+      }
       draft.add(new Finding(known, "reported in the verdict column of the imported table"));
     }
   }

@@ -1,6 +1,7 @@
 package org.etcdbench.report.stats;
 
 import java.util.Arrays;
+import org.etcdbench.core.internal.Require;
 
 /**
  * Computes batch means of one run. Consecutive samples are autocorrelated, so an interval over them
@@ -22,10 +23,7 @@ public final class BatchMeans {
    * @throws IllegalArgumentException if there are fewer than {@link #LEAST_PARTS}
    */
   public static double[] of(double... parts) {
-    if (parts.length < LEAST_PARTS) {
-      throw new IllegalArgumentException(
-          "parts must be >= " + LEAST_PARTS + ", got: " + parts.length);
-    }
+    Require.atLeast("parts", parts.length, LEAST_PARTS);
     int length = parts.length / BATCHES;
     int first = parts.length - length * BATCHES;
     double[] means = new double[BATCHES];

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.util.CombinatoricsUtils;
 
 /**
  * Enumerates the group assignments of a permutation test, or samples them with a fixed seed if
@@ -28,38 +29,12 @@ final class Labelings {
     this.chosen = chosen;
   }
 
-  /** Passes each assignment as the first {@code chosen} indexes of a reused array. */
+  /** Passes each assignment as the first {@code chosen} indexes of an array that may be reused. */
   void forEach(Consumer<int[]> consumer) {
-    if (choices() <= MAX_ENUMERATED) {
-      each(consumer);
+    if (CombinatoricsUtils.binomialCoefficientDouble(all, chosen) <= MAX_ENUMERATED) {
+      CombinatoricsUtils.combinationsIterator(all, chosen).forEachRemaining(consumer);
     } else {
       draw(consumer);
-    }
-  }
-
-  private double choices() {
-    double choices = 1;
-    for (int i = 1; i <= chosen; i++) {
-      choices = choices * (all - chosen + i) / i;
-    }
-    return choices;
-  }
-
-  private void each(Consumer<int[]> consumer) {
-    int[] places = IntStream.range(0, chosen).toArray();
-    int movable = chosen;
-    while (movable >= 0) {
-      consumer.accept(places);
-      movable = chosen - 1;
-      while (movable >= 0 && places[movable] == all - chosen + movable) {
-        movable--;
-      }
-      if (movable >= 0) {
-        places[movable]++;
-        for (int i = movable + 1; i < chosen; i++) {
-          places[i] = places[i - 1] + 1;
-        }
-      }
     }
   }
 

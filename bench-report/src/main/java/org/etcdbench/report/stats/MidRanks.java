@@ -1,6 +1,8 @@
 package org.etcdbench.report.stats;
 
 import java.util.Arrays;
+import org.apache.commons.math3.stat.ranking.NaNStrategy;
+import org.apache.commons.math3.stat.ranking.NaturalRanking;
 
 /** Computes mid-ranks, in which tied values share their mean rank, doubled to stay integers. */
 final class MidRanks {
@@ -8,30 +10,10 @@ final class MidRanks {
 
   /** Twice the rank of each value, from 2, in the values' order. */
   static int[] doubled(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    int[] ranks = new int[values.length];
-    for (int i = 0; i < values.length; i++) {
-      ranks[i] = below(sorted, values[i]) + upTo(sorted, values[i]) + 1;
+    if (values.length == 0) {
+      return new int[0];
     }
-    return ranks;
-  }
-
-  private static int below(double[] sorted, double value) {
-    int low = 0;
-    int high = sorted.length;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (sorted[middle] < value) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
-  }
-
-  private static int upTo(double[] sorted, double value) {
-    return below(sorted, Math.nextUp(value));
+    double[] ranks = new NaturalRanking(NaNStrategy.MAXIMAL).rank(values);
+    return Arrays.stream(ranks).mapToInt(r -> (int) (2 * r)).toArray();
   }
 }

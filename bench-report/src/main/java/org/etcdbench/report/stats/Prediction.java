@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +28,7 @@ public record Prediction(
 
   public Prediction {
     Objects.requireNonNull(spread, "spread is null");
-    if (baseSize < 1) {
-      throw new IllegalArgumentException("baseSize must be >= 1, got: " + baseSize);
-    }
+    Require.atLeast("baseSize", baseSize, 1);
   }
 
   /**

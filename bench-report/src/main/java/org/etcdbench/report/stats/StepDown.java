@@ -1,6 +1,8 @@
 package org.etcdbench.report.stats;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +42,7 @@ public final class StepDown {
     double[] adjusted = new double[figures];
     double largest = 0;
     while (!left.isEmpty()) {
-      Remaining next = left.get(0);
-      for (Remaining other : left) {
-        next = other.jointP() < next.jointP() ? other : next;
-      }
+      Remaining next = Collections.min(left, Comparator.comparingDouble(Remaining::jointP));
       largest = Math.max(largest, Math.min(1, left.size() * next.jointP()));
       adjusted[next.take()] = largest;
       if (next.isEmpty()) {

@@ -1,6 +1,7 @@
 package org.etcdbench.report.trend;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -120,13 +121,7 @@ final class EDivisive {
   }
 
   private static int first(List<ChangePoint> points, Comparator<ChangePoint> order) {
-    int first = 0;
-    for (int i = 1; i < points.size(); i++) {
-      if (order.compare(points.get(i), points.get(first)) < 0) {
-        first = i;
-      }
-    }
-    return first;
+    return points.indexOf(Collections.min(points, order));
   }
 
   private void test(List<ChangePoint> points, int i) {

@@ -1,5 +1,7 @@
 package org.etcdbench.report.trend;
 
+import org.etcdbench.core.internal.Require;
+
 /**
  * The thresholds for reporting a change.
  *
@@ -13,15 +15,11 @@ record Limits(int windowLength, double maxPValue, double minMagnitude) {
   static final int WINDOW_LENGTH = 50;
 
   Limits {
-    if (windowLength < 2) {
-      throw new IllegalArgumentException("windowLength must be >= 2, got: " + windowLength);
-    }
+    Require.atLeast("windowLength", windowLength, 2);
     if (!(maxPValue > 0 && maxPValue <= 1)) {
       throw new IllegalArgumentException("maxPValue must be > 0 and <= 1, got: " + maxPValue);
     }
-    if (!(minMagnitude >= 0)) {
-      throw new IllegalArgumentException("minMagnitude must be >= 0, got: " + minMagnitude);
-    }
+    Require.nonNegative("minMagnitude", minMagnitude);
   }
 
   /** A looser threshold for the first pass, because weak splits can reveal strong ones. */
