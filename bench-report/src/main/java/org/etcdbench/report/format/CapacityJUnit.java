@@ -5,24 +5,23 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.report.format.internal.export.JUnitFormat;
 import org.etcdbench.report.format.internal.export.RowFigures;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.text.JUnitXml;
 
 /** Writes capacity results as JUnit XML, with one case per test and cluster size. */
 public final class CapacityJUnit {
-  private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
 
   private CapacityJUnit() {}
 
   public static void write(BenchResult result, Appendable out) throws IOException {
     String profile = result.profile().name();
-    String className = "etcd-bench.capacity." + NOT_IN_CLASSES.matcher(profile).replaceAll("_");
+    String className = JUnitFormat.className("etcd-bench.capacity.", profile);
     List<JUnitXml.Case> cases =
         CapacityAnswer.of(result).stream().map(answer -> testCase(className, answer)).toList();
     new JUnitXml(

@@ -1,16 +1,18 @@
 package org.etcdbench.report.format;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import static org.etcdbench.report.format.internal.export.JsonFields.array;
+import static org.etcdbench.report.format.internal.export.JsonFields.lower;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.format.internal.export.JsonFields;
 import org.etcdbench.report.format.internal.export.RowFigures;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.text.JsonText;
@@ -27,16 +29,14 @@ public final class CapacityJson {
     object.put("format_version", VERSION);
     object.put("result", result.id());
     object.put("profile", result.profile().name());
-    ArrayNode answers = object.putArray("capacities");
-    CapacityAnswer.of(result).forEach(answer -> put(answers.addObject(), answer));
+    array(object, "capacities", CapacityAnswer.of(result), CapacityJson::put);
     JsonText.write(object, out);
   }
 
   private static void put(ObjectNode node, CapacityAnswer answer) {
     node.put("test", answer.test());
     node.put("members", answer.members());
-    ArrayNode targets = node.putArray("targets");
-    answer.targetsHeld().stream().map(Slo::text).forEach(targets::add);
+    answer.targetsHeld().stream().map(Slo::text).forEach(node.putArray("targets")::add);
     node.put("standing", lower(answer.standing()));
     put(node, answer.estimate(), answer.planningPerSec());
     node.put("holds_per_sec", answer.holds().orElse(null));
@@ -48,8 +48,7 @@ public final class CapacityJson {
     node.put("bottleneck", answer.bottleneck().isEmpty() ? null : answer.bottleneck());
     node.put(RowFigures.THROTTLED, answer.throttled());
     node.put("answer", answer.sentence());
-    ArrayNode searches = node.putArray("searches");
-    answer.searches().forEach(search -> put(searches.addObject(), search));
+    array(node, "searches", answer.searches(), CapacityJson::put);
   }
 
   private static void put(ObjectNode node, CapacityResult search) {
@@ -58,8 +57,7 @@ public final class CapacityJson {
     put(node, search.estimated(), search.planningPerSec());
     node.put("holds_per_sec", search.holds().orElse(null));
     node.put("fails_per_sec", search.fails().orElse(null));
-    ArrayNode trials = node.putArray("trials");
-    search.trials().forEach(trial -> put(trials.addObject(), trial));
+    array(node, "trials", search.trials(), CapacityJson::put);
   }
 
   private static void put(ObjectNode node, CapacityTrial trial) {
@@ -75,7 +73,7 @@ public final class CapacityJson {
     node.put("recovery_seconds", trial.recovery().orElse(null));
     node.put("steal_pct", trial.steal().orElse(null));
     node.put("reference_per_sec", trial.reference().orElse(null));
-    node.put("excluded", trial.exclusion().map(CapacityJson::lower).orElse(null));
+    node.put("excluded", trial.exclusion().map(JsonFields::lower).orElse(null));
   }
 
   private static void put(
@@ -84,9 +82,5 @@ public final class CapacityJson {
     node.put("low_per_sec", estimate.map(CapacityEstimate::lowPerSec).orElse(null));
     node.put("high_per_sec", estimate.map(CapacityEstimate::highPerSec).orElse(null));
     node.put("planning_per_sec", planningPerSec.orElse(null));
-  }
-
-  private static String lower(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,10 +1,11 @@
 package org.etcdbench.report.format;
 
+import static org.etcdbench.report.format.internal.export.JsonFields.objectOrNull;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.Optional;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.text.JsonText;
 
@@ -33,8 +34,8 @@ public final class ForecastJson {
               .putArray("predictions");
       for (Forecast.Size size : test.sizes()) {
         ObjectNode node = sizes.addObject().put("members", size.members());
-        put(node, "predicted_latency_mean_ms", size.latencyMs());
-        put(node, "predicted_qps", size.perSec());
+        objectOrNull(node, "predicted_latency_mean_ms", size.latencyMs(), ForecastJson::put);
+        objectOrNull(node, "predicted_qps", size.perSec(), ForecastJson::put);
         node.put("predicted_bottleneck", size.limit().orElse(null))
             .put("withheld", size.withheld().orElse(null));
       }
@@ -43,13 +44,7 @@ public final class ForecastJson {
     JsonText.write(root, out);
   }
 
-  private static void put(ObjectNode node, String name, Optional<Forecast.Range> range) {
-    range.ifPresentOrElse(
-        known ->
-            node.putObject(name)
-                .put("value", known.value())
-                .put("low", known.low())
-                .put("high", known.high()),
-        () -> node.putNull(name));
+  private static void put(ObjectNode node, Forecast.Range range) {
+    node.put("value", range.value()).put("low", range.low()).put("high", range.high());
   }
 }

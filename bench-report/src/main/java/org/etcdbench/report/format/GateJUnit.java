@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import org.etcdbench.report.format.internal.export.JUnitFormat;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
@@ -23,7 +23,6 @@ import org.etcdbench.report.text.JUnitXml;
  * Each metric then has a case, which fails on a regression and is skipped if inconclusive.
  */
 public final class GateJUnit {
-  private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
   private static final String DECIDED = "the result can be compared with the baseline";
 
   /** Property names for the cells after the metric. Tools rely on these names. */
@@ -82,7 +81,7 @@ public final class GateJUnit {
   }
 
   private static String className(String profile) {
-    return "etcd-bench.gate." + NOT_IN_CLASSES.matcher(profile).replaceAll("_");
+    return JUnitFormat.className("etcd-bench.gate.", profile);
   }
 
   private static JUnitXml suite(

@@ -1,10 +1,12 @@
 package org.etcdbench.report.format;
 
+import static org.etcdbench.report.format.internal.export.JsonFields.array;
+import static org.etcdbench.report.format.internal.export.JsonFields.lower;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.report.gate.GateReport;
@@ -42,12 +44,9 @@ public final class GateJson {
     ArrayNode figures = object.putArray("figures");
     Tolerances tolerances = report.rules().tolerances();
     report.figures().forEach(figure -> put(figures.addObject(), figure, tolerances));
-    ArrayNode errors = object.putArray("errors");
-    report.errors().forEach(of -> put(errors.addObject(), of));
-    ArrayNode notGated = object.putArray("not_gated");
-    report.notGated().forEach(notGated::add);
-    ArrayNode baselines = object.putArray("baselines");
-    report.baselines().forEach(baselines::add);
+    array(object, "errors", report.errors(), GateJson::put);
+    report.notGated().forEach(object.putArray("not_gated")::add);
+    report.baselines().forEach(object.putArray("baselines")::add);
     object.put("draws", GateSentences.samplesAreResults(report) ? "results" : "runs");
     return object;
   }
@@ -98,9 +97,5 @@ public final class GateJson {
     } else {
       node.putNull(name);
     }
-  }
-
-  private static String lower(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -13,17 +13,7 @@ import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.write.HtmlWriter;
 
 /** The full report with charts, as a self-contained HTML page. */
-final class HtmlFormat implements ReportFormat {
-  private final String title;
-
-  HtmlFormat() {
-    this("");
-  }
-
-  private HtmlFormat(String title) {
-    this.title = title;
-  }
-
+record HtmlFormat(String title) implements ReportFormat {
   @Override
   public ReportFormat titled(String other) {
     return new HtmlFormat(other);

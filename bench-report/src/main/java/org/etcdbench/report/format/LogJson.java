@@ -1,12 +1,12 @@
 package org.etcdbench.report.format;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import static org.etcdbench.report.format.internal.export.JsonFields.array;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
@@ -62,12 +62,6 @@ public final class LogJson {
         "intervalSeconds", timeline == null ? null : Long.valueOf(timeline.step().toSeconds()));
     array(root, "timeline", timeline == null ? List.of() : timeline.intervals(), LogJson::interval);
     JsonText.write(root, out);
-  }
-
-  private static <T> void array(
-      ObjectNode root, String name, List<T> items, BiConsumer<ObjectNode, T> fill) {
-    ArrayNode array = root.putArray(name);
-    items.forEach(item -> fill.accept(array.addObject(), item));
   }
 
   private static void counts(ObjectNode node, ToLongFunction<LogCount> count) {

@@ -10,6 +10,9 @@ import org.etcdbench.report.format.internal.export.JUnitFormat;
 import org.etcdbench.report.format.internal.export.JmhTableFormat;
 import org.etcdbench.report.format.internal.export.PerfdashFormat;
 import org.etcdbench.report.format.jmh.JmhJson;
+import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.write.MarkdownWriter;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.Metric;
 
 /** Looks up report formats by name. */
@@ -22,10 +25,10 @@ public final class ReportFormats {
   private static final List<ReportFormat> ALL =
       Stream.concat(
               Stream.of(
-                  new SummaryFormat(),
-                  new TextFormat(),
-                  new MarkdownFormat(),
-                  new HtmlFormat(),
+                  new Export("summary", "summary.txt", ReportFormats::writeSummary),
+                  new Export("text", "report.txt", ReportFormats::writeText),
+                  new Export("md", "report.md", ReportFormats::writeMarkdown),
+                  new HtmlFormat(""),
                   new Export("jmh", "jmh.json", JmhJson::write),
                   new Export("json", "comparison.json", ComparisonJson::write),
                   new Export("csv", "results.csv", CsvFormat::write),
@@ -57,6 +60,18 @@ public final class ReportFormats {
   private static ReportFormat benchmarkAction(String name, Metric.Better better) {
     return new Export(
         name, name + ".json", (result, out) -> BenchmarkActionFormat.write(result, better, out));
+  }
+
+  private static void writeSummary(BenchResult result, Appendable out) throws IOException {
+    new TerminalWriter(TextSummary.USUAL_WIDTH, false).writeSummary(Views.of(result), out);
+  }
+
+  private static void writeText(BenchResult result, Appendable out) throws IOException {
+    TerminalWriter.PLAIN.writeFull(Views.of(result), out);
+  }
+
+  private static void writeMarkdown(BenchResult result, Appendable out) throws IOException {
+    MarkdownWriter.write(Views.of(result), out);
   }
 
   private static void writeJUnit(BenchResult result, Appendable out) throws IOException {

@@ -1,11 +1,13 @@
 package org.etcdbench.report.format;
 
+import static org.etcdbench.report.format.internal.export.JsonFields.lower;
+import static org.etcdbench.report.format.internal.export.JsonFields.objectOrNull;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.stats.Interval;
@@ -35,9 +37,7 @@ public final class StorageJson {
                 ObjectNode size = put(sizes.addObject(), answer.sizes().get(i));
                 ObjectNode targets = size.putObject("targets");
                 for (Objective objective : objectives) {
-                  targets.put(
-                      objective.slo().text(),
-                      objective.outcomes().get(i).verdict().name().toLowerCase(Locale.ROOT));
+                  targets.put(objective.slo().text(), lower(objective.outcomes().get(i).verdict()));
                 }
               }
             });
@@ -50,10 +50,7 @@ public final class StorageJson {
         .put("db_value_size", size.database().valueSizeBytes())
         .put("runs", size.runs().size());
     for (StorageFigure figure : StorageFigure.values()) {
-      size.range(figure)
-          .ifPresentOrElse(
-              range -> DisturbJson.put(node.putObject(figure.key()), range),
-              () -> node.putNull(figure.key()));
+      objectOrNull(node, figure.key(), size.range(figure), DisturbJson::put);
     }
     return node;
   }
@@ -78,11 +75,7 @@ public final class StorageJson {
           .put("pairs", change.pairs())
           .put("differs", change.differs());
     }
-    ArrayNode results = object.putArray("results");
-    comparison
-        .sides()
-        .forEach(
-            side -> results.add(DisturbJson.object(side.result()).put("variant", side.name())));
+    DisturbJson.putResults(object, comparison.sides());
     JsonText.write(object, out);
   }
 }

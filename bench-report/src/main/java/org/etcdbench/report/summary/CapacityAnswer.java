@@ -2,7 +2,6 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +22,7 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Groups;
 
 /**
  * The capacity of one test at one cluster size, from one or more searches.
@@ -71,26 +71,14 @@ public record CapacityAnswer(
 
   /** Returns an answer for each test and cluster size, in the order of the result. */
   public static List<CapacityAnswer> of(BenchResult result) {
-    List<ScenarioResult> tests =
-        result.searches().stream()
-            .map(
-                search ->
-                    new ScenarioResult(
-                        search.scenario(), List.of(), new Verdict(List.of()), null, null))
-            .toList();
+    List<ScenarioResult> tests = result.searches().stream().map(CapacityAnswer::row).toList();
     RowWords words =
         RowWords.of(tests, Set.of(ScenarioKey.MEMBERS, ScenarioKey.RATE, ScenarioKey.CONNS));
-    Map<List<String>, List<CapacityResult>> byTest = new LinkedHashMap<>();
-    for (int i = 0; i < tests.size(); i++) {
-      byTest
-          .computeIfAbsent(keys(tests.get(i)), key -> new ArrayList<>())
-          .add(result.searches().get(i));
-    }
+    Map<List<String>, List<CapacityResult>> byTest =
+        Groups.by(result.searches(), search -> keys(row(search)));
     List<CapacityAnswer> answers = new ArrayList<>();
     for (List<CapacityResult> searches : byTest.values()) {
-      ScenarioResult row =
-          new ScenarioResult(
-              searches.get(0).scenario(), List.of(), new Verdict(List.of()), null, null);
+      ScenarioResult row = row(searches.get(0));
       String details = words.details(row);
       answers.add(
           new CapacityAnswer(
@@ -102,6 +90,11 @@ public record CapacityAnswer(
                   .anyMatch(trial -> keys(trial).equals(keys(row)) && trial.throttled())));
     }
     return answers;
+  }
+
+  /** A row without runs, which is enough to name and identify the test. */
+  private static ScenarioResult row(CapacityResult search) {
+    return new ScenarioResult(search.scenario(), List.of(), new Verdict(List.of()), null, null);
   }
 
   /** The values that identify a test, excluding its rate. */
@@ -132,8 +125,7 @@ public record CapacityAnswer(
   }
 
   private static Optional<Cause> cause(BenchResult result, CapacityResult search, double perSec) {
-    List<String> test =
-        keys(new ScenarioResult(search.scenario(), List.of(), new Verdict(List.of()), null, null));
+    List<String> test = keys(row(search));
     return result.scenarios().stream()
         .filter(
             row ->

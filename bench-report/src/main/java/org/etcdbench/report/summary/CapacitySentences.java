@@ -82,9 +82,9 @@ record CapacitySentences(CapacityAnswer answer) {
         .map(
             estimate ->
                 "The request rate is enough for between "
-                    + Units.number((double) twoDigits(estimate.lowPerSec() * nodesPerRate))
+                    + Units.number(twoDigits(estimate.lowPerSec() * nodesPerRate))
                     + " and "
-                    + Units.number((double) twoDigits(estimate.highPerSec() * nodesPerRate))
+                    + Units.number(twoDigits(estimate.highPerSec() * nodesPerRate))
                     + " nodes in a rollout. ");
   }
 

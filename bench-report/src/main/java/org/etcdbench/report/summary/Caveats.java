@@ -21,6 +21,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.internal.run.DiskTimes;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
 import org.etcdbench.report.summary.internal.status.RequestErrors;
@@ -57,14 +59,7 @@ final class Caveats {
 
   private Caveats(List<BenchResult> results) {
     this.results = results;
-    results.stream()
-        .flatMap(result -> result.scenarios().stream())
-        .flatMap(
-            row ->
-                Stream.concat(
-                    row.verdict().findings().stream(),
-                    row.runs().stream().flatMap(run -> run.findings().stream())))
-        .forEach(this::add);
+    Results.rows(results).flatMap(Results::findings).forEach(this::add);
   }
 
   private void add(Finding finding) {
@@ -79,8 +74,7 @@ final class Caveats {
   /** Another TLS port adds no throughput while the leader's link is full. */
   private boolean misleads(Finding finding) {
     return finding.code() == Finding.Code.SHARED_TLS_PORT
-        && results.stream()
-            .flatMap(result -> result.scenarios().stream())
+        && Results.rows(results)
             .flatMap(row -> row.foundCause().stream())
             .anyMatch(
                 cause ->
@@ -139,8 +133,7 @@ final class Caveats {
 
   private Optional<String> replaced() {
     List<ReplacedRun> runs =
-        results.stream()
-            .flatMap(result -> result.scenarios().stream())
+        Results.rows(results)
             .flatMap(row -> row.runs().stream())
             .flatMap(run -> run.replacedRuns().stream())
             .toList();
@@ -160,10 +153,7 @@ final class Caveats {
 
   private Optional<String> withheld() {
     List<List<Slo.Figure>> byTest =
-        results.stream()
-            .flatMap(result -> result.scenarios().stream())
-            .flatMap(row -> Stream.ofNullable(row.verdict().withheld()))
-            .toList();
+        Results.rows(results).flatMap(row -> Stream.ofNullable(row.verdict().withheld())).toList();
     String figures =
         byTest.stream()
             .flatMap(List::stream)
@@ -184,8 +174,7 @@ final class Caveats {
   /** Reports outlying workers, and each worker's latency if there are few tests. */
   private List<String> workers() {
     List<ScenarioResult> rows =
-        results.stream()
-            .flatMap(result -> result.scenarios().stream())
+        Results.rows(results)
             .filter(row -> row.runs().stream().anyMatch(run -> run.byWorker().isPresent()))
             .toList();
     RowWords words = RowWords.of(rows, Set.of());
@@ -245,9 +234,7 @@ final class Caveats {
   }
 
   private Stream<Scenario> tests() {
-    return results.stream()
-        .flatMap(result -> result.scenarios().stream())
-        .map(ScenarioResult::scenario);
+    return Results.rows(results).map(ScenarioResult::scenario);
   }
 
   private String equalMachines(MemberCpus share, Comparison comparison) {
@@ -270,13 +257,8 @@ final class Caveats {
   }
 
   private String oneMachine() {
-    List<String> cpus =
-        results.stream().map(result -> result.environment().usableCpus()).distinct().toList();
-    return "All members shared "
-        + (cpus.size() == 1 && !cpus.get(0).isEmpty()
-            ? "one machine with " + cpus.get(0) + (cpus.get(0).equals("1") ? " CPU" : " CPUs")
-            : "one machine")
-        + ", so "
-        + NO_CAPACITY;
+    String cpus = Texts.common(results.stream().map(result -> result.environment().usableCpus()));
+    String size = cpus.isEmpty() ? "" : " with " + cpus + (cpus.equals("1") ? " CPU" : " CPUs");
+    return "All members shared one machine" + size + ", so " + NO_CAPACITY;
   }
 }

@@ -28,6 +28,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.disturb.JoinTimes;
 
 /**
@@ -195,16 +196,14 @@ public record DisturbAnswer(
 
   /** Only an existing cluster has a key prefix, and events are never applied to one. */
   private static boolean observed(BenchResult result) {
-    return result.scenarios().stream()
-        .flatMap(row -> row.runs().stream())
-        .anyMatch(run -> !run.keyPrefix().isEmpty());
+    return Results.runs(result).anyMatch(run -> !run.keyPrefix().isEmpty());
   }
 
   private static DisturbEffects effects(BenchResult result, DisturbResult disturbed) {
     return new DisturbEffects(
         DisturbedEvent.of(disturbed.steps()),
         observed(result),
-        has(result, Finding.Code.LOAD_PAUSED));
+        Results.verdictHas(result, Finding.Code.LOAD_PAUSED));
   }
 
   /** The plural noun for an operation's requests, such as {@code writes}. */
@@ -224,12 +223,6 @@ public record DisturbAnswer(
       return Standing.INVALID;
     }
     return effects(result, disturbed).tooNoisy() ? Standing.NOISY : Standing.RESULT;
-  }
-
-  private static boolean has(BenchResult result, Finding.Code code) {
-    return result.scenarios().stream()
-        .flatMap(row -> row.verdict().findings().stream())
-        .anyMatch(finding -> finding.code() == code);
   }
 
   private static boolean lacksAudit(BenchResult result, DisturbResult disturbed) {
@@ -281,7 +274,7 @@ public record DisturbAnswer(
         .distinct()
         .forEach(sentences::add);
     sentences.addAll(warnings(result));
-    if (has(result, Finding.Code.LEFT_BEHIND)) {
+    if (Results.verdictHas(result, Finding.Code.LEFT_BEHIND)) {
       sentences.add(
           "A member was down at the end, so benchmark keys may remain. When it is back, run preflight with --remove-leftovers.");
     }

@@ -1,11 +1,11 @@
 package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
@@ -34,8 +34,7 @@ final class DurationSentence {
             + (parts.size() > 1 ? "s)." : ").");
   }
 
-  private static String range(Collection<Double> times) {
-    TreeSet<Double> sorted = new TreeSet<>(times);
+  private static String range(SortedSet<Double> sorted) {
     String least = Units.time(sorted.first());
     String most = Units.time(sorted.last());
     return least.equals(most) ? least : least + " to " + most;

@@ -14,6 +14,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
@@ -96,7 +97,7 @@ final class Headlines {
     boolean allMembers =
         common(TestRow::target).equals("all") && figures.stream().anyMatch(this::hasOtherTargets);
     String text =
-        joined(
+        Texts.join(
             "; ",
             intervals ? "95% confidence intervals" : "",
             cpus(),
@@ -106,7 +107,7 @@ final class Headlines {
 
   private String heading() {
     String context =
-        joined(", ", allModeled() ? "estimate" : "", common(TestRow::load), valueSize());
+        Texts.join(", ", allModeled() ? "estimate" : "", common(TestRow::load), valueSize());
     return Title.compared(comparison) + (context.isEmpty() ? "" : " (" + context + ")");
   }
 
@@ -126,10 +127,6 @@ final class Headlines {
     return sizes.size() == 1 && !sizes.get(0).isEmpty() ? sizes.get(0) + "-byte values" : "";
   }
 
-  private static String joined(String separator, String... parts) {
-    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(separator));
-  }
-
   private String cpus() {
     if (allModeled()) {
       return "estimated from CPU time";
@@ -144,8 +141,7 @@ final class Headlines {
 
   /** The value of a property that all key figures' tests share; empty if they differ. */
   private String common(Function<TestRow, String> property) {
-    List<String> values = figures.stream().map(tests).map(property).distinct().toList();
-    return values.size() == 1 ? values.get(0) : "";
+    return Texts.common(figures.stream().map(tests).map(property));
   }
 
   private boolean hasOtherTargets(KeyFigure figure) {
@@ -167,7 +163,7 @@ final class Headlines {
         common(TestRow::target).equals("all")
             || (test.target().equals("all") && !scenario(figure).writes());
     String operation =
-        joined(
+        Texts.join(
             ", ",
             hasOtherTargets(figure) && !implied ? test.name() : test.operation(),
             common(TestRow::load).isEmpty() ? test.load() : "",

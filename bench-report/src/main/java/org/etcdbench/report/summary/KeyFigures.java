@@ -20,6 +20,7 @@ import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.RunPairs;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -73,9 +74,7 @@ final class KeyFigures {
   }
 
   private Stream<ScenarioResult> rows() {
-    return comparison.groups().stream()
-        .flatMap(group -> group.rows().stream())
-        .map(Comparison.Row::result);
+    return Results.rows(comparison).map(Comparison.Row::result);
   }
 
   /** Excludes the parts of a mix, except for event delivery to the last watcher. */

@@ -53,7 +53,7 @@ public record LogAnswer(
   /** Formats a duration in milliseconds, seconds or minutes. */
   public static String time(Duration time) {
     return time.toMinutes() >= 10
-        ? Units.number((double) time.toMinutes()) + " min"
+        ? Units.number(time.toMinutes()) + " min"
         : Units.time(time.toNanos() / Units.NS_PER_MS);
   }
 
@@ -79,7 +79,7 @@ public record LogAnswer(
             .filter(kind -> always.contains(kind) || logs.count(kind) > 0)
             .map(
                 kind ->
-                    Units.number((double) logs.count(kind))
+                    Units.number(logs.count(kind))
                         + " "
                         + kind.noun(logs.count(kind))
                         + (kind == LogCount.LEADER_CHANGES ? planned(logs) : ""))
@@ -94,7 +94,7 @@ public record LogAnswer(
         + ": "
         + Stream.of(Cost.values())
             .filter(cost -> requests.count(cost) > 0)
-            .map(cost -> Units.number((double) requests.count(cost)) + " " + words(cost))
+            .map(cost -> Units.number(requests.count(cost)) + " " + words(cost))
             .collect(Collectors.joining(", ", "", "."));
   }
 

@@ -1,14 +1,13 @@
 package org.etcdbench.report.summary;
 
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.etcdbench.core.result.log.SlowRequest;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.LogAnswer.Diagnosis;
 
 /** Describes the evidence and the advice for each cause found in etcd's logs. */
@@ -24,7 +23,7 @@ final class LogDiagnoses {
   }
 
   static String count(long number, String noun) {
-    return Units.number((double) number) + " " + noun + (number == 1 ? "" : "s");
+    return Units.number(number) + " " + noun + (number == 1 ? "" : "s");
   }
 
   private static String times(long number) {
@@ -140,13 +139,12 @@ final class LogDiagnoses {
   private static String describe(SlowRequest slow, boolean only) {
     LoggedRequest request = slow.request();
     String size =
-        Stream.of(
-                slow.keys() == null ? "" : count(slow.keys(), "key"),
-                slow.bytes() == null || request.type() == LoggedRequest.Type.COUNT
-                    ? ""
-                    : Units.bytes(slow.bytes()))
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining(", "));
+        Texts.join(
+            ", ",
+            slow.keys() == null ? "" : count(slow.keys(), "key"),
+            slow.bytes() == null || request.type() == LoggedRequest.Type.COUNT
+                ? ""
+                : Units.bytes(slow.bytes()));
     String verb =
         switch (request.type()) {
           case LIST, KEYS -> request.paged() ? "read a page of " : "was an unpaged list of ";

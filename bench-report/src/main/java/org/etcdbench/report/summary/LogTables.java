@@ -36,7 +36,10 @@ public final class LogTables {
                 .limit(rows)
                 .map(
                     one ->
-                        List.of(one.message(), one.error() ? "error" : "warn", number(one.count())))
+                        List.of(
+                            one.message(),
+                            one.error() ? "error" : "warn",
+                            Units.number(one.count())))
                 .toList()));
   }
 
@@ -62,7 +65,7 @@ public final class LogTables {
                     member ->
                         Stream.concat(
                                 Stream.of(member.name()),
-                                kinds.stream().map(kind -> number(member.count(kind))))
+                                kinds.stream().map(kind -> Units.number(member.count(kind))))
                             .toList())
                 .toList()));
   }
@@ -85,8 +88,8 @@ public final class LogTables {
                 group ->
                     List.of(
                         group.name(),
-                        number(group.requests()),
-                        number(group.expensive()),
+                        Units.number(group.requests()),
+                        Units.number(group.expensive()),
                         LogAnswer.time(group.time()),
                         group.bytes() == 0 ? "-" : Units.bytes(group.bytes())))
             .toList());
@@ -100,11 +103,7 @@ public final class LogTables {
         slow.member(),
         slow.at() == null ? "-" : LogAnswer.time(slow.at()),
         slow.took() == null ? "-" : LogAnswer.time(slow.took()),
-        slow.keys() == null ? "-" : number(slow.keys()),
+        slow.keys() == null ? "-" : Units.number(slow.keys()),
         slow.bytes() == null ? "-" : Units.bytes(slow.bytes()));
-  }
-
-  private static String number(long count) {
-    return Units.number((double) count);
   }
 }

@@ -15,6 +15,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.Results;
 
 /** Finds the rows of a comparison that a CPU quota or shared CPUs affected. */
 final class MachineEffects {
@@ -84,8 +85,7 @@ final class MachineEffects {
 
   /** Whether a quota that etcd-bench set determined the throughput of any row. */
   boolean limitedByOwnQuota() {
-    return comparison.groups().stream()
-        .flatMap(group -> group.rows().stream())
+    return Results.rows(comparison)
         .anyMatch(row -> hadShare(row) && Bottlenecks.byQuota(row.result()));
   }
 

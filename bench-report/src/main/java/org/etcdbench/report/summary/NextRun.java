@@ -9,6 +9,7 @@ import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
 import org.etcdbench.report.summary.internal.status.ReliableResult;
 
@@ -67,9 +68,7 @@ final class NextRun {
   /** Whether several processes sent the load, each of which needs its own command. */
   static boolean hadWorkers(BenchResult result) {
     return ResultCommand.clusterOf(result).has("--worker")
-        || result.scenarios().stream()
-            .flatMap(row -> row.runs().stream())
-            .anyMatch(run -> run.byWorker().isPresent());
+        || Results.runs(result).anyMatch(run -> run.byWorker().isPresent());
   }
 
   private static ResultCommand withEnoughRuns(ResultCommand command, BenchResult result) {

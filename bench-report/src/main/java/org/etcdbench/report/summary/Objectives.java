@@ -12,6 +12,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -43,8 +44,7 @@ final class Objectives {
     List<Outcome> outcomes = new ArrayList<>();
     for (String value : comparison.values()) {
       List<Comparison.Row> rows =
-          comparison.groups().stream()
-              .flatMap(group -> group.rows().stream())
+          Results.rows(comparison)
               .filter(row -> row.value().equals(value))
               .filter(
                   row -> slo.only().stream().allMatch(row.result().scenario().operation()::equals))

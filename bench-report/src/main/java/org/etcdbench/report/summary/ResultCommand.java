@@ -16,6 +16,7 @@ import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.status.GentleRun;
 
 /**
@@ -120,8 +121,7 @@ public final class ResultCommand {
 
   /** The client URLs of the members that received load. */
   static List<String> endpoints(BenchResult result) {
-    return result.scenarios().stream()
-        .flatMap(row -> row.runs().stream())
+    return Results.runs(result)
         .flatMap(run -> run.before().members().stream())
         .map(MemberStatus::endpoint)
         .distinct()

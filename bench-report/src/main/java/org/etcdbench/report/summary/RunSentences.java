@@ -15,6 +15,8 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.summary.internal.run.Title;
 
@@ -157,12 +159,11 @@ final class RunSentences {
   /** Describes tests that are not compared, with separate sentences for each value. */
   private String alone() {
     List<TestRow> timed = tests.stream().filter(test -> !test.times().isEmpty()).toList();
-    Map<String, List<Rate>> byValue =
+    List<Rate> all =
         tests.stream()
             .flatMap(test -> test.figures().stream().map(one -> new Rate(test, one)))
-            .collect(
-                Collectors.groupingBy(
-                    rate -> rate.figures().value(), LinkedHashMap::new, Collectors.toList()));
+            .toList();
+    Map<String, List<Rate>> byValue = Groups.by(all, rate -> rate.figures().value());
     List<String> sentences = new ArrayList<>(List.of(DurationSentence.sentence(timed)));
     byValue.forEach(
         (value, rates) -> {
@@ -170,9 +171,7 @@ final class RunSentences {
           sentences.add(handled(subject, rates));
           sentences.add(sustained(subject, rates));
         });
-    return sentences.stream()
-        .filter(sentence -> !sentence.isEmpty())
-        .collect(Collectors.joining(" "));
+    return Texts.join(" ", sentences.toArray(String[]::new));
   }
 
   private String subject(String value) {

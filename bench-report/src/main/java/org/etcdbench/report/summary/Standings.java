@@ -11,6 +11,8 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
@@ -71,12 +73,8 @@ final class Standings {
 
   /** A generator whose virtual machine is paused sends late, however light its load is. */
   private static Optional<String> steal(List<BenchResult> results) {
-    return results.stream()
-        .flatMap(result -> result.scenarios().stream())
-        .filter(
-            row ->
-                row.verdict().findings().stream()
-                    .anyMatch(finding -> finding.code() == Finding.Code.GENERATOR_LIMITED))
+    return Results.rows(results)
+        .filter(row -> Results.has(row.verdict().findings(), Finding.Code.GENERATOR_LIMITED))
         .flatMap(row -> row.runs().stream())
         .flatMap(run -> run.observations().flatMap(Observations::machineUse).stream())
         .map(MachineUse::stolenPct)
@@ -91,8 +89,7 @@ final class Standings {
 
   /** Empty unless one command repeats all of the results. */
   private static String common(List<BenchResult> results, Function<BenchResult, String> command) {
-    List<String> commands = results.stream().map(command).distinct().toList();
-    return commands.size() == 1 ? commands.get(0) : "";
+    return Texts.common(results.stream().map(command));
   }
 
   private static Standing invalidStanding(List<BenchResult> results, List<TestRow> tests) {
@@ -120,8 +117,7 @@ final class Standings {
 
   private static Standing nothingMeasured(List<BenchResult> results) {
     Optional<Finding> cause =
-        results.stream()
-            .flatMap(result -> result.scenarios().stream())
+        Results.rows(results)
             .flatMap(
                 row ->
                     Stream.concat(
@@ -174,12 +170,8 @@ final class Standings {
 
   /** Names the interrupted run, which has figures but is repeated on resume. */
   private static Optional<String> duringRun(BenchResult result) {
-    return result.scenarios().stream()
-        .flatMap(row -> row.runs().stream())
-        .filter(
-            run ->
-                run.findings().stream()
-                    .anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED))
+    return Results.runs(result)
+        .filter(run -> Results.has(run.findings(), Finding.Code.INTERRUPTED))
         .findFirst()
         .map(run -> " during run " + run.run());
   }

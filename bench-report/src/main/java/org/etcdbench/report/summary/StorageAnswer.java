@@ -10,6 +10,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.StorageRun;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.sizing.RequiredQuota;
 
 /**
@@ -196,9 +197,7 @@ public record StorageAnswer(
               ? "Each size ran once; --runs 5 shows how much the figures vary."
               : "Figures are medians of " + runs(sizes) + " runs; --full has their ranges.");
     }
-    if (result.scenarios().stream()
-        .flatMap(row -> row.verdict().findings().stream())
-        .anyMatch(finding -> finding.code() == Finding.Code.SHARED_HOST)) {
+    if (Results.verdictHas(result, Finding.Code.SHARED_HOST)) {
       caveats.add(
           "Members and the load shared one machine; for your own hardware, see docs/guides/ssh.md.");
     }

@@ -1,15 +1,14 @@
 package org.etcdbench.report.summary;
 
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.scenario.Database;
+import org.etcdbench.report.internal.Groups;
 
 /**
  * All runs on one database.
@@ -28,11 +27,7 @@ public record StorageSize(Database database, String label, List<StorageRun> runs
   }
 
   private static List<StorageSize> of(List<StorageRun> runs) {
-    Map<Database, List<StorageRun>> byDatabase =
-        runs.stream()
-            .collect(
-                Collectors.groupingBy(
-                    StorageRun::database, LinkedHashMap::new, Collectors.toList()));
+    Map<Database, List<StorageRun>> byDatabase = Groups.by(runs, StorageRun::database);
     return byDatabase.entrySet().stream()
         .map(
             one ->

@@ -2,7 +2,6 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -56,22 +56,14 @@ final class Summarizer {
     this.slos = List.copyOf(slos);
     this.differences = Differences.of(comparison);
     List<ScenarioResult> rows = rows().toList();
-    this.words = RowWords.of(rows, comparedKeys());
+    this.words = RowWords.of(rows, comparison.key().ofScenario().map(Set::of).orElse(Set.of()));
     this.effects = new MachineEffects(results, comparison);
     this.keyFigures = new KeyFigures(results, comparison);
     this.latency = keyFigures.latency();
   }
 
   private Stream<ScenarioResult> rows() {
-    return comparison.groups().stream()
-        .flatMap(group -> group.rows().stream())
-        .map(Comparison.Row::result);
-  }
-
-  private Set<ScenarioKey> comparedKeys() {
-    Set<ScenarioKey> keys = EnumSet.noneOf(ScenarioKey.class);
-    comparison.key().ofScenario().ifPresent(keys::add);
-    return keys;
+    return Results.rows(comparison).map(Comparison.Row::result);
   }
 
   Summary summary() {
@@ -92,16 +84,13 @@ final class Summarizer {
     String tolerance = effects.comparesSizes() ? FaultTolerance.change(comparison.values()) : "";
     Explanation explanation = Explanation.of(comparison);
     String sufficient =
-        results.size() > 1
-            ? ""
-            : KubernetesAnswer.of(
-                comparison.groups().stream().flatMap(group -> group.rows().stream()).toList());
+        results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
     Headline headline =
         headlines.headline(List.of(sufficient, uncompared(headlineTests), tolerance));
     RunSentences answer =
         new RunSentences(
             comparison.key(),
-            members(),
+            Title.members(comparison),
             latency,
             headlineTests,
             throughputs(figures, testOf),
@@ -171,13 +160,6 @@ final class Summarizer {
         .collect(
             Collectors.toMap(
                 one -> one, one -> test.apply(one).of(one.source().row().value()).orElseThrow()));
-  }
-
-  /** The cluster size, such as {@code 3 members}; empty unless all tests share it. */
-  private String members() {
-    List<String> sizes =
-        rows().flatMap(row -> row.key(ScenarioKey.MEMBERS).stream()).distinct().toList();
-    return sizes.size() == 1 ? Units.count(Long.parseLong(sizes.get(0)), "member") : "";
   }
 
   private TestRow test(Comparison.Group group) {
@@ -373,11 +355,7 @@ final class Summarizer {
   private int notes() {
     return (int)
         rows()
-            .flatMap(
-                row ->
-                    Stream.concat(
-                        row.verdict().findings().stream(),
-                        row.runs().stream().flatMap(run -> run.findings().stream())))
+            .flatMap(Results::findings)
             .filter(finding -> !finding.invalidates())
             .map(Finding::code)
             .distinct()

@@ -5,10 +5,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.digits.ComparedFigures;
+import org.etcdbench.report.internal.Texts;
 
 /**
  * The measurements of one test, for each value of the compared key.
@@ -81,9 +80,7 @@ public record TestRow(
 
   /** The full name, such as {@code Writes to the leader, 100 clients}. */
   public String label() {
-    return Stream.of(name, load, details)
-        .filter(part -> !part.isEmpty())
-        .collect(Collectors.joining(", "));
+    return Texts.join(", ", name, load, details);
   }
 
   /** The figures for this value of the compared key. */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
@@ -188,20 +190,15 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
 
   /** The size of the change in each metric, such as {@code requests/s -20 to -21%}. */
   private static String by(List<Part> parts) {
-    Map<String, List<Double>> byMetric = new LinkedHashMap<>();
-    for (Part part : parts) {
-      byMetric
-          .computeIfAbsent(name(part.series().metric()), n -> new ArrayList<>())
-          .add(part.changePct());
-    }
-    return byMetric.entrySet().stream()
+    return Groups.by(parts, part -> name(part.series().metric())).entrySet().stream()
         .map(metric -> metric.getKey() + " " + range(metric.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  private static String range(List<Double> changesPct) {
+  private static String range(List<Part> parts) {
     List<String> texts =
-        changesPct.stream()
+        parts.stream()
+            .map(Part::changePct)
             .sorted(Comparator.comparing(Math::abs))
             .map(pct -> Units.signedPercent(pct, 0))
             .toList();
@@ -234,19 +231,9 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   private static List<TrendRow> rows(Trend trend) {
-    Map<TestBed, Map<String, List<TrendSeries>>> beds = new LinkedHashMap<>();
-    trend.series().stream()
-        .filter(TrendSeries::current)
-        .forEach(
-            series ->
-                beds.computeIfAbsent(series.bed(), bed -> new LinkedHashMap<>())
-                    .computeIfAbsent(series.row(), row -> new ArrayList<>())
-                    .add(series));
-    return beds.entrySet().stream()
-        .flatMap(
-            bed ->
-                rows(
-                    bed.getKey(), List.copyOf(bed.getValue().values()), quota(trend, bed.getKey())))
+    List<TrendSeries> current = trend.series().stream().filter(TrendSeries::current).toList();
+    return Groups.by(current, TrendSeries::bed).entrySet().stream()
+        .flatMap(bed -> rows(bed.getKey(), bed.getValue(), quota(trend, bed.getKey())))
         .toList();
   }
 
@@ -263,14 +250,15 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   private static Stream<TrendRow> rows(
-      TestBed bed, List<List<TrendSeries>> tests, Optional<MemberCpus> quota) {
+      TestBed bed, List<TrendSeries> current, Optional<MemberCpus> quota) {
+    Collection<List<TrendSeries>> tests = Groups.by(current, TrendSeries::row).values();
     List<ScenarioResult> all = tests.stream().map(test -> unmeasured(test.get(0))).toList();
     boolean sizes = all.stream().map(row -> row.scenario().members()).distinct().count() > 1;
     Set<ScenarioKey> elsewhere = EnumSet.noneOf(ScenarioKey.class);
     if (sizes) {
       elsewhere.add(ScenarioKey.MEMBERS);
     }
-    if (tests.stream().flatMap(List::stream).anyMatch(series -> isCapacity(series.metric()))) {
+    if (current.stream().anyMatch(series -> isCapacity(series.metric()))) {
       elsewhere.addAll(Set.of(ScenarioKey.RATE, ScenarioKey.ARRIVAL, ScenarioKey.CONNS));
     }
     RowWords words = RowWords.of(all, elsewhere);

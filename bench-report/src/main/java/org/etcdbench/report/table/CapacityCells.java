@@ -9,6 +9,7 @@ import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.CapacityAnswer;
 
 /** The text of a capacity search's tables, shared by all formats. */
@@ -44,10 +45,8 @@ public final class CapacityCells {
   }
 
   private static boolean shared(BenchResult result) {
-    return result.scenarios().stream()
-        .flatMap(row -> row.runs().stream())
-        .flatMap(run -> run.findings().stream())
-        .anyMatch(finding -> finding.code() == Finding.Code.SHARED_HOST);
+    return Results.runs(result)
+        .anyMatch(run -> Results.has(run.findings(), Finding.Code.SHARED_HOST));
   }
 
   private static String machine(BenchResult result) {

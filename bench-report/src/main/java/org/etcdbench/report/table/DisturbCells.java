@@ -119,9 +119,9 @@ public final class DisturbCells {
   private static String failed(RequestImpact impact) {
     String down =
         impact.failedWhereDown().entrySet().stream()
-            .map(member -> Units.number((double) member.getValue()) + " on " + member.getKey())
+            .map(member -> Units.number(member.getValue()) + " on " + member.getKey())
             .collect(Collectors.joining(", "));
-    return Units.number((double) impact.failed()) + (down.isEmpty() ? "" : " (" + down + ")");
+    return Units.number(impact.failed()) + (down.isEmpty() ? "" : " (" + down + ")");
   }
 
   private static String time(Optional<Double> ms) {

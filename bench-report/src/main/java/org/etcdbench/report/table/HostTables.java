@@ -23,6 +23,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.internal.Results;
 
 /** The tables about the hosts of members that were started over SSH. */
 public final class HostTables {
@@ -95,8 +96,7 @@ public final class HostTables {
         "The hosts of m1, m2, and so on.",
         List.of("run", "members", "hosts"),
         3,
-        result.scenarios().stream()
-            .flatMap(row -> row.runs().stream())
+        Results.runs(result)
             .filter(run -> !run.placement().isEmpty())
             .sorted(
                 Comparator.comparingInt(RunResult::run)

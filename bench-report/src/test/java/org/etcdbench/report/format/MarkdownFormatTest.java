@@ -45,7 +45,7 @@ class MarkdownFormatTest {
 
   private static String write(BenchResult result) throws IOException {
     StringBuilder text = new StringBuilder();
-    new MarkdownFormat().write(result, text);
+    ReportFormats.byName("md").write(result, text);
     return text.toString();
   }
 }

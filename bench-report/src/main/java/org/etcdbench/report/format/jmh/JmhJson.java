@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -73,15 +74,13 @@ public final class JmhJson {
     object.put("threads", benchmark.threads());
     object.put("forks", benchmark.primary().rawData().size());
     object.put("jvm", JVM);
-    ArrayNode args = object.putArray("jvmArgs");
-    benchmark.jvm().args().forEach(args::add);
+    benchmark.jvm().args().forEach(object.putArray("jvmArgs")::add);
     object.put("jdkVersion", benchmark.jvm().jdkVersion());
     object.put("vmName", benchmark.jvm().vmName());
     object.put("vmVersion", benchmark.jvm().vmVersion());
     putIterations(object, "warmup", benchmark.warmup());
     putIterations(object, "measurement", benchmark.measurement());
-    ObjectNode params = object.putObject("params");
-    benchmark.params().forEach(params::put);
+    benchmark.params().forEach(object.putObject("params")::put);
     object.set("primaryMetric", metric(benchmark.primary()));
     ObjectNode secondary = object.putObject("secondaryMetrics");
     benchmark.secondary().forEach((name, score) -> secondary.set(name, metric(score)));
@@ -97,42 +96,28 @@ public final class JmhJson {
   private static ObjectNode metric(JmhScore score) {
     Sample pooled = score.pooled();
     ObjectNode metric = NODES.objectNode();
-    set(metric, "score", pooled.mean());
-    set(metric, "scoreError", pooled.jmhError());
+    metric.set("score", number(pooled.mean()));
+    metric.set("scoreError", number(pooled.jmhError()));
     ArrayNode confidence = metric.putArray("scoreConfidence");
-    add(confidence, pooled.mean() - pooled.jmhError());
-    add(confidence, pooled.mean() + pooled.jmhError());
+    confidence.add(number(pooled.mean() - pooled.jmhError()));
+    confidence.add(number(pooled.mean() + pooled.jmhError()));
     ObjectNode percentiles = metric.putObject("scorePercentiles");
-    RANKS.forEach(rank -> set(percentiles, rank, pooled.percentile(Double.parseDouble(rank))));
+    RANKS.forEach(
+        rank -> percentiles.set(rank, number(pooled.percentile(Double.parseDouble(rank)))));
     metric.put("scoreUnit", score.unit());
     ArrayNode rawData = metric.putArray("rawData");
     for (List<Double> fork : score.rawData()) {
       ArrayNode iterations = rawData.addArray();
-      fork.forEach(value -> add(iterations, value));
+      fork.forEach(value -> iterations.add(number(value)));
     }
     return metric;
   }
 
-  private static void set(ObjectNode object, String name, double value) {
+  /** JMH writes non-finite numbers as strings. */
+  private static JsonNode number(double value) {
     if (Double.isFinite(value)) {
-      object.put(name, value);
-    } else {
-      object.put(name, notFinite(value));
+      return NODES.numberNode(value);
     }
-  }
-
-  private static void add(ArrayNode array, double value) {
-    if (Double.isFinite(value)) {
-      array.add(value);
-    } else {
-      array.add(notFinite(value));
-    }
-  }
-
-  private static String notFinite(double value) {
-    if (Double.isNaN(value)) {
-      return "NaN";
-    }
-    return value > 0 ? "+INF" : "-INF";
+    return NODES.textNode(Double.isNaN(value) ? "NaN" : value > 0 ? "+INF" : "-INF");
   }
 }

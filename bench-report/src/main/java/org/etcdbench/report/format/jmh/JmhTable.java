@@ -1,10 +1,10 @@
 package org.etcdbench.report.format.jmh;
 
 import com.google.common.base.Joiner;
+import com.google.common.base.Strings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -161,10 +161,10 @@ public final class JmhTable {
   }
 
   private static String left(String text, int width) {
-    return String.format(Locale.ROOT, "%-" + width + "s", text);
+    return Strings.padEnd(text, width, ' ');
   }
 
   private static String right(String text, int width) {
-    return String.format(Locale.ROOT, "%" + width + "s", text);
+    return Strings.padStart(text, width, ' ');
   }
 }

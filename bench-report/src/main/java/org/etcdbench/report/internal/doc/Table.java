@@ -1,9 +1,11 @@
 package org.etcdbench.report.internal.doc;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.table.PlainTable;
 
 /** A table whose rows may be grouped. The caption and the note may be empty. */
@@ -94,6 +96,12 @@ public record Table(String caption, String note, List<Head> heads, List<Body> bo
 
   public static List<Block> all(List<PlainTable> tables) {
     return tables.stream().<Block>map(Table::of).toList();
+  }
+
+  /** Groups rows by label, in order of first appearance. */
+  public static <T> List<Body> bodies(
+      List<T> rows, Function<T, String> label, Function<T, Line> line) {
+    return Groups.map(rows, label, (name, own) -> new Body(name, own.stream().map(line).toList()));
   }
 
   /** A table without groups. */

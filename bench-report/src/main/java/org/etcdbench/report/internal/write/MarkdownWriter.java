@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
@@ -34,7 +34,7 @@ public final class MarkdownWriter {
               ? headed("### ", section.title(), section.blocks())
               : folded(section.title(), section.blocks()));
     }
-    out.append(join(parts.stream()));
+    out.append(join(parts));
   }
 
   private static String blocks(List<Block> blocks) throws IOException {
@@ -42,7 +42,7 @@ public final class MarkdownWriter {
     for (Block block : blocks) {
       parts.add(block(block));
     }
-    return join(parts.stream());
+    return join(parts);
   }
 
   private static String block(Block block) throws IOException {
@@ -60,7 +60,7 @@ public final class MarkdownWriter {
       return list(
           list.facts(), fact -> labelled(fact.name() + ":", fact.value() + " " + fact.command()));
     } else if (block instanceof Block.Verbatim verbatim) {
-      return join(Stream.of(line(verbatim.label()), code(verbatim.text())));
+      return join(List.of(line(verbatim.label()), code(verbatim.text())));
     } else if (block instanceof Block.Group group) {
       return headed("#### ", group.title(), group.blocks());
     } else if (block instanceof Block.Folded group) {
@@ -73,7 +73,7 @@ public final class MarkdownWriter {
 
   private static String answer(Block.Answer answer) {
     return join(
-        Stream.of(
+        List.of(
             labelled(answer.word() + ".", answer.text()),
             list(answer.figures(), figure -> labelled(figure.label() + ":", figure.text())),
             line(String.join(" ", answer.remarks()) + " " + answer.reason()),
@@ -97,7 +97,7 @@ public final class MarkdownWriter {
     }
     StringBuilder text = new StringBuilder();
     grid.write(text);
-    return join(Stream.of(labelled(table.caption(), ""), text.toString(), line(table.legend())));
+    return join(List.of(labelled(table.caption(), ""), text.toString(), line(table.legend())));
   }
 
   private static MarkdownTable.Column column(Table.Head head) {
@@ -133,7 +133,7 @@ public final class MarkdownWriter {
     return text.isEmpty() ? "" : Markdown.preformatted(text.stripTrailing() + "\n");
   }
 
-  private static String join(Stream<String> parts) {
-    return parts.filter(part -> !part.isEmpty()).collect(Collectors.joining("\n"));
+  private static String join(List<String> parts) {
+    return Texts.join("\n", parts.toArray(String[]::new));
   }
 }

@@ -34,7 +34,7 @@ public final class JUnitFormat {
   public static void write(BenchResult result, Appendable out) throws IOException {
 
     String profile = result.profile().name();
-    String className = "etcd-bench." + NOT_IN_CLASSES.matcher(profile).replaceAll("_");
+    String className = className("etcd-bench.", profile);
     RowLabels shortLabels = RowLabels.of(result.scenarios(), Set.of());
     List<JUnitXml.Case> cases = new ArrayList<>();
     cases.add(completeness(result, className));
@@ -52,6 +52,11 @@ public final class JUnitFormat {
     Duration time = Duration.between(result.startedAt(), result.endedAt());
     new JUnitXml("etcd-bench " + profile, result.startedAt(), time, properties(result), cases)
         .write(out);
+  }
+
+  /** The class name of a profile's test cases, with unsafe characters replaced. */
+  public static String className(String prefix, String profile) {
+    return prefix + NOT_IN_CLASSES.matcher(profile).replaceAll("_");
   }
 
   private static Map<String, String> properties(BenchResult result) {

@@ -1,10 +1,12 @@
 package org.etcdbench.report.format.internal.export;
 
+import static org.etcdbench.report.format.internal.export.JsonFields.finite;
+import static org.etcdbench.report.format.internal.export.JsonFields.lower;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -87,7 +89,8 @@ public final class JsonFormat {
   }
 
   private static void putFigures(ObjectNode row, ScenarioResult result) {
-    RowFigures.of(result).forEach((name, count) -> row.put(name, count), (n, v) -> put(row, n, v));
+    RowFigures.of(result)
+        .forEach((name, count) -> row.put(name, count), (n, v) -> row.put(n, finite(v)));
   }
 
   private static void putVerdict(ObjectNode row, ScenarioResult result) {
@@ -139,26 +142,14 @@ public final class JsonFormat {
     node.put("design", lower(estimate.get().design()));
     node.put("base_runs", estimate.get().baseSize());
     node.put("runs", estimate.get().size());
-    put(node, "ratio", estimate.get().ratio());
+    node.put("ratio", finite(estimate.get().ratio()));
     Optional<Interval> interval = estimate.get().interval95();
-    put(node, "low", interval.map(Interval::low).orElse(Double.NaN));
-    put(node, "high", interval.map(Interval::high).orElse(Double.NaN));
-    put(node, "p", estimate.get().p());
-    put(node, "adjusted_p", difference.adjustedP());
+    node.put("low", finite(interval.map(Interval::low).orElse(Double.NaN)));
+    node.put("high", finite(interval.map(Interval::high).orElse(Double.NaN)));
+    node.put("p", finite(estimate.get().p()));
+    node.put("adjusted_p", finite(difference.adjustedP()));
     node.put("unconfirmed", difference.unconfirmed());
-    put(node, "superiority", estimate.get().superiority());
+    node.put("superiority", finite(estimate.get().superiority()));
     node.put("effect", EffectSize.words(estimate.get().superiority()));
-  }
-
-  private static void put(ObjectNode object, String name, double value) {
-    if (Double.isFinite(value)) {
-      object.put(name, value);
-    } else {
-      object.putNull(name);
-    }
-  }
-
-  private static String lower(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

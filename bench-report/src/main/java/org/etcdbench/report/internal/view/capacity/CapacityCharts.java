@@ -1,10 +1,8 @@
 package org.etcdbench.report.internal.view.capacity;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
@@ -12,6 +10,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.chart.RateChart;
 import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.BarTable;
 import org.etcdbench.report.internal.doc.BarTable.Entry;
 import org.etcdbench.report.internal.doc.BarTable.Line;
@@ -34,11 +33,7 @@ final class CapacityCharts {
             .max()
             .orElse(1);
     List<Integer> sizes = answers.stream().map(CapacityAnswer::members).distinct().toList();
-    Map<String, List<CapacityAnswer>> byTest =
-        answers.stream()
-            .collect(
-                Collectors.groupingBy(
-                    CapacityAnswer::test, LinkedHashMap::new, Collectors.toList()));
+    Map<String, List<CapacityAnswer>> byTest = Groups.by(answers, CapacityAnswer::test);
     List<Entry> tests = new ArrayList<>();
     byTest.forEach(
         (test, ofTest) ->

@@ -3,15 +3,13 @@ package org.etcdbench.report.internal.view.disturb;
 import static org.etcdbench.core.internal.Units.BYTES_PER_MIB;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.report.chart.SizeChart;
 import org.etcdbench.report.chart.Unit;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Figure;
@@ -79,21 +77,8 @@ public final class StorageView {
   }
 
   private static Section bySize(StorageAnswer answer) {
-    // a line may only join databases that differ in nothing but their size
-    Collection<List<StorageSize>> families =
-        answer.sizes().stream()
-            .collect(
-                Collectors.groupingBy(
-                    size ->
-                        List.of(
-                            size.database().history(),
-                            size.database().freePct(),
-                            size.database().valueSizeBytes()),
-                    LinkedHashMap::new,
-                    Collectors.toList()))
-            .values();
     List<Block> blocks = new ArrayList<>();
-    for (List<StorageSize> family : families) {
+    for (List<StorageSize> family : Groups.by(answer.sizes(), StorageView::family).values()) {
       Database database = family.get(0).database();
       blocks.add(
           new Block.Prose(
@@ -108,6 +93,12 @@ public final class StorageView {
     }
     StorageTables.all(answer).forEach(table -> blocks.add(Table.of(table)));
     return new Section("storage", "By database size", "", true, blocks);
+  }
+
+  /** A line may only join databases that differ in nothing but their size. */
+  private static List<Number> family(StorageSize size) {
+    Database database = size.database();
+    return List.of(database.history(), database.freePct(), database.valueSizeBytes());
   }
 
   private static List<Figure> figures(List<StorageSize> sizes, String id) {

@@ -194,9 +194,7 @@ final class LogTimelineSection {
     Stream.of(interval.longestExpensive(), interval.longestOther(), interval.longestSync())
         .forEach(time -> cells.add(time.isZero() ? "" : LogAnswer.time(time)));
     kinds.forEach(
-        kind ->
-            cells.add(
-                interval.count(kind) == 0 ? "" : Units.number((double) interval.count(kind))));
+        kind -> cells.add(interval.count(kind) == 0 ? "" : Units.number(interval.count(kind))));
     return cells;
   }
 }

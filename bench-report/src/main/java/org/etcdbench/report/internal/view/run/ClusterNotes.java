@@ -12,6 +12,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.internal.Results;
 
 /** Reports diverging database sizes, lagging members and large amounts of reclaimable space. */
 final class ClusterNotes {
@@ -84,7 +85,7 @@ final class ClusterNotes {
    * at slightly different moments, while other clients may be writing.
    */
   private static boolean lags(RunResult run) {
-    return run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.MEMBER_LAGS);
+    return Results.has(run.findings(), Finding.Code.MEMBER_LAGS);
   }
 
   private static void lag(MemberChange member, List<String> remarks) {

@@ -1,14 +1,13 @@
 package org.etcdbench.report.internal.view.run;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.ResultNames;
 import org.etcdbench.report.compare.SizeSentence;
 import org.etcdbench.report.compare.SizeSentences;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
@@ -29,15 +28,7 @@ public final class ComparisonView {
                 .flatMap(
                     result -> FindingNotes.partial(result, several ? result.id() : "").stream())
                 .toList()));
-    SizeSentences.of(shown).stream()
-        .collect(
-            Collectors.groupingBy(
-                SizeSentence::step,
-                LinkedHashMap::new,
-                Collectors.mapping(SizeSentence::item, Collectors.toList())))
-        .forEach(
-            (step, items) ->
-                opening.add(new Block.Group(step + ":", List.of(new Block.Items(items)))));
+    opening.addAll(Groups.map(SizeSentences.of(shown), SizeSentence::step, ComparisonView::step));
     if (shown.groups().isEmpty()) {
       opening.add(new Block.Prose("There is nothing to compare."));
     }
@@ -45,6 +36,11 @@ public final class ComparisonView {
       opening.add(unmatched(comparison));
     }
     return Document.of("", opening).plus(() -> sections(shown, results));
+  }
+
+  private static Block step(String title, List<SizeSentence> sentences) {
+    List<String> items = sentences.stream().map(SizeSentence::item).toList();
+    return new Block.Group(title + ":", List.of(new Block.Items(items)));
   }
 
   private static Block unmatched(Comparison comparison) {

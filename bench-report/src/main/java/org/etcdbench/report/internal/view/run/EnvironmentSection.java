@@ -51,7 +51,7 @@ final class EnvironmentSection {
   }
 
   private static Block command(BenchResult result) {
-    ReproduceCommand reproduce = ReproduceCommand.of(result);
+    ReproduceCommand reproduce = new ReproduceCommand(result);
     List<Block> blocks = new ArrayList<>();
     blocks.add(new Block.Verbatim("Command", reproduce.command()));
     reproduce.remarks().forEach(remark -> blocks.add(new Block.Prose(remark)));

@@ -18,6 +18,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Tone;
 
@@ -65,11 +66,8 @@ public final class FindingNotes {
         rowsByFinding.keySet().stream()
             .sorted(Comparator.comparing((Finding finding) -> !finding.invalidates()))
             .toList();
-    Map<Object, List<Finding>> merged = new LinkedHashMap<>();
-    for (Finding finding : all) {
-      Object key = RECURRING.contains(finding.code()) ? finding.code() : finding;
-      merged.computeIfAbsent(key, absent -> new ArrayList<>()).add(finding);
-    }
+    Map<Object, List<Finding>> merged =
+        Groups.by(all, finding -> RECURRING.contains(finding.code()) ? finding.code() : finding);
     Block notes = list(merged.values().stream().map(this::note).toList());
     if (merged.size() == all.size()) {
       return List.of(notes);

@@ -25,22 +25,17 @@ final class GeneratorNotes {
 
   private static final double PERCENT = 100;
 
-  private final List<ScenarioResult> rows;
-
-  private GeneratorNotes(List<ScenarioResult> rows) {
-    this.rows = rows;
-  }
+  private GeneratorNotes() {}
 
   /** Empty if the generator was not observed. */
   static List<String> sentences(List<ScenarioResult> rows) {
-    GeneratorNotes text = new GeneratorNotes(rows);
     List<String> sentences = new ArrayList<>();
-    text.pauses(sentences);
-    text.counts(sentences);
+    pauses(rows, sentences);
+    counts(rows, sentences);
     return sentences;
   }
 
-  private void pauses(List<String> sentences) {
+  private static void pauses(List<ScenarioResult> rows, List<String> sentences) {
     List<GeneratorPauses> all =
         rows.stream()
             .flatMap(row -> row.measuredRuns().stream())
@@ -71,7 +66,7 @@ final class GeneratorNotes {
     return Units.fixed(ns / Units.NS_PER_MS, 1) + " ms";
   }
 
-  private void counts(List<String> sentences) {
+  private static void counts(List<ScenarioResult> rows, List<String> sentences) {
     RowLabels labels = RowLabels.of(rows, Set.of());
     List<Double> agreeing = new ArrayList<>();
     for (ScenarioResult row : rows) {

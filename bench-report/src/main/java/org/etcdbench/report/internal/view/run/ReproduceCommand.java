@@ -13,18 +13,8 @@ import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.summary.ResultCommand;
 
 /** How to reproduce a result: the command, and remarks on what the result does not record. */
-final class ReproduceCommand {
+record ReproduceCommand(BenchResult result) {
   private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
-
-  private final BenchResult result;
-
-  private ReproduceCommand(BenchResult result) {
-    this.result = result;
-  }
-
-  static ReproduceCommand of(BenchResult result) {
-    return new ReproduceCommand(result);
-  }
 
   /** The command, for a shell. */
   String command() {

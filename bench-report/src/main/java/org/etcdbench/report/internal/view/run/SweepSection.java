@@ -15,13 +15,7 @@ import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.table.Pair;
 
 /** Draws ratios over two keys that a result sweeps. */
-final class SweepSection {
-  private final Sweep sweep;
-
-  private SweepSection(Sweep sweep) {
-    this.sweep = sweep;
-  }
-
+record SweepSection(Sweep sweep) {
   static Optional<Section> of(ReportContext context) {
     return Sweep.of(context).map(sweep -> new SweepSection(sweep).section());
   }

@@ -91,15 +91,10 @@ final class TimeEvents {
   }
 
   /**
-   * Finds a scenario's events.
+   * Finds a scenario's events, including the steps of a disturbance.
    *
    * @param maxPerKind the marker limit for each kind, so that the curves stay visible
    */
-  static Found of(ScenarioResult row, Timeline timeline, int maxPerKind) {
-    return of(row, timeline, maxPerKind, List.of());
-  }
-
-  /** Finds a scenario's events, including the steps of a disturbance. */
   static Found of(ScenarioResult row, Timeline timeline, int maxPerKind, List<DisturbStep> steps) {
     return new TimeEvents(row, timeline, maxPerKind).found(steps);
   }

@@ -18,19 +18,13 @@ import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.TimeChart;
 
 /** Places a scenario's runs on one time axis, omitting the time between them. */
-final class Timeline {
+record Timeline(List<Part> parts) {
 
   /** A shorter slice is only the remainder at the end of a measurement window. */
   private static final Duration MIN_SLICE = Duration.ofMillis(500);
 
   /** The gap between two runs on the axis, in seconds. */
   private static final double GAP = 1;
-
-  private final List<Part> parts;
-
-  private Timeline(List<Part> parts) {
-    this.parts = parts;
-  }
 
   /**
    * The observations of one run.
@@ -113,10 +107,6 @@ final class Timeline {
       }
     }
     return whole;
-  }
-
-  List<Part> parts() {
-    return parts;
   }
 
   boolean isEmpty() {

@@ -2,15 +2,14 @@ package org.etcdbench.report.internal.view.summary;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.BarTable;
 import org.etcdbench.report.internal.doc.BarTable.Line;
 import org.etcdbench.report.internal.doc.Block;
@@ -66,7 +65,7 @@ record SummaryBars(Summary summary) {
   private BarTable ofMix(List<TestRow> tests) {
     TestRow whole = tests.get(0);
     String title =
-        SummaryLabels.join(whole.name(), SummaryLabels.load(summary, whole), whole.details());
+        Texts.join(", ", whole.name(), SummaryLabels.load(summary, whole), whole.details());
     return chart(
         new Group(withQuota(title, whole), tests),
         test -> test.part() ? test.operation() : "All requests");
@@ -77,11 +76,7 @@ record SummaryBars(Summary summary) {
     boolean byLoad = distinct(tests, TestRow::load) <= distinct(tests, TestRow::name);
     Function<TestRow, String> title = test -> withQuota(byLoad ? test.load() : test.name(), test);
     Function<TestRow, String> name = byLoad ? TestRow::name : TestRow::load;
-    Map<String, List<TestRow>> groups =
-        tests.stream()
-            .collect(Collectors.groupingBy(title, LinkedHashMap::new, Collectors.toList()));
-    return groups.entrySet().stream()
-        .map(group -> new Group(group.getKey(), group.getValue()))
+    return Groups.map(tests, title, Group::new).stream()
         .sorted(
             Comparator.comparing((Group group) -> group.tests().get(0).quota().isEmpty())
                 .thenComparingDouble(Group::order))
@@ -92,7 +87,7 @@ record SummaryBars(Summary summary) {
   private String withQuota(String title, TestRow test) {
     boolean onlyOthersHaveOne =
         test.quota().isEmpty() && distinct(summary.tests(), TestRow::quota) > 1;
-    return SummaryLabels.join(title, onlyOthersHaveOne ? "no CPU quota" : test.quota());
+    return Texts.join(", ", title, onlyOthersHaveOne ? "no CPU quota" : test.quota());
   }
 
   private static long distinct(List<TestRow> tests, Function<TestRow, String> of) {
@@ -127,7 +122,7 @@ record SummaryBars(Summary summary) {
     List<BarTable.Entry> tests = new ArrayList<>();
     for (TestRow test : group.tests()) {
       boolean mixed = group.tests().stream().anyMatch(TestRow::part);
-      String label = SummaryLabels.join(name.apply(test), mixed ? "" : test.details());
+      String label = Texts.join(", ", name.apply(test), mixed ? "" : test.details());
       if (mixed && !test.part() && !summary.compares()) {
         test.figures().stream()
             .flatMap(one -> one.phases().stream())

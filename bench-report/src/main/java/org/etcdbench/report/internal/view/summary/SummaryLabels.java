@@ -2,7 +2,6 @@ package org.etcdbench.report.internal.view.summary;
 
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Tone;
@@ -17,11 +16,6 @@ final class SummaryLabels {
   private static final int MAX_HEADING_WIDTH = 8;
 
   private SummaryLabels() {}
-
-  /** Joins the non-empty parts with commas. */
-  static String join(String... parts) {
-    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
-  }
 
   static String key(Summary summary) {
     return summary.key().label().replace('_', ' ');

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Cell;
@@ -117,7 +118,8 @@ final class SummaryTable {
 
   private static String name(Row row) {
     return (row.test().part() ? "- " : "")
-        + SummaryLabels.join(
+        + Texts.join(
+            ", ",
             row.test().operation(),
             row.test().details(),
             row.phase() ? "phase " + row.figures().value() : "");
@@ -222,7 +224,7 @@ final class SummaryTable {
             ? "without a CPU quota"
             : "with a quota of " + test.quota() + " (latency includes its pauses)";
     String label =
-        SummaryLabels.join(groupsByLoad() ? test.load() : "", groupsByQuota() ? quota : "");
+        Texts.join(", ", groupsByLoad() ? test.load() : "", groupsByQuota() ? quota : "");
     return label.isEmpty() ? "" : RowWords.capitalized(label) + ":";
   }
 

@@ -1,12 +1,11 @@
 package org.etcdbench.report.internal.view.summary;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
@@ -29,26 +28,18 @@ final class VariantTable {
     }
     heads.add(Head.figures("change").under(changedMetric(summary)));
     heads.add(Head.figures("95% interval").under(changedMetric(summary)));
-    Map<String, List<Table.Line>> groups = new LinkedHashMap<>();
-    for (TestRow test : summary.tests()) {
-      groups
-          .computeIfAbsent(
-              SummaryLabels.join(test.operation(), test.details()), label -> new ArrayList<>())
-          .add(line(summary, test));
-    }
+    List<Table.Body> bodies =
+        Table.bodies(
+            summary.tests(),
+            test -> Texts.join(", ", test.operation(), test.details()),
+            test -> line(summary, test));
     String note =
         Stream.concat(
                 Stream.of(SummaryLabels.legend(summary), SummaryLabels.changeLegend(summary)),
                 summary.marks().stream().map(Mark::footnote))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(" "));
-    return new Table(
-        "",
-        note,
-        heads,
-        groups.entrySet().stream()
-            .map(group -> new Table.Body(group.getKey(), group.getValue()))
-            .toList());
+    return new Table("", note, heads, bodies);
   }
 
   private static String changedMetric(Summary summary) {
@@ -59,7 +50,7 @@ final class VariantTable {
   }
 
   private static Table.Line line(Summary summary, TestRow test) {
-    String name = SummaryLabels.join(test.target(), SummaryLabels.load(summary, test));
+    String name = Texts.join(", ", test.target(), SummaryLabels.load(summary, test));
     List<Cell> cells = new ArrayList<>();
     cells.add(Cell.of("  " + (name + " " + Mark.symbols(test.marks())).strip()));
     summary

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
@@ -69,7 +70,7 @@ final class TrendChanges {
     String events =
         lines.stream().flatMap(TrendChanges::events).distinct().collect(Collectors.joining(" "));
     List<Table.Body> tests =
-        Groups.bodies(lines, line -> answer.nameOf(line.series()), TrendChanges::change);
+        Table.bodies(lines, line -> answer.nameOf(line.series()), TrendChanges::change);
     return new Table(result, events, HEADS, tests);
   }
 
@@ -107,7 +108,7 @@ final class TrendChanges {
   private static List<Block> spikes(
       List<TrendLine<TrendSpike>> all, int limit, TrendAnswer answer) {
     List<Table.Body> tests =
-        Groups.bodies(
+        Table.bodies(
             all.stream().limit(limit).toList(),
             line -> line.point().resultId() + ", " + answer.nameOf(line.series()),
             TrendChanges::spike);

@@ -13,6 +13,7 @@ import org.etcdbench.report.chart.TrendChart;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.Sparkline;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
@@ -58,7 +59,7 @@ final class TrendHistory {
 
   private static Block table(String bed, List<TrendSeries> series) {
     return new Table(
-        bed, "", HEADS, Groups.bodies(series, one -> label(one.row(), one), TrendHistory::line));
+        bed, "", HEADS, Table.bodies(series, one -> label(one.row(), one), TrendHistory::line));
   }
 
   private static Table.Line line(TrendSeries series) {

@@ -9,6 +9,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.Spark;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.format.terminal.Sparkline;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.BarTable;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -123,7 +124,7 @@ public final class TrendView {
         "",
         "",
         heads,
-        Groups.bodies(rows, row -> RowWords.capitalized(row.name()), TrendView::line));
+        Table.bodies(rows, row -> RowWords.capitalized(row.name()), TrendView::line));
   }
 
   private static Table.Line line(TrendRow row) {

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.Results;
 
 /** Reports the WAL sync time of a shared disk under write load, for each cluster size. */
 public final class DiskTimes {
@@ -31,8 +32,7 @@ public final class DiskTimes {
   /** The median sync time over all tests that write. */
   private static Optional<Double> typicalMs(Comparison comparison, String value) {
     List<Double> times =
-        comparison.groups().stream()
-            .flatMap(group -> group.rows().stream())
+        Results.rows(comparison)
             .filter(row -> row.value().equals(value))
             .map(Comparison.Row::result)
             .filter(row -> row.scenario().writes())

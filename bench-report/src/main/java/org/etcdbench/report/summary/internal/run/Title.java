@@ -9,6 +9,8 @@ import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.Texts;
 
 /** Builds the title of a summary. */
 public final class Title {
@@ -49,45 +51,39 @@ public final class Title {
 
   /** Describes the setup that all compared sides share. */
   private static String subject(List<BenchResult> results, Comparison comparison) {
-    List<String> versions =
-        results.stream().map(result -> result.environment().etcdVersion()).distinct().toList();
-    boolean known = versions.size() == 1 && !versions.get(0).isBlank();
-    String etcd = known ? "etcd " + versions.get(0) : "etcd";
+    String version = Texts.common(results.stream().map(one -> one.environment().etcdVersion()));
+    String etcd = version.isBlank() ? "etcd" : "etcd " + version;
     boolean imported = results.stream().allMatch(BenchResult::imported);
-    List<String> sizes =
-        comparison.groups().stream()
-            .flatMap(group -> group.rows().stream())
-            .flatMap(row -> row.result().key(ScenarioKey.MEMBERS).stream())
-            .distinct()
-            .toList();
-    String members =
-        sizes.size() == 1 ? ", " + Units.count(Long.parseLong(sizes.get(0)), "member") : "";
-    return etcd
-        + members
+    return Texts.join(", ", etcd, members(comparison))
         + peerDelay(results)
         + mix(comparison)
         + (imported ? ", imported results" : "");
   }
 
+  /** The cluster size, such as {@code 3 members}; empty unless all tests share it. */
+  public static String members(Comparison comparison) {
+    String size =
+        Texts.common(
+            Results.rows(comparison)
+                .flatMap(row -> row.result().key(ScenarioKey.MEMBERS).stream()));
+    return size.isEmpty() ? "" : Units.count(Long.parseLong(size), "member");
+  }
+
   /** The delay that was added between members, if all results have the same. */
   private static String peerDelay(List<BenchResult> results) {
-    List<String> delays =
+    return Texts.common(
         results.stream()
             .map(
                 result ->
                     Optional.ofNullable(result.environment().peerDelay())
                         .map(delay -> ", peer delay " + delay.asked())
-                        .orElse(""))
-            .distinct()
-            .toList();
-    return delays.size() == 1 ? delays.get(0) : "";
+                        .orElse("")));
   }
 
   /** The name of the mix, if all tests belong to the same named mix. */
   private static String mix(Comparison comparison) {
-    List<String> names =
-        comparison.groups().stream()
-            .flatMap(group -> group.rows().stream())
+    return Texts.common(
+        Results.rows(comparison)
             .map(
                 row ->
                     row.result()
@@ -95,10 +91,7 @@ public final class Title {
                         .mixed()
                         .map(Mix::name)
                         .map(name -> ", " + name)
-                        .orElse(""))
-            .distinct()
-            .toList();
-    return names.size() == 1 ? names.get(0) : "";
+                        .orElse("")));
   }
 
   private static String name(ComparedKey key) {

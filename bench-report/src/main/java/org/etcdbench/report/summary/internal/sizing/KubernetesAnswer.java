@@ -20,6 +20,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 
@@ -231,10 +232,7 @@ public record KubernetesAnswer(ScenarioResult row) {
   }
 
   private Stream<Finding> findings(Finding.Code code) {
-    return Stream.concat(
-            row.verdict().findings().stream(),
-            row.runs().stream().flatMap(run -> run.findings().stream()))
-        .filter(finding -> finding.code() == code);
+    return Results.findings(row).filter(finding -> finding.code() == code);
   }
 
   /** The phases that have completed requests. */

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Infers from its runs why a benchmark stopped early. */
@@ -85,7 +86,11 @@ public record EarlyStop(BenchResult result) {
   public boolean resumableOnHosts() {
     return result.status() == BenchResult.Status.FAILED
         && runs().anyMatch(run -> !run.placement().isEmpty())
-        && runs().noneMatch(run -> has(run, Finding.Code.MEMBER_LOST) && run.lostHosts().isEmpty());
+        && runs()
+            .noneMatch(
+                run ->
+                    Results.has(run.findings(), Finding.Code.MEMBER_LOST)
+                        && run.lostHosts().isEmpty());
   }
 
   private Duration givenLimit() {
@@ -98,7 +103,7 @@ public record EarlyStop(BenchResult result) {
   }
 
   private boolean exceededLimit() {
-    return runs().anyMatch(run -> has(run, Finding.Code.PROBE_LATENCY));
+    return runs().anyMatch(run -> Results.has(run.findings(), Finding.Code.PROBE_LATENCY));
   }
 
   private boolean stoppedByElection() {
@@ -106,18 +111,12 @@ public record EarlyStop(BenchResult result) {
         && !result.profile().overrides().contains(STOP_IF + "never")
         && runs()
             .max(Comparator.comparingInt(RunResult::position))
-            .filter(last -> has(last, Finding.Code.LEADER_CHANGED))
+            .filter(last -> Results.has(last.findings(), Finding.Code.LEADER_CHANGED))
             .isPresent();
   }
 
   /** Empty for capacity and disturb results, whose findings do not stop the benchmark. */
   private Stream<RunResult> runs() {
-    return result.kind() == ResultKind.RUN
-        ? result.scenarios().stream().flatMap(row -> row.runs().stream())
-        : Stream.empty();
-  }
-
-  private static boolean has(RunResult run, Finding.Code code) {
-    return run.findings().stream().anyMatch(finding -> finding.code() == code);
+    return result.kind() == ResultKind.RUN ? Results.runs(result) : Stream.empty();
   }
 }

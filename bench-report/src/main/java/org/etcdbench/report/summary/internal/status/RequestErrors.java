@@ -4,6 +4,7 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RequestError;
+import org.etcdbench.report.internal.Results;
 
 /** The errors that made tests invalid. */
 public record RequestErrors(List<RequestError> errors) {
@@ -11,12 +12,8 @@ public record RequestErrors(List<RequestError> errors) {
 
   public static RequestErrors of(List<BenchResult> results) {
     return new RequestErrors(
-        results.stream()
-            .flatMap(result -> result.scenarios().stream())
-            .filter(
-                row ->
-                    row.verdict().findings().stream()
-                        .anyMatch(finding -> finding.code() == Finding.Code.ERRORS))
+        Results.rows(results)
+            .filter(row -> Results.has(row.verdict().findings(), Finding.Code.ERRORS))
             .flatMap(row -> RequestError.mostFrequent(row).stream())
             .distinct()
             .limit(MAX_ERRORS)

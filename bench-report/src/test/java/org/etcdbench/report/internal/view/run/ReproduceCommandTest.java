@@ -27,7 +27,7 @@ class ReproduceCommandTest {
   @Test
   void repeatsTheRecordedCommandWithTheVersionPinned() {
     ReproduceCommand reproduce =
-        ReproduceCommand.of(
+        new ReproduceCommand(
             local(profile("mine"))
                 .withInvocation(run("tests/mine.yaml", "--auth", "--work-dir /mnt/ssd")));
 
@@ -40,7 +40,7 @@ class ReproduceCommandTest {
   @Test
   void keepsABinaryThatTheCommandLineNamed() {
     assertThat(
-            ReproduceCommand.of(
+            new ReproduceCommand(
                     local(profile("quick")).withInvocation(run("quick", "--etcd /opt/etcd")))
                 .command())
         .isEqualTo("./etcd-bench run quick --etcd /opt/etcd");
@@ -49,7 +49,7 @@ class ReproduceCommandTest {
   @Test
   void startsAResumedResultFromItsProfile() {
     assertThat(
-            ReproduceCommand.of(
+            new ReproduceCommand(
                     local(profile("quick", "runs=9"))
                         .withInvocation(
                             run("--resume results/latest", "--runs 9", "--etcd /opt/etcd")))
@@ -59,7 +59,8 @@ class ReproduceCommandTest {
 
   @Test
   void pinsVersionAndDriverOfAResultWithoutCommandLine() {
-    ReproduceCommand reproduce = ReproduceCommand.of(local(profile("mine", "members=3", "runs=3")));
+    ReproduceCommand reproduce =
+        new ReproduceCommand(local(profile("mine", "members=3", "runs=3")));
 
     assertThat(reproduce.command())
         .isEqualTo(
@@ -72,14 +73,14 @@ class ReproduceCommandTest {
 
   @Test
   void keepsADriverThatAnOverrideNamed() {
-    assertThat(ReproduceCommand.of(local(profile("quick", "driver=lean"))).command())
+    assertThat(new ReproduceCommand(local(profile("quick", "driver=lean"))).command())
         .isEqualTo("./etcd-bench run quick -p driver=lean --etcd-version 3.6.4");
   }
 
   @Test
   void startsAndSecuresMembersAsTheyWere() {
     assertThat(
-            ReproduceCommand.of(on(new ClusterKind(Site.DOCKER, true, true), profile("quick")))
+            new ReproduceCommand(on(new ClusterKind(Site.DOCKER, true, true), profile("quick")))
                 .command())
         .isEqualTo(
             "./etcd-bench run quick --cluster docker --tls --auth --etcd-version 3.6.4 --driver lean");
@@ -88,7 +89,7 @@ class ReproduceCommandTest {
   @Test
   void leavesTheSizeOfExistingMembersToThem() {
     ReproduceCommand reproduce =
-        ReproduceCommand.of(existing(profile("quick", "members=1", "runs=3")));
+        new ReproduceCommand(existing(profile("quick", "members=1", "runs=3")));
 
     assertThat(reproduce.command())
         .isEqualTo("./etcd-bench run quick --endpoints http://a:2379 -p runs=3 --driver lean");
@@ -98,7 +99,7 @@ class ReproduceCommandTest {
   @Test
   void asksForNoMembersWhereThereWereNone() {
     assertThat(
-            ReproduceCommand.of(on(new ClusterKind(Site.NONE, false, false), profile("quick")))
+            new ReproduceCommand(on(new ClusterKind(Site.NONE, false, false), profile("quick")))
                 .command())
         .isEqualTo("./etcd-bench run quick --driver lean");
   }
@@ -121,7 +122,7 @@ class ReproduceCommandTest {
             new ProfileSource("tables/by hand.md, put.txt", "| qps |", List.of("members=3")),
             of.environment(),
             List.of(ScenarioResult.of(ResultSamples.put(3), row, new Verdict(List.of()))));
-    ReproduceCommand reproduce = ReproduceCommand.of(result);
+    ReproduceCommand reproduce = new ReproduceCommand(result);
 
     assertThat(reproduce.command())
         .isEqualTo("./etcd-bench import 'tables/by hand.md' put.txt -p members=3");
@@ -131,7 +132,7 @@ class ReproduceCommandTest {
 
   @Test
   void aHostileNameIsOneWordOfTheShell() {
-    assertThat(ReproduceCommand.of(local(profile("-x'; rm y", "a=$(b)"))).command())
+    assertThat(new ReproduceCommand(local(profile("-x'; rm y", "a=$(b)"))).command())
         .startsWith("./etcd-bench run './-x'\\''; rm y.yaml' -p 'a=$(b)' ");
   }
 }
