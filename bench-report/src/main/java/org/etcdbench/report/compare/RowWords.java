@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
@@ -100,7 +101,7 @@ public final class RowWords {
   /** Whether any two loads differ only in their connection count. */
   private static boolean differOnlyInConns(List<Load> loads) {
     Set<String> words = new TreeSet<>();
-    return !loads.stream().allMatch(load -> words.add(load(load)));
+    return !loads.stream().allMatch(load -> words.add(intensity(load, "", "")));
   }
 
   private static long conns(List<Load> loads) {
@@ -154,7 +155,7 @@ public final class RowWords {
 
   /** The load alone: {@code 100 clients}, {@code 500/s}; may be empty. */
   public String loadAlone(ScenarioResult row) {
-    return load(row).replaceFirst("^(at|with) ", "");
+    return load(row, "", "");
   }
 
   /** Other distinguishing settings: {@code 10000 keys, driver lean}; usually empty. */
@@ -262,11 +263,16 @@ public final class RowWords {
   }
 
   private String load(ScenarioResult row) {
+    return load(row, "at ", "with ");
+  }
+
+  /** The load, which starts with one of the given prepositions. */
+  private String load(ScenarioResult row, String at, String with) {
     Load load = row.scenario().load();
     List<String> words = new ArrayList<>();
     boolean known = row.clients().isPresent() || row.key(ScenarioKey.RATE).isPresent();
     if (namesLoad && known) {
-      words.add(load(load));
+      words.add(intensity(load, at, with));
     }
     if (names(ScenarioKey.CONNS, row)) {
       words.add("over " + Units.count(load.conns(), "connection"));
@@ -275,7 +281,7 @@ public final class RowWords {
         && !namesLoad
         && load instanceof OpenLoad open
         && open.arrival() == Arrival.POISSON) {
-      words.add("with Poisson arrivals");
+      words.add((words.isEmpty() ? with : "with ") + "Poisson arrivals");
     }
     return String.join(" ", words);
   }
@@ -293,11 +299,12 @@ public final class RowWords {
     return (write ? "to " : "from ") + whom;
   }
 
-  private static String load(Load load) {
+  private static String intensity(Load load, String at, String with) {
     if (load instanceof OpenLoad open) {
-      return "at " + open.label().substring(open.label().indexOf('@') + 1);
+      String arrival = open.arrival() == Arrival.CONSTANT ? "" : " " + open.arrival().label();
+      return at + open.rate().label() + arrival;
     }
-    String clients = load.label().substring(load.label().indexOf('/') + 1);
-    return clients.equals("1") ? "with 1 client" : "at " + clients + " clients";
+    int clients = ((ClosedLoad) load).clients();
+    return (clients == 1 ? with : at) + Units.count(clients, "client");
   }
 }

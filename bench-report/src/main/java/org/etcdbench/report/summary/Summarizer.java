@@ -19,7 +19,6 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.ComparedKey;
@@ -34,6 +33,7 @@ import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.etcdbench.report.summary.internal.run.Title;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
+import org.etcdbench.report.table.PhaseLine;
 
 /** Assembles a {@link Summary} from its parts. */
 final class Summarizer {
@@ -267,13 +267,12 @@ final class Summarizer {
   }
 
   private List<Figures> phases(ScenarioResult row) {
-    List<Phase> phases = row.scenario().phases();
     List<Figures> figures = new ArrayList<>();
-    for (int i = 0; i < phases.size() && row.measuredAnything(); i++) {
-      Measured measured = Measured.ofPhase(row, i + 1);
+    for (PhaseLine phase : row.measuredAnything() ? PhaseLine.of(row) : List.<PhaseLine>of()) {
+      Measured measured = phase.measured();
       figures.add(
           new Figures(
-              phases.get(i).label(),
+              phase.label(),
               row.runCount(),
               Metrics.QPS.of(measured),
               Double.NaN,

@@ -3,10 +3,13 @@ package org.etcdbench.report.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -23,8 +26,22 @@ public record PhaseLine(String label, Measured measured) {
     List<Phase> phases = row.scenario().phases();
     return IntStream.rangeClosed(1, phases.size())
         .mapToObj(
-            number -> new PhaseLine(phases.get(number - 1).label(), Measured.ofPhase(row, number)))
+            number ->
+                new PhaseLine(describe(phases.get(number - 1)), Measured.ofPhase(row, number)))
         .toList();
+  }
+
+  /** Unlike {@link Phase#label}, which is part of the fingerprint, this rounds the rates. */
+  private static String describe(Phase phase) {
+    String rates =
+        Stream.of(phase.fromPerSec(), phase.toPerSec())
+            .map(Units::number)
+            .distinct()
+            .collect(Collectors.joining(".."));
+    return phase.named().map(name -> name + ": ").orElse("")
+        + rates
+        + "/s for "
+        + Durations.format(phase.length());
   }
 
   /** The value of a metric; NaN if there are too few requests. */

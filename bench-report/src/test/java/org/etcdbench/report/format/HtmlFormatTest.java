@@ -18,7 +18,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.OpenSamples;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SeriesColumn;
@@ -267,8 +266,7 @@ class HtmlFormatTest {
     String text = text(parse(html(ReportFormatsTest.sample("drivers"), List.of())));
 
     assertThat(text).contains("jetcd compared with lean", "By phase");
-    assertThat(OpenSamples.phases().phases())
-        .allSatisfy(phase -> assertThat(text).contains(phase.label()));
+    assertThat(text).contains("500/s for 2s", "500..6,000/s for 4s", "6,000/s for 2s");
   }
 
   @Test
