@@ -149,7 +149,7 @@ public final class SummaryView {
     }
     return switch (target.slo().figure()) {
       case QPS -> Units.number(outcome.worst()) + "/s";
-      case ERRORS -> Units.number(outcome.worst()) + "%";
+      case ERRORS -> Units.percent(outcome.worst(), outcome.worst() == 0 ? 0 : 2);
       default -> Units.time(outcome.worst());
     };
   }

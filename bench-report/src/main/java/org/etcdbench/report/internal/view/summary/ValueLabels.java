@@ -19,7 +19,7 @@ public final class ValueLabels {
     return switch (key) {
       case MEMBERS -> Units.count(Integer.parseInt(value), "member");
       case RATE -> value + "/s";
-      case CLIENTS -> value + " clients";
+      case CLIENTS -> value + (value.equals("1") ? " client" : " clients");
       case DRIVER -> value;
       case LIMIT -> value + " keys";
       case KEY_SET, VARIANT -> value;
