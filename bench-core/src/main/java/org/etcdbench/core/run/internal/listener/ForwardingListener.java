@@ -2,6 +2,7 @@ package org.etcdbench.core.run.internal.listener;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.record.RequestListener;
@@ -21,70 +22,75 @@ abstract class ForwardingListener implements RunListener {
     this.target = target;
   }
 
+  /** Delivers an event. Every method except {@link #requests} calls this one. */
+  void forward(Consumer<RunListener> event) {
+    event.accept(target);
+  }
+
   @Override
   public void generatorWarmup(Duration duration) {
-    target.generatorWarmup(duration);
+    forward(to -> to.generatorWarmup(duration));
   }
 
   @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {
-    target.runStarted(scenario, run, position, total);
+    forward(to -> to.runStarted(scenario, run, position, total));
   }
 
   @Override
   public void connected(List<String> pinned) {
-    target.connected(pinned);
+    forward(to -> to.connected(pinned));
   }
 
   @Override
   public void iterationStarted(Scenario scenario, IterationResult.Kind kind, int index) {
-    target.iterationStarted(scenario, kind, index);
+    forward(to -> to.iterationStarted(scenario, kind, index));
   }
 
   @Override
   public void iterationEnded(Scenario scenario, IterationResult iteration) {
-    target.iterationEnded(scenario, iteration);
+    forward(to -> to.iterationEnded(scenario, iteration));
   }
 
   @Override
   public void intervals(
       Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {
-    target.intervals(scenario, run, iteration, intervals);
+    forward(to -> to.intervals(scenario, run, iteration, intervals));
   }
 
   @Override
   public void observed(Scenario scenario, int run, List<SeriesPoint> points) {
-    target.observed(scenario, run, points);
+    forward(to -> to.observed(scenario, run, points));
   }
 
   @Override
   public void otherClients(String waited) {
-    target.otherClients(waited);
+    forward(to -> to.otherClients(waited));
   }
 
   @Override
   public void aftermath(String sentence) {
-    target.aftermath(sentence);
+    forward(to -> to.aftermath(sentence));
   }
 
   @Override
   public void runWentWrong(Scenario scenario, int run, Cluster cluster) {
-    target.runWentWrong(scenario, run, cluster);
+    forward(to -> to.runWentWrong(scenario, run, cluster));
   }
 
   @Override
   public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
-    target.runMeasured(scenario, run, soFar);
+    forward(to -> to.runMeasured(scenario, run, soFar));
   }
 
   @Override
   public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
-    target.runEnded(scenario, run, soFar);
+    forward(to -> to.runEnded(scenario, run, soFar));
   }
 
   @Override
   public void repetitionEnded(int repetition, BenchResult soFar) {
-    target.repetitionEnded(repetition, soFar);
+    forward(to -> to.repetitionEnded(repetition, soFar));
   }
 
   @Override
@@ -94,11 +100,11 @@ abstract class ForwardingListener implements RunListener {
 
   @Override
   public void prefilling(long doneBytes, long totalBytes) {
-    target.prefilling(doneBytes, totalBytes);
+    forward(to -> to.prefilling(doneBytes, totalBytes));
   }
 
   @Override
   public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
-    target.runReplaced(scenario, spoiled);
+    forward(to -> to.runReplaced(scenario, spoiled));
   }
 }
