@@ -11,7 +11,6 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.LeftBehindException;
-import org.etcdbench.core.cluster.LoopbackCluster;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -340,7 +339,7 @@ public final class Benchmark {
     listener.generatorWarmup(plan.generatorWarmup());
     if (plan.warmUntilSteady() && plan.security().equals(EtcdSecurity.NONE)) {
       // the in-process server responds faster than real members, so warm-up is quicker
-      warmUpAlone(pool.prepare(first), first.scenario().members());
+      GeneratorWarmup.onStandIn(plan, time, pool.prepare(first), first.scenario().members());
       if (!takesCpusFromMembers()) {
         return;
       }
@@ -357,7 +356,7 @@ public final class Benchmark {
     // the existing cluster passed its checks, but must not receive the warm-up load
     List<String> members = cluster.endpoints().stream().map(Endpoint::member).toList();
     cluster.close();
-    warmUpAlone(members, smallest);
+    GeneratorWarmup.onStandIn(plan, time, members, smallest);
   }
 
   /** Whether the generator competes with managed members for CPU time. */
@@ -366,13 +365,6 @@ public final class Benchmark {
         && clusters.hosts().isEmpty()
         && clusters.memberCpus().flatMap(MemberCpus::equalShare).isEmpty()
         && !plan.drivers().equals(List.of(DriverKind.LOOPBACK));
-  }
-
-  private void warmUpAlone(List<String> members, int size)
-      throws ClusterException, InterruptedException {
-    try (LoopbackCluster own = GeneratorWarmup.standIn(members)) {
-      new GeneratorWarmup(time, own).run(plan, size);
-    }
   }
 
   /** Adds a run to the result, and keeps its cluster for the next run or closes it. */

@@ -38,11 +38,9 @@ import org.etcdbench.core.run.internal.scenario.Lockstep;
 import org.etcdbench.core.run.internal.scenario.MeasuredRows;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.run.internal.scenario.Sessions;
-import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
@@ -165,7 +163,8 @@ public final class CapacityBenchmark {
             listener,
             (trial, run) -> {
               trials.add(trial);
-              runs.runEnded(atRate(test, trial.perSec()), run, result(startedAt, Status.PARTIAL));
+              runs.runEnded(
+                  RateTrials.atRate(test, trial.perSec()), run, result(startedAt, Status.PARTIAL));
             });
     RateTrials.Ended ended = execute(onCluster, rates);
     return conclude(test, search, rates, ended, trials, mostPerSec);
@@ -231,7 +230,7 @@ public final class CapacityBenchmark {
     double shown = holds.orElseGet(() -> trials.isEmpty() ? mostPerSec : last(trials).perSec());
 
     return new CapacityResult(
-        atRate(test, shown),
+        RateTrials.atRate(test, shown),
         search,
         capacity.targets(test),
         capacity.asked().orElse(null),
@@ -248,14 +247,6 @@ public final class CapacityBenchmark {
     return trials.get(trials.size() - 1);
   }
 
-  /** Returns the scenario that identifies a rate's row, regardless of trial length. */
-  private static Scenario atRate(Scenario test, double perSec) {
-    OpenLoad most = (OpenLoad) test.load();
-    return RateTrials.at(
-        test,
-        new OpenLoad(most.conns(), new Rate.Constant(perSec), Arrival.POISSON, most.maxInFlight()));
-  }
-
   private BenchResult result(Instant startedAt, Status status) {
     List<ScenarioResult> judged = new ArrayList<>(rows.judged());
     judged.sort(
@@ -268,7 +259,7 @@ public final class CapacityBenchmark {
     OpenLoad load = (OpenLoad) row.load();
     for (int i = 0; i < plan.scenarios().size(); i++) {
       Scenario test = plan.scenarios().get(i);
-      if (atRate(test, load.warmupPerSec()).equals(row)) {
+      if (RateTrials.atRate(test, load.warmupPerSec()).equals(row)) {
         return i;
       }
     }
@@ -297,7 +288,7 @@ public final class CapacityBenchmark {
 
     @Override
     public Scenario scenario(Proposal proposal) {
-      return atRate(test, proposal.perSec());
+      return RateTrials.atRate(test, proposal.perSec());
     }
 
     @Override

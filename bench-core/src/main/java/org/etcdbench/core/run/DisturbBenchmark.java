@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
@@ -18,6 +19,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.logs.ReceivedSnapshot;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.result.DisturbStep.SeenChange.Kind;
 import org.etcdbench.core.run.internal.disturb.DisturbedRun;
 import org.etcdbench.core.run.internal.disturb.DisturbedRuns;
 import org.etcdbench.core.run.internal.disturb.EventExecutor;
@@ -168,26 +170,17 @@ public final class DisturbBenchmark {
   private static List<SeenChange> catchUp(String member, DisturbedRun.Stage stage) {
     List<SeenChange> seen = new ArrayList<>();
     Optional<MemberTimeline.Joining> joining = stage.timeline().joining(member);
+    Function<Long, Double> seconds = atNs -> (atNs - stage.originNs()) / NS_PER_S;
     joining
         .map(MemberTimeline.Joining::promotableNs)
-        .ifPresent(
-            atNs ->
-                seen.add(
-                    new SeenChange(
-                        (atNs - stage.originNs()) / NS_PER_S,
-                        member + " can be promoted",
-                        SeenChange.Kind.PROMOTABLE,
-                        member)));
+        .map(seconds)
+        .map(at -> new SeenChange(at, member + " can be promoted", Kind.PROMOTABLE, member))
+        .ifPresent(seen::add);
     joining
         .map(MemberTimeline.Joining::caughtUpNs)
-        .ifPresent(
-            atNs ->
-                seen.add(
-                    new SeenChange(
-                        (atNs - stage.originNs()) / NS_PER_S,
-                        member + " has caught up",
-                        SeenChange.Kind.CAUGHT_UP,
-                        member)));
+        .map(seconds)
+        .map(at -> new SeenChange(at, member + " has caught up", Kind.CAUGHT_UP, member))
+        .ifPresent(seen::add);
     return seen;
   }
 
@@ -203,7 +196,7 @@ public final class DisturbBenchmark {
             megabytes,
             seconds,
             seconds > 0 ? String.format(Locale.ROOT, " (%.0f MB/s)", megabytes / seconds) : ""),
-        SeenChange.Kind.SNAPSHOT_RECEIVED,
+        Kind.SNAPSHOT_RECEIVED,
         member);
   }
 }

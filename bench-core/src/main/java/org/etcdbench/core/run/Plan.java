@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Require;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.run.internal.order.Replacements;
 import org.etcdbench.core.scenario.CpuDemand;
@@ -74,9 +75,7 @@ public record Plan(
       throw new IllegalArgumentException("scenarios must be >= 1, got: 0");
     }
     scenarios.forEach(Plan::requireNotTooLong);
-    if (runs < 1 || runs > MAX_RUNS) {
-      throw new IllegalArgumentException("runs must be 1.." + MAX_RUNS + ", got: " + runs);
-    }
+    Require.inRange("runs", runs, 1, MAX_RUNS);
     if (!(maxErrorPct >= 0 && maxErrorPct <= 100)) {
       throw new IllegalArgumentException("max-error-pct must be 0..100, got: " + maxErrorPct);
     }
@@ -260,9 +259,14 @@ public record Plan(
   }
 
   public Plan with(List<Scenario> others) {
+    return copy(others, runs, security, machine);
+  }
+
+  private Plan copy(
+      List<Scenario> scenarios, int runs, EtcdSecurity security, MemberMachine machine) {
     return new Plan(
         source,
-        others,
+        scenarios,
         runs,
         etcdVersion,
         etcdArgs,
@@ -285,22 +289,7 @@ public record Plan(
 
   /** Returns the worst case: a copy with one extra run for each possible replacement. */
   public Plan withAllReplacements() {
-    return new Plan(
-        source,
-        scenarios,
-        runs + maxReplacements(),
-        etcdVersion,
-        etcdArgs,
-        maxErrorPct,
-        generatorWarmup,
-        iterationLimit,
-        security,
-        observe,
-        stopRules,
-        machine,
-        freshMembers,
-        warmUntilSteady,
-        forked);
+    return copy(scenarios, runs + maxReplacements(), security, machine);
   }
 
   public CpuDemand cpuDemand() {
@@ -342,21 +331,6 @@ public record Plan(
   public Plan onHosts(EtcdSecurity added) {
     EtcdSecurity both =
         new EtcdSecurity(security.tls() || added.tls(), security.auth() || added.auth());
-    return new Plan(
-        source,
-        scenarios,
-        runs,
-        etcdVersion,
-        etcdArgs,
-        maxErrorPct,
-        generatorWarmup,
-        iterationLimit,
-        both,
-        observe,
-        stopRules,
-        MemberMachine.SHARED,
-        freshMembers,
-        warmUntilSteady,
-        forked);
+    return copy(scenarios, runs, both, MemberMachine.SHARED);
   }
 }

@@ -30,9 +30,11 @@ import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
@@ -232,8 +234,11 @@ public final class RateTrials {
         .map(MachineUse::stolenPct);
   }
 
-  /** Returns a copy of the test with the given load. */
-  public static Scenario at(Scenario test, OpenLoad load) {
+  /** Returns the scenario that identifies a rate's row, regardless of trial length. */
+  public static Scenario atRate(Scenario test, double perSec) {
+    OpenLoad most = (OpenLoad) test.load();
+    OpenLoad load =
+        new OpenLoad(most.conns(), new Rate.Constant(perSec), Arrival.POISSON, most.maxInFlight());
     return at(test, load, test.measurement());
   }
 

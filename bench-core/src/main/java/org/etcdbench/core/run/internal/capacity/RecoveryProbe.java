@@ -20,13 +20,11 @@ import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
 import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
-import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
-import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
@@ -58,16 +56,9 @@ public final class RecoveryProbe {
     this.time = time;
     this.cluster = held.cluster();
     this.prefill = held.prefill();
-    this.scenario = atProbeRate(test);
+    double perSec = Math.min(MAX_PER_SEC, ((OpenLoad) test.load()).warmupPerSec());
+    this.scenario = RateTrials.atRate(test, perSec);
     this.plan = plan;
-  }
-
-  private static Scenario atProbeRate(Scenario test) {
-    OpenLoad load = (OpenLoad) test.load();
-    double perSec = Math.min(MAX_PER_SEC, load.warmupPerSec());
-    return RateTrials.at(
-        test,
-        new OpenLoad(load.conns(), new Rate.Constant(perSec), Arrival.POISSON, load.maxInFlight()));
   }
 
   private interface Measurement<T> {

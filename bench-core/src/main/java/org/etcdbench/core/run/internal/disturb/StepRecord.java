@@ -38,16 +38,6 @@ public record StepRecord(
   public record Work(
       StorageRun.Kind kind, String member, @Nullable Double seconds, @Nullable Long bytes) {}
 
-  StepRecord(
-      String event,
-      String what,
-      @Nullable String failure,
-      long fromNs,
-      long toNs,
-      @Nullable String joined) {
-    this(event, what, failure, fromNs, toNs, joined, null);
-  }
-
   /** Completes the step with its client impact and the changes observed during it. */
   public DisturbStep with(List<RequestImpact> impacts, List<SeenChange> seen) {
     return new DisturbStep(

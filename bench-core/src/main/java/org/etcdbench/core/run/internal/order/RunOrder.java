@@ -1,7 +1,7 @@
 package org.etcdbench.core.run.internal.order;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,11 +127,7 @@ public final class RunOrder {
   }
 
   private static <T> List<T> inDirection(List<T> forwards, int run) {
-    List<T> ordered = new ArrayList<>(forwards);
-    if (run % 2 == 0) {
-      Collections.reverse(ordered);
-    }
-    return ordered;
+    return run % 2 == 0 ? Lists.reverse(forwards) : forwards;
   }
 
   /** Returns the keys that identify a row: all except cluster size and driver. */

@@ -1,6 +1,5 @@
 package org.etcdbench.core.run.internal.scenario;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -13,21 +12,12 @@ import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.scenario.DriverKind;
 
 /** Builds the environment description that a result records. */
-final class Environments {
-  private final ClusterProvider clusters;
-  private final List<DriverKind> drivers;
-  private final String toolVersion;
+record Environments(ClusterProvider clusters, List<DriverKind> drivers, String toolVersion) {
 
-  Environments(ClusterProvider clusters, List<DriverKind> drivers, String toolVersion) {
-    this.clusters = clusters;
-    this.drivers = drivers;
-    this.toolVersion = toolVersion;
-  }
-
-  Environment of(Collection<? extends List<RunResult>> runs) {
+  Environment of(List<RunResult> runs) {
+    boolean shared = runs.stream().anyMatch(run -> run.sharing().isPresent());
     String versions =
         runs.stream()
-            .flatMap(List::stream)
             .flatMap(run -> run.before().answered().stream())
             .map(MemberStatus::version)
             .distinct()
@@ -39,12 +29,11 @@ final class Environments {
         drivers.stream().map(DriverKind::label).collect(Collectors.joining(",")),
         detail()
             + runs.stream()
-                .flatMap(List::stream)
                 .limit(1)
                 .flatMap(run -> run.byWorker().stream())
                 .map(all -> ", " + all.started() + " workers")
                 .collect(Collectors.joining()),
-        clusters.describe() + (shared(runs) ? SharedCluster.TOLD : ""),
+        clusters.describe() + (shared ? SharedCluster.TOLD : ""),
         versions,
         clusters.etcdOrigin(),
         os.name(),
@@ -63,10 +52,6 @@ final class Environments {
         HostProbe.cpuTopology().orElse(null),
         clusters.hosts().orElse(null),
         clusters.whatIf().label().isEmpty() ? null : clusters.whatIf().label());
-  }
-
-  private static boolean shared(Collection<? extends List<RunResult>> runs) {
-    return runs.stream().flatMap(List::stream).anyMatch(run -> run.sharing().isPresent());
   }
 
   private String detail() {

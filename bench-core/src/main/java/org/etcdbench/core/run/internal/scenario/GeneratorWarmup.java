@@ -84,9 +84,7 @@ public final class GeneratorWarmup {
     }
     session.listener().generatorWarmup(plan.generatorWarmup());
     List<String> names = cluster.endpoints().stream().map(Endpoint::member).toList();
-    try (LoopbackCluster own = standIn(names)) {
-      new GeneratorWarmup(session.time(), own).run(plan, members);
-    }
+    onStandIn(plan, session.time(), names, members);
     boolean sharesCpus = session.clusters().memberCpus().flatMap(MemberCpus::equalShare).isEmpty();
     if (cluster.managed() && sharesCpus && !plan.drivers().contains(DriverKind.LOOPBACK)) {
       // real members exercise other code paths; compiling those later would take their CPU time
@@ -120,6 +118,14 @@ public final class GeneratorWarmup {
     return LoopbackCluster.start(members.size() > 1 ? members : List.of(first, first + "-peer"));
   }
 
+  /** Warms up on an in-process stand-in for the named members. */
+  public static void onStandIn(Plan plan, Time time, List<String> names, int size)
+      throws ClusterException, InterruptedException {
+    try (LoopbackCluster own = standIn(names)) {
+      new GeneratorWarmup(time, own).run(plan, size);
+    }
+  }
+
   /** Warms up against an in-process server, unless the plan disables warm-up. */
   public static void alone(Plan plan, Time time) throws ClusterException, InterruptedException {
     if (plan.generatorWarmup().isZero()) {
@@ -130,28 +136,21 @@ public final class GeneratorWarmup {
             .map(Scenario::target)
             .filter(Target.Named.class::isInstance)
             .map(Target::label);
-    try (LoopbackCluster own =
-        LoopbackCluster.start(Stream.concat(Stream.of("m1", "m2"), named).distinct().toList())) {
-      new GeneratorWarmup(time, own).run(plan, plan.sizes().get(0));
-    }
+    List<String> names = Stream.concat(Stream.of("m1", "m2"), named).distinct().toList();
+    onStandIn(plan, time, names, plan.sizes().get(0));
   }
 
   public void run(Plan plan, int members) throws ClusterException, InterruptedException {
     warmObserver(plan.observe());
     warmWatch();
     try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start()) {
-      run(plan, members, monitor);
-    }
-  }
-
-  private void run(Plan plan, int members, GuardMonitor monitor)
-      throws ClusterException, InterruptedException {
-    for (DriverKind driver : plan.drivers()) {
-      List<Scenario> heaviest = heaviest(plan, members, driver);
-      if (plan.warmUntilSteady()) {
-        warmUntilSteady(plan, heaviest, monitor);
-      } else {
-        warm(plan, heaviest, monitor);
+      for (DriverKind driver : plan.drivers()) {
+        List<Scenario> heaviest = heaviest(plan, members, driver);
+        if (plan.warmUntilSteady()) {
+          warmUntilSteady(plan, heaviest, monitor);
+        } else {
+          warm(plan, heaviest, monitor);
+        }
       }
     }
   }

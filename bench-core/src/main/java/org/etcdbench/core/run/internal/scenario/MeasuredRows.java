@@ -1,7 +1,6 @@
 package org.etcdbench.core.run.internal.scenario;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,10 +72,6 @@ public final class MeasuredRows {
             row.replaceAll(run -> concerned.test(run) ? run.with(finding) : run);
           }
         });
-  }
-
-  Collection<List<RunResult>> runs() {
-    return runs.values();
   }
 
   /** Returns the non-empty rows with their verdicts. */

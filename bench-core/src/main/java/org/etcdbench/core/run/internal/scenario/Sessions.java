@@ -104,7 +104,7 @@ public final class Sessions {
         session.time().now(),
         plan.source(),
         new Environments(session.clusters(), plan.drivers(), session.toolVersion())
-            .of(rows.stream().map(ScenarioResult::runs).toList()),
+            .of(rows.stream().flatMap(row -> row.runs().stream()).toList()),
         rows,
         null,
         null);

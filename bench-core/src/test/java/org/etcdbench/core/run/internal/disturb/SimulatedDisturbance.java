@@ -43,7 +43,7 @@ final class SimulatedDisturbance {
   }
 
   SimulatedDisturbance step(double at) {
-    steps.add(new StepRecord("event", "what", null, ns(at), ns(at + 0.05), null));
+    steps.add(new StepRecord("event", "what", null, ns(at), ns(at + 0.05), null, null));
     return this;
   }
 
