@@ -85,13 +85,7 @@ public final class Hosts {
    * @throws IllegalArgumentException unless they differ and are unprivileged
    */
   public Hosts ports(int client, int peer) {
-    return with(
-        new SshSettings(
-            ssh.hosts(),
-            ssh.config(),
-            ssh.order(),
-            ssh.allowOtherEtcd(),
-            new MemberPorts(client, peer, null)));
+    return withPorts(new MemberPorts(client, peer, null));
   }
 
   /**
@@ -100,13 +94,7 @@ public final class Hosts {
    * @throws IllegalArgumentException unless they differ and are unprivileged
    */
   public Hosts ports(int client, int peer, int http) {
-    return with(
-        new SshSettings(
-            ssh.hosts(),
-            ssh.config(),
-            ssh.order(),
-            ssh.allowOtherEtcd(),
-            new MemberPorts(client, peer, http)));
+    return withPorts(new MemberPorts(client, peer, http));
   }
 
   /**
@@ -114,6 +102,11 @@ public final class Hosts {
    */
   public Hosts withoutTls() {
     return new Hosts(ssh, false);
+  }
+
+  private Hosts withPorts(MemberPorts ports) {
+    return with(
+        new SshSettings(ssh.hosts(), ssh.config(), ssh.order(), ssh.allowOtherEtcd(), ports));
   }
 
   private Hosts with(SshSettings other) {

@@ -26,40 +26,21 @@ import org.etcdbench.report.stats.StartSpread;
 /**
  * Finds a result's baseline: by pinned name, by directory, or as the newest usable earlier results
  * in a folder.
+ *
+ * @param resultsFolder holds the pinned baselines, and other results that show the usual spread
+ * @param ignoreFingerprint whether to accept results with a different fingerprint
+ * @param last the maximum number of results to take from a folder
+ * @param spreadGiven whether the spread between results is known, so no others need be read
+ * @param skipped receives each skipped result with the reason
  */
-final class BaselineSearch {
+record BaselineSearch(
+    Path resultsFolder,
+    BenchResult result,
+    boolean ignoreFingerprint,
+    int last,
+    boolean spreadGiven,
+    Consumer<String> skipped) {
   private static final String WORKLOAD = "workload";
-
-  private final Path resultsFolder;
-  private final BenchResult result;
-  private final boolean ignoreFingerprint;
-  private final int last;
-  private final boolean spreadGiven;
-  private final Consumer<String> skipped;
-
-  /**
-   * Creates a search.
-   *
-   * @param resultsFolder holds the pinned baselines, and other results that show the usual spread
-   * @param ignoreFingerprint whether to accept results with a different fingerprint
-   * @param last the maximum number of results to take from a folder
-   * @param spreadGiven whether the spread between results is known, so no others need be read
-   * @param skipped receives each skipped result with the reason
-   */
-  BaselineSearch(
-      Path resultsFolder,
-      BenchResult result,
-      boolean ignoreFingerprint,
-      int last,
-      boolean spreadGiven,
-      Consumer<String> skipped) {
-    this.resultsFolder = resultsFolder;
-    this.result = result;
-    this.ignoreFingerprint = ignoreFingerprint;
-    this.last = last;
-    this.spreadGiven = spreadGiven;
-    this.skipped = skipped;
-  }
 
   /**
    * Returns the baseline, or empty if there is none.

@@ -59,32 +59,33 @@ record DatabaseSpaceCheck(
     }
     plan.scenarios().forEach(DatabaseSpaceCheck::requireOwnKeysFit);
     Database largest = Collections.max(databases, Comparator.comparingLong(Database::sizeBytes));
+    String subject = "db-size " + ByteSizes.exact(largest.sizeBytes());
     int members = membersAtOnce(plan);
     String forMembers = " for " + Units.count(members, "member");
     double built = databases.stream().mapToDouble(Database::sizeBytes).sum();
-    require(
-        largest,
+    ResourceCheck.requireFits(
+        subject,
         members
             * databases.stream().mapToDouble(DatabaseSpaceCheck::memoryEach).max().orElseThrow(),
         memoryBytes,
         "of memory" + forMembers,
         "is installed; reduce db-size or members, or use --cluster ssh");
     // the member that builds a database also writes all of it to its log
-    require(
-        largest,
+    ResourceCheck.requireFits(
+        subject,
         built + largest.sizeBytes(),
         cacheDiskBytes,
         "of disk space to be built",
         "is free in the cache; reduce db-size, or choose another disk with ETCD_BENCH_CACHE");
-    require(
-        largest,
+    ResourceCheck.requireFits(
+        subject,
         (double) (members + spareCopies(plan)) * largest.sizeBytes()
             + (oneDisk && cacheDiskBytes.isPresent() ? built : 0),
         dataDiskBytes,
         "of disk space" + forMembers,
         "is free; reduce db-size or members, or choose another disk with --work-dir");
-    require(
-        largest,
+    ResourceCheck.requireFits(
+        subject,
         (double) largest.sizeBytes() * (100 + Database.TOLERANCE_PCT) / 100,
         LocalSettings.quotaBytes(plan.etcdArgs()),
         "of quota",
@@ -144,22 +145,5 @@ record DatabaseSpaceCheck(
                         + "; raise db-size, or reduce key-space or value-size");
               }
             });
-  }
-
-  private static void require(
-      Database database, double bytes, OptionalLong limit, String what, String advice) {
-    if (limit.isPresent() && bytes > limit.getAsLong()) {
-      throw new RunRefusedException(
-          "db-size "
-              + ByteSizes.exact(database.sizeBytes())
-              + " needs "
-              + Units.bytes((long) bytes)
-              + " "
-              + what
-              + ", but only "
-              + Units.bytes(limit.getAsLong())
-              + " "
-              + advice);
-    }
   }
 }

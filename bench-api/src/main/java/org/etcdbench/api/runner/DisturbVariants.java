@@ -32,8 +32,8 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
     Set<String> warnings = new LinkedHashSet<>();
     Duration expected = Duration.ZERO;
     for (Experiment.Compare.Variant variant : variants) {
-      Planner.Planned alone =
-          new Planner(optionsOf(variant), Optional.empty(), clusters, progress).plan(each);
+      RunOptions own = options.with(variant.profile(), variant.site(), options.results());
+      Planner.Planned alone = new Planner(own, Optional.empty(), clusters, progress).plan(each);
       Job job = alone.jobs().get(0);
       jobs.add(new Job(job.name() + "-" + variant.name(), job.plan(), job.site()));
       scripts.add(
@@ -60,19 +60,6 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
                             new DisturbBenchmark(
                                 scripts.get(i), sessions.get(i), listener.events()))
                     .toList()));
-  }
-
-  private RunOptions optionsOf(Experiment.Compare.Variant variant) {
-    return new RunOptions(
-        variant.profile(),
-        variant.site(),
-        options.results(),
-        options.worker(),
-        options.ownTests(),
-        options.forkCommand(),
-        options.environment(),
-        options.time(),
-        options.invocation());
   }
 
   /** The sizes must be equal because all configurations share the CPU limits of the first. */

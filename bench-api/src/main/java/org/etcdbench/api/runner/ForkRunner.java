@@ -21,33 +21,18 @@ import org.etcdbench.core.run.Forks;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.time.Time;
 
-/** Runs each repetition in a child process and merges the results. */
-final class ForkRunner {
+/**
+ * Runs each repetition in a child process and merges the results.
+ *
+ * @param command restarts this program with the same arguments
+ */
+record ForkRunner(
+    Plan plan, ResultStore store, Time time, List<String> command, Consumer<String> progress) {
   /** The time that a terminated child has to save its result and stop its members. */
   private static final long END_SECONDS = 60;
 
   /** The exit code of a process that ended after SIGINT or SIGTERM. */
   private static final int INTERRUPTED = 130;
-
-  private final Plan plan;
-  private final ResultStore store;
-  private final Time time;
-  private final List<String> command;
-  private final Consumer<String> progress;
-
-  /**
-   * Creates a runner.
-   *
-   * @param command restarts this program with the same arguments
-   */
-  ForkRunner(
-      Plan plan, ResultStore store, Time time, List<String> command, Consumer<String> progress) {
-    this.plan = plan;
-    this.store = store;
-    this.time = time;
-    this.command = List.copyOf(command);
-    this.progress = progress;
-  }
 
   /**
    * Runs all forks. If interrupted, returns the results so far.

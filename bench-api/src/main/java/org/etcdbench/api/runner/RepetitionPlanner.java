@@ -17,6 +17,7 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RepeatedBenchmark;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.scenario.Durations;
 
 /** Plans a run that has a goal or continues a result. */
@@ -127,15 +128,7 @@ final class RepetitionPlanner {
             withRuns(profile, Plan.MAX_RUNS),
             withRuns(profile.without(WARMUP).with(WARMUP, "0s"), Plan.MAX_RUNS),
             source(),
-            new Session(
-                session.id(),
-                session.clusters(),
-                session.toolVersion(),
-                session.time(),
-                RunListener.both(session.listener(), schedule),
-                session.ownDrivers(),
-                session.crew(),
-                session.images()),
+            Sessions.reportingTo(session, RunListener.both(session.listener(), schedule)),
             asked.resumed().map(Resumption::stored))
         .run(bounds.before(), reporting(schedule, listener));
   }

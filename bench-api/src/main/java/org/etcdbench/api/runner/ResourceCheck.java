@@ -69,20 +69,20 @@ record ResourceCheck(
     double database = databaseBytes(test);
     double index = indexBytes(test);
     String members = " for " + Units.count(test.members(), "member");
-    require(
-        test,
+    requireFits(
+        "test " + test.id(),
         database * test.members(),
         freeDiskBytes,
         "of disk space" + members,
         "is free; reduce key-space or value-size, or choose another disk with --work-dir");
-    require(
-        test,
+    requireFits(
+        "test " + test.id(),
         index * test.members(),
         memoryBytes,
         "of memory" + members,
         "is installed; reduce key-space");
-    require(
-        test,
+    requireFits(
+        "test " + test.id(),
         database,
         quotaBytes,
         "in each database",
@@ -101,20 +101,20 @@ record ResourceCheck(
           Math.max(
               bytes, kind.operation().carriesValue() ? inFlight * kind.data().meanValueBytes() : 0);
     }
-    require(
-        test,
+    requireFits(
+        "test " + test.id(),
         bytes,
         OptionalLong.of(heapBytes),
         "of Java heap for its requests in flight",
         "is available; reduce clients, max-in-flight or value-size, or raise -Xmx in ETCD_BENCH_JAVA_OPTS");
   }
 
-  private static void require(
-      Scenario test, double bytes, OptionalLong limit, String what, String advice) {
+  /** Refuses the run if the subject needs more than a known limit. */
+  static void requireFits(
+      String subject, double bytes, OptionalLong limit, String what, String advice) {
     if (limit.isPresent() && bytes > limit.getAsLong()) {
       throw new RunRefusedException(
-          "test "
-              + test.id()
+          subject
               + " needs "
               + Units.bytes((long) bytes)
               + " "

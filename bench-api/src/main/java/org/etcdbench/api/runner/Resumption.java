@@ -93,16 +93,10 @@ public final class Resumption {
 
   /** Adds the stored overrides, security and etcd version to a request. */
   RunOptions complete(RunOptions asked) {
-    return new RunOptions(
+    return asked.with(
         withStoredOverrides(asked.profile()),
         site(asked.site()),
-        asked.results().or(() -> Optional.of(folder())),
-        asked.worker(),
-        asked.ownTests(),
-        asked.forkCommand(),
-        asked.environment(),
-        asked.time(),
-        asked.invocation());
+        asked.results().or(() -> Optional.of(folder())));
   }
 
   RunProfile withStoredOverrides(RunProfile asked) {

@@ -46,6 +46,11 @@ public record RunOptions(
         profile, site, results, worker, ownTests, forkCommand, environment, time, Optional.empty());
   }
 
+  RunOptions with(RunProfile profile, Site site, Optional<Path> results) {
+    return new RunOptions(
+        profile, site, results, worker, ownTests, forkCommand, environment, time, invocation);
+  }
+
   BenchResult withInvocation(BenchResult result) {
     return invocation.map(result::withInvocation).orElse(result);
   }
