@@ -115,17 +115,4 @@ public final class StandardStreams {
     boolean written = watchedOut.lost().isEmpty() && watchedErr.lost().isEmpty();
     return written || code != ExitCode.OK ? code : ExitCode.FAILED;
   }
-
-  /**
-   * Prints the content without flushing.
-   *
-   * @throws FailedException if the content cannot be written
-   */
-  public static void print(PrintWriter out, SideFiles.Content content) {
-    try {
-      content.write(out);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
-  }
 }

@@ -71,13 +71,20 @@ public final class SummaryOutput {
     PrintWriter colored = screen.coloured();
     PrintWriter to = colored == null ? out : colored;
     out.flush();
-    StandardStreams.print(to, sink -> text.write(screen.width(), colored != null, sink));
+    writeAndFlush(to, sink -> text.write(screen.width(), colored != null, sink));
+  }
+
+  private static void writeAndFlush(PrintWriter to, SideFiles.Content content) {
+    try {
+      content.write(to);
+    } catch (IOException e) {
+      throw new FailedException("cannot print: " + e.getMessage(), e);
+    }
     to.flush();
   }
 
   public void printFull(BenchResult result) {
-    StandardStreams.print(out, to -> ReportFormats.byName("text").write(result, to));
-    out.flush();
+    writeAndFlush(out, to -> ReportFormats.byName("text").write(result, to));
   }
 
   /** Prints how capacities differ. */

@@ -10,10 +10,10 @@ import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
@@ -153,7 +153,7 @@ public final class CapacityCommand implements Callable<Integer> {
   private void print(BenchResult result) {
     PrintWriter to = spec.commandLine().getOut();
     if (json.asked()) {
-      StandardStreams.print(to, sink -> CapacityJson.write(result, sink));
+      CommandOutput.print(spec, sink -> CapacityJson.write(result, sink));
     } else if (detail.full()) {
       new SummaryOutput(surroundings.screen(), to).printFull(result);
     } else {

@@ -137,10 +137,12 @@ public final class DisturbCommand implements Callable<Integer> {
     RunSession session = new RunSession(surroundings, cluster, spec, options.out());
     Runner runner =
         session.prepare(
-            profile(variants.get(0)),
+            profile(variants.get(0).overrides()),
             observe
                 ? new Experiment.Observe(watched)
-                : new Experiment.Disturb(allowQuorumLoss, compared(variants)),
+                : new Experiment.Disturb(
+                    allowQuorumLoss,
+                    variants.size() == 1 ? List.of() : session.compared(variants, this::profile)),
             variants.get(0).etcd(),
             false);
     session.announce(runner);
@@ -155,25 +157,13 @@ public final class DisturbCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private RunProfile profile(Variant variant) {
+  private RunProfile profile(List<String> overrides) {
     ChosenProfile chosen =
-        new ChosenProfile(
-            new ShippedProfiles(surroundings.home()).find(profile), variant.overrides());
+        new ChosenProfile(new ShippedProfiles(surroundings.home()).find(profile), overrides);
     chosen.set("slo", SloOption.NAME, slo);
     chosen.set("events", EVENT, events);
     chosen.set("runs", RUNS, Optional.ofNullable(runs).stream().toList());
     chosen.set(cluster);
     return chosen.read();
-  }
-
-  private List<Experiment.Compare.Variant> compared(List<Variant> variants) {
-    return variants.size() == 1
-        ? List.of()
-        : variants.stream()
-            .map(
-                one ->
-                    new Experiment.Compare.Variant(
-                        one.suffix(), profile(one), cluster.site(one.etcd(), false, surroundings)))
-            .toList();
   }
 }

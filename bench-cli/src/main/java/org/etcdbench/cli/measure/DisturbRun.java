@@ -8,8 +8,8 @@ import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.internal.Units;
@@ -102,8 +102,8 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
     PrintWriter out = session.command().commandLine().getOut();
     boolean storage = StorageAnswer.of(comparison.sides().get(0).result()).isPresent();
     int width = session.surroundings().screen().width();
-    StandardStreams.print(
-        out,
+    CommandOutput.print(
+        session.command(),
         to -> {
           if (json && storage) {
             StorageJson.write(new StorageComparison(comparison.sides()), to);
@@ -129,7 +129,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
     DisturbAnswer answer = DisturbAnswer.of(result).orElseThrow();
     PrintWriter to = session.command().commandLine().getOut();
     if (json) {
-      StandardStreams.print(to, sink -> DisturbJson.write(result, sink));
+      CommandOutput.print(session.command(), sink -> DisturbJson.write(result, sink));
     } else if (outcome.measured() && full) {
       new SummaryOutput(session.surroundings().screen(), to).printFull(result);
     } else if (outcome.measured()) {

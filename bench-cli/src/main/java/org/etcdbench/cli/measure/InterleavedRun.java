@@ -1,6 +1,5 @@
 package org.etcdbench.cli.measure;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,9 +14,9 @@ import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
@@ -71,15 +70,7 @@ final class InterleavedRun {
    */
   int run(List<Variant> variants, Function<List<String>, RunProfile> profiles, boolean dryRun)
       throws ClusterException, InterruptedException {
-    List<Experiment.Compare.Variant> compared =
-        variants.stream()
-            .map(
-                one ->
-                    new Experiment.Compare.Variant(
-                        one.suffix(),
-                        profiles.apply(one.overrides()),
-                        session.cluster().site(one.etcd(), false, surroundings)))
-            .toList();
+    List<Experiment.Compare.Variant> compared = session.compared(variants, profiles);
     Runner runner =
         session.prepare(
             compared.get(0).profile(),
@@ -112,14 +103,10 @@ final class InterleavedRun {
     List<RunOutcome> outcomes =
         session.run(runner, new CommandListener(session::say, surroundings.leftovers(), lines));
     lines.forEach(ProgressLine::erase);
-    try {
-      return finish(variants, outcomes);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
+    return finish(variants, outcomes);
   }
 
-  private int finish(List<Variant> variants, List<RunOutcome> outcomes) throws IOException {
+  private int finish(List<Variant> variants, List<RunOutcome> outcomes) {
     int code = ExitCode.OK;
     List<BenchResult> results = new ArrayList<>();
     List<String> directories = new ArrayList<>();
@@ -149,7 +136,8 @@ final class InterleavedRun {
     List<GateReport> decisions =
         lacking.isEmpty() ? gates.stream().map(Gate::judge).toList() : List.of();
     if (json) {
-      TurnsJson.write(results, directories, decisions, out);
+      CommandOutput.print(
+          session.command(), to -> TurnsJson.write(results, directories, decisions, to));
     } else {
       for (int i = 1; i < results.size(); i++) {
         print(List.of(results.get(0), results.get(i)));
@@ -176,7 +164,7 @@ final class InterleavedRun {
   }
 
   /** Compares the second of two results with the first. */
-  private void print(List<BenchResult> pair) throws IOException {
+  private void print(List<BenchResult> pair) {
     Comparison comparison = Comparison.by(new ComparedKey.OfResult(), pair);
     Gate gate = gates(pair).get(0);
     boolean complete =
@@ -185,10 +173,10 @@ final class InterleavedRun {
     Optional<GateReport> decision = complete ? gate.judgeUsableTests() : Optional.empty();
     if (full) {
       if (allUsable && decision.isPresent()) {
-        GateText.write(decision.get(), out);
+        CommandOutput.print(session.command(), to -> GateText.write(decision.get(), to));
         out.println();
       }
-      new ComparisonText(pair).write(comparison, out);
+      CommandOutput.print(session.command(), to -> new ComparisonText(pair).write(comparison, to));
     } else {
       new SummaryOutput(surroundings.screen(), out)
           .print(new TurnsText(Summary.of(comparison, pair), decision, allUsable), pair);

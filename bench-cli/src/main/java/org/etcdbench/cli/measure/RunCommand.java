@@ -1,6 +1,5 @@
 package org.etcdbench.cli.measure;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -18,13 +17,13 @@ import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.RunnerListener;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
@@ -236,23 +235,18 @@ public final class RunCommand implements Callable<Integer> {
 
   /** The drivers given with {@code --driver} or {@code -p}. */
   private List<DriverKind> given() {
-    try {
-      List<DriverKind> kinds =
-          Stream.concat(
-                  drivers.stream(),
-                  overrides.stream()
-                      .filter(override -> override.startsWith("driver="))
-                      .flatMap(o -> Stream.of(o.substring("driver=".length()).split(","))))
-              .map(DriverKind::parse)
-              .toList();
-      if (kinds.size() > 1 && kinds.contains(DriverKind.LOOPBACK)) {
-        throw new UsageException(
-            "--driver: loopback sends no requests to etcd, so it cannot be combined with other drivers");
-      }
-      return kinds;
-    } catch (IllegalArgumentException e) {
-      throw new UsageException("--driver: " + e.getMessage());
+    Stream<String> names =
+        Stream.concat(
+            drivers.stream(),
+            overrides.stream()
+                .filter(override -> override.startsWith("driver="))
+                .flatMap(o -> Stream.of(o.substring("driver=".length()).split(","))));
+    List<DriverKind> kinds = Options.read("--driver", () -> names.map(DriverKind::parse).toList());
+    if (kinds.size() > 1 && kinds.contains(DriverKind.LOOPBACK)) {
+      throw new UsageException(
+          "--driver: loopback sends no requests to etcd, so it cannot be combined with other drivers");
     }
+    return kinds;
   }
 
   private RunProfile profile(List<String> changes) {
@@ -339,26 +333,23 @@ public final class RunCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     Optional<Path> directory = outcome.directory();
     PrecisionText precision = new PrecisionText(outcome, surroundings.screen());
-    try {
-      if (json.asked()) {
-        KeptResultJson.write(outcome.result(), directory.map(Path::toString).orElse(""), out);
-        precision.print(err);
-      } else if (detail.full()) {
-        err.println();
-        new SummaryOutput(surroundings.screen(), out).printFull(outcome.result());
-        precision.print(out);
-      } else {
-        SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
-        // the error for an unsaved result says how to continue
-        output.print(
-            directory.isPresent() ? summary : summary.withCommand(""),
-            List.of(outcome.result()),
-            directory.stream().toList());
-        precision.print(out);
-        directory.ifPresent(saved -> output.printPlaces(summary, saved));
-      }
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
+    if (json.asked()) {
+      String path = directory.map(Path::toString).orElse("");
+      CommandOutput.print(spec, to -> KeptResultJson.write(outcome.result(), path, to));
+      precision.print(err);
+    } else if (detail.full()) {
+      err.println();
+      new SummaryOutput(surroundings.screen(), out).printFull(outcome.result());
+      precision.print(out);
+    } else {
+      SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
+      // the error for an unsaved result says how to continue
+      output.print(
+          directory.isPresent() ? summary : summary.withCommand(""),
+          List.of(outcome.result()),
+          directory.stream().toList());
+      precision.print(out);
+      directory.ifPresent(saved -> output.printPlaces(summary, saved));
     }
     if ((json.asked() || detail.full())
         && summary.objectives().stream().anyMatch(Objective::loadReduced)) {

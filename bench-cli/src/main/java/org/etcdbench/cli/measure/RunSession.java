@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.api.runner.RunOptions;
@@ -14,11 +15,13 @@ import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.RunnerListener;
+import org.etcdbench.api.runner.Site;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.run.Plan;
@@ -68,14 +71,25 @@ record RunSession(
     return words;
   }
 
+  /** Resolves each variant's site, and its profile from its overrides. */
+  List<Experiment.Compare.Variant> compared(
+      List<Variant> variants, Function<List<String>, RunProfile> profiles) {
+    List<Experiment.Compare.Variant> compared = new ArrayList<>();
+    for (Variant one : variants) {
+      RunProfile profile = profiles.apply(one.overrides());
+      Site site = cluster.site(one.etcd(), false, surroundings);
+      compared.add(new Experiment.Compare.Variant(one.suffix(), profile, site));
+    }
+    return List.copyOf(compared);
+  }
+
   PrintWriter err() {
     return command.commandLine().getErr();
   }
 
   /** Prints a line of progress. */
   void say(String line) {
-    err().println("# " + line);
-    err().flush();
+    CommandOutput.progress(command, line);
   }
 
   /** Prints what will happen to an existing cluster or to hosts, also with {@code --quiet}. */

@@ -13,6 +13,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.capture.Capture;
@@ -179,8 +180,6 @@ public final class CaptureCommand implements Callable<Integer> {
   }
 
   private void progress(String what) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println("# " + what);
-    err.flush();
+    CommandOutput.progress(spec, what);
   }
 }

@@ -39,7 +39,7 @@ abstract class MemberCommand implements Callable<Integer> {
     output.format();
     Target target = members.target(readOnly(), surroundings, err());
     Outcome outcome = ask(target);
-    output.print(outcome.listing(), spec.commandLine().getOut());
+    output.print(outcome.listing(), spec);
     return outcome.good() && target.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 

@@ -1,11 +1,11 @@
 package org.etcdbench.cli.members;
 
-import java.io.PrintWriter;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.report.operator.Listing;
 import org.etcdbench.report.operator.OperatorFormat;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The output format option of the cluster commands. */
@@ -26,7 +26,7 @@ final class OutputOption {
     }
   }
 
-  void print(Listing<?> listing, PrintWriter out) {
-    StandardStreams.print(out, to -> listing.write(format(), to));
+  void print(Listing<?> listing, CommandSpec command) {
+    CommandOutput.print(command, to -> listing.write(format(), to));
   }
 }

@@ -1,7 +1,6 @@
 package org.etcdbench.cli.members;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
@@ -15,10 +14,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.cli.options.LeftoverOptions;
@@ -126,8 +125,8 @@ public final class PreflightCommand implements Callable<Integer> {
       return checkHosts();
     }
     PreflightReport report = new PreflightReport(checks(watched));
-    StandardStreams.print(
-        spec.commandLine().getOut(),
+    CommandOutput.print(
+        spec,
         out -> {
           if (output.format() == OperatorFormat.TABLE && !detail.full()) {
             report.writeSummary(out);
@@ -157,8 +156,8 @@ public final class PreflightCommand implements Callable<Integer> {
             hosts.tls(),
             new SshClusters.Context(
                 surroundings.environment(), surroundings.time(), this::progress, warnings));
-    StandardStreams.print(
-        spec.commandLine().getOut(),
+    CommandOutput.print(
+        spec,
         out -> {
           if (output.format() == OperatorFormat.TABLE) {
             PlainTableText.write(HostTables.of(setup), out);
@@ -251,8 +250,6 @@ public final class PreflightCommand implements Callable<Integer> {
   }
 
   private void progress(String what) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println("# " + what);
-    err.flush();
+    CommandOutput.progress(spec, what);
   }
 }

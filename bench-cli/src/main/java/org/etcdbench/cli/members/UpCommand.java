@@ -16,6 +16,7 @@ import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.cluster.ClusterException;
@@ -200,9 +201,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private void progress(String line) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println("# " + line);
-    err.flush();
+    CommandOutput.progress(spec, line);
   }
 
   private int printConnectionInfo(StandingCluster cluster)
@@ -216,7 +215,7 @@ public final class UpCommand implements Callable<Integer> {
     }
     try (Operator operator = Operator.open(cluster.urls(), cluster.access(), surroundings.time())) {
       output.print(
-          OperatorTables.up(cluster.name(), urls, access(cluster), operator.members()), out);
+          OperatorTables.up(cluster.name(), urls, access(cluster), operator.members()), spec);
     }
     if (forPeople) {
       lines(urls, access(cluster)).forEach(out::println);

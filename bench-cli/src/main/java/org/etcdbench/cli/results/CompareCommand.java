@@ -11,10 +11,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
@@ -116,8 +116,8 @@ public final class CompareCommand implements Callable<Integer> {
       summarize(comparison, results);
       return ExitCode.OK;
     }
-    StandardStreams.print(
-        spec.commandLine().getOut(),
+    CommandOutput.print(
+        spec,
         out -> {
           if (json.asked()) {
             ComparisonJson.write(comparison, results, out);
@@ -206,9 +206,6 @@ public final class CompareCommand implements Callable<Integer> {
 
   private boolean check(Comparability comparability) {
     List<String> mismatches = comparability.mismatches();
-    if (mismatches.isEmpty()) {
-      return true;
-    }
     if (ignoreFingerprint) {
       mismatches.forEach(this::warn);
       return true;

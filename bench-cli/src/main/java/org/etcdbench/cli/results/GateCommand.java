@@ -11,9 +11,9 @@ import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.result.BenchResult;
@@ -183,8 +183,8 @@ public final class GateCommand implements Callable<Integer> {
   }
 
   private void print(GateReport report) {
-    StandardStreams.print(
-        spec.commandLine().getOut(),
+    CommandOutput.print(
+        spec,
         out -> {
           if (json.asked()) {
             GateJson.write(report, out);

@@ -19,6 +19,7 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.observe.logs.LogAnalyzer;
@@ -161,7 +162,8 @@ public final class LogsCommand implements Callable<Integer> {
     try {
       if (file.equals(STDIN)) {
         if (surroundings.screen().live() != null) {
-          say("Reading standard input. If you paste lines, end them with Ctrl-D.");
+          CommandOutput.progress(
+              spec, "Reading standard input. If you paste lines, end them with Ctrl-D.");
         }
         analyzer.read(name, System.in);
         return;
@@ -196,17 +198,13 @@ public final class LogsCommand implements Callable<Integer> {
     }
     side.replace(PROFILE, profile, out -> out.append(text.get()));
     if (side.code(ExitCode.OK) == ExitCode.OK) {
-      say(
+      CommandOutput.progress(
+          spec,
           "Reproduce on a test cluster: "
               + surroundings.screen().program()
               + " run "
               + ResultCommand.quoted(profile.toString()));
     }
     return side.code(ExitCode.OK);
-  }
-
-  private void say(String line) {
-    spec.commandLine().getErr().println("# " + line);
-    spec.commandLine().getErr().flush();
   }
 }

@@ -15,10 +15,10 @@ import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.cli.options.JsonOption;
@@ -201,13 +201,12 @@ public final class PredictCommand implements Callable<Integer> {
   }
 
   private void say(String line) {
-    spec.commandLine().getErr().println("# " + line);
-    spec.commandLine().getErr().flush();
+    CommandOutput.progress(spec, line);
   }
 
   private int print(Forecast forecast) {
-    StandardStreams.print(
-        spec.commandLine().getOut(),
+    CommandOutput.print(
+        spec,
         out -> {
           if (json.asked()) {
             ForecastJson.write(forecast, out);

@@ -9,11 +9,11 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.Options;
@@ -153,17 +153,13 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   private static Stream<ReportFormat> formats(String name, boolean toFiles) {
-    try {
-      return toFiles
-          ? ReportFormats.allByName(name).stream()
-          : Stream.of(ReportFormats.byName(name));
-    } catch (IllegalArgumentException e) {
-      throw new UsageException("--format: " + e.getMessage());
-    }
+    return Options.read(
+        "--format",
+        () -> toFiles ? ReportFormats.allByName(name) : List.of(ReportFormats.byName(name)))
+        .stream();
   }
 
   private void print(ReportFormat format, LoadedResult kept) {
-    StandardStreams.print(
-        spec.commandLine().getOut(), out -> format.write(kept.result(), kept.series(), out));
+    CommandOutput.print(spec, out -> format.write(kept.result(), kept.series(), out));
   }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
-import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
@@ -161,8 +161,8 @@ public final class TrendCommand implements Callable<Integer> {
   }
 
   private void print(Trend trend) {
-    StandardStreams.print(
-        spec.commandLine().getOut(),
+    CommandOutput.print(
+        spec,
         out -> {
           if (json.asked()) {
             TrendJson.write(trend, out);
