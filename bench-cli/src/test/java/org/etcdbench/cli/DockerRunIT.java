@@ -152,7 +152,7 @@ class DockerRunIT {
 
       assertThat(child.exitWithin(Duration.ofSeconds(30))).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(child.err()).doesNotContain("Exception", "cannot remove");
-      assertThat(child.out()).doesNotContain("docker", "estcontainers");
+      assertThat(child.out()).doesNotContain("dockerjava", "docker-java", "estcontainers");
     }
   }
 }

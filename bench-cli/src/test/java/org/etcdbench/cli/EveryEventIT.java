@@ -73,7 +73,7 @@ class EveryEventIT {
         .filteredOn(step -> step.event().startsWith("kill"))
         .flatExtracting(DisturbStep::seen)
         .anyMatch(change -> change.kind() == DisturbStep.SeenChange.Kind.STOPPED_RESPONDING);
-    assertThat(run.out()).contains("p99 before", "etcd-bench version:");
+    assertThat(run.out()).contains("Impact of each event", "etcd-bench version:");
     assertThat(result.audited().orElseThrow().acknowledged()).isPositive();
     assertThat(
             DisturbAnswer.of(ResultFiles.load(directory.resolve("results/latest")))

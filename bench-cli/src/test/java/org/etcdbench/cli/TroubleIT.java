@@ -22,12 +22,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
@@ -73,8 +75,8 @@ class TroubleIT {
     Output said = run(() -> null, args(profile, "3.5"));
 
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
+    assertThat(bottleneck().kind()).isEqualTo(Cause.Kind.NO_SPACE);
     assertThat(said.words())
-        .containsPattern(" bottleneck [^\\]]+] [\\d. ]+no space")
         .contains("the database ran out of space: ")
         .containsPattern("NO_SPACE: .*NOSPACE on member")
         .contains("mvcc: database space exceeded");
@@ -88,8 +90,9 @@ class TroubleIT {
     Output said = run(this::pauseTheLeader, args(profile, version));
 
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
+    assertThat(bottleneck().kind()).isEqualTo(Cause.Kind.MEMBER);
+    assertThat(bottleneck().also()).contains(Cause.Kind.LEADER_CHANGE);
     assertThat(said.words())
-        .containsPattern(" bottleneck [^\\]]+] [\\d. ]+member lost, leader")
         .containsPattern("MEMBER_SILENT: member m\\d did not respond from \\S+Z to \\S+Z")
         .contains("LEADER_CHANGED: ")
         .contains("Member logs during measurement")
@@ -101,6 +104,10 @@ class TroubleIT {
               "m\\d: a request took too long.* \\((once|\\d+ times)\\), (max )?duration [1-9]\\.\\d\\d s")
           .containsPattern("NOTE SLOW_APPLY: m\\d logged in run 1 that a request took too long");
     }
+  }
+
+  private Cause bottleneck() throws Exception {
+    return ResultFiles.load(directory.resolve("results/latest")).scenarios().get(0).cause();
   }
 
   private Void pauseTheLeader() throws Exception {
