@@ -72,7 +72,7 @@ class MixProfileTest {
   void aPhaseScalesCallsAndAddsItsOwn() throws ProfileException {
     Scenario small = scenarios(KUBERNETES).get(0);
 
-    // 10 for leases, 10 times 2 for pods, and the lists, which use pods too
+    // the phase's factor for pods also applies to the lists, because they read pods
     assertThat(small.phases().get(1).fromPerSec()).isEqualTo(10 + 20 + 10);
     assertThat(small.phases().get(1).named()).contains("rollout");
     assertThat(small.parts().get(2).phases())
