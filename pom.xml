@@ -648,6 +648,8 @@
                 <excludes>
                   <!-- compiled from the HTML templates -->
                   <exclude>org.etcdbench.report.html.*Generated</exclude>
+                  <!-- implicitly public, but nested in an interface that the release did not make public -->
+                  <exclude>org.etcdbench.report.html.Block$*</exclude>
                   <!-- public only to cross a package boundary; includes their subpackages -->
                   <exclude>org.etcdbench.*.internal</exclude>
                 </excludes>
