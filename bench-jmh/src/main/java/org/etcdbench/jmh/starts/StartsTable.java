@@ -44,7 +44,7 @@ final class StartsTable {
       System.out.println("too few results to compare");
       return;
     }
-    System.out.println("held against             gates  worse  better  inconclusive  pass");
+    System.out.println("baseline                 gates  worse  better  inconclusive  pass");
     write("the last 10 results", StartSpread.LEAST_RESULTS, this::byResults);
     write("the one before, by runs", 1, this::byRuns);
     System.out.println();
