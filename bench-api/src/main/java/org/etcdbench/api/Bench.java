@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.Resumption;
@@ -24,7 +25,6 @@ import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Durations;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.time.Time;
@@ -46,24 +46,27 @@ public final class Bench {
   private final Placement placement;
   private final ProfileSource profile;
   private final Map<String, List<String>> settings;
-  private final Map<String, OwnOperation> own;
+  private final OwnTests own;
   private final Optional<RunGoal> goal;
+  private final boolean pprof;
 
   Bench(Placement placement) {
-    this(placement, ONE_TEST, Map.of(), Map.of(), Optional.empty());
+    this(placement, ONE_TEST, Map.of(), OwnTests.NONE, Optional.empty(), false);
   }
 
   private Bench(
       Placement placement,
       ProfileSource profile,
       Map<String, List<String>> settings,
-      Map<String, OwnOperation> own,
-      Optional<RunGoal> goal) {
+      OwnTests own,
+      Optional<RunGoal> goal,
+      boolean pprof) {
     this.placement = placement;
     this.profile = profile;
     this.settings = settings;
     this.own = own;
     this.goal = goal;
+    this.pprof = pprof;
   }
 
   /**
@@ -78,8 +81,8 @@ public final class Bench {
   }
 
   /**
-   * Adds a test that runs a custom operation. It alternates with the other tests, under the same
-   * load.
+   * Adds a test of asynchronous code that already has its client. It alternates with the other
+   * tests, under the same load.
    *
    * @param name letters, digits, {@code -} and {@code _}; must differ from all built-in operations
    *     and other tests
@@ -87,19 +90,59 @@ public final class Bench {
    *     each run, as with {@link EtcdBench#local}
    */
   public Bench measure(String name, OwnOperation operation) {
+    requireFixedEndpoints();
+    return measure(name, test -> test, (test, index) -> operation.call(index));
+  }
+
+  /**
+   * Adds a test of asynchronous code that connects to each cluster in a set-up.
+   *
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  public <S> Bench measure(String name, SetUp<S> setUp, OwnOperation.WithState<S> operation) {
+    OwnTests.Code code =
+        new OwnTests.Code(false, test -> new AsyncDriver<>(setUp, operation, test, Time.SYSTEM));
+    return running(own.withOperation(name, code));
+  }
+
+  /** Like {@link #measure(String, OwnOperation)}, for blocking code. */
+  public Bench measureBlocking(String name, BlockingOperation operation) {
+    requireFixedEndpoints();
+    return measureBlocking(name, test -> test, (test, index) -> operation.call(index));
+  }
+
+  /**
+   * Adds a test of blocking code that connects to each cluster in a set-up. A closed load has one
+   * thread for each client, and an open load one for each call in progress, up to 2,000.
+   *
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  public <S> Bench measureBlocking(
+      String name, SetUp<S> setUp, BlockingOperation.WithState<S> operation) {
+    OwnTests.Code code =
+        new OwnTests.Code(true, test -> new BlockingDriver<>(setUp, operation, test, Time.SYSTEM));
+    return running(own.withOperation(name, code));
+  }
+
+  private void requireFixedEndpoints() {
     if (placement.isManaged()) {
       throw new IllegalArgumentException(
-          "custom operations need fixed endpoints, but local members are restarted for each run; use EtcdBench.start");
+          "these members are restarted for each run, so connect to them in a set-up, as in (name, test -> test.clientBuilder().build(), (client, i) -> ...), or use EtcdBench.start");
     }
-    if (!Call.NAME.matcher(name).matches()
-        || own.containsKey(name)
-        || Stream.of(Operation.values()).map(Operation::label).anyMatch(name::equals)) {
-      throw new IllegalArgumentException(
-          "a test name must contain only letters, digits, '-' and '_', and must differ from all other tests and operations, got: '"
-              + name
-              + "'");
-    }
-    return new Bench(placement, profile, settings, with(own, name, operation), goal);
+  }
+
+  /**
+   * Declares a parameter of the custom code, like JMH's {@code @Param}. Each combination of values
+   * is a test, whose set-up reads them with {@link TestContext#param}.
+   *
+   * @throws IllegalArgumentException if the name or a value is invalid
+   */
+  public Bench param(String name, Object... values) {
+    return running(own.withParameter(name, Stream.of(values).map(String::valueOf).toList()));
+  }
+
+  private Bench running(OwnTests tests) {
+    return new Bench(placement, profile, settings, tests, goal, pprof);
   }
 
   /**
@@ -132,7 +175,8 @@ public final class Bench {
         new ProfileSource(name, text, List.of(), null, null, null, null, null),
         settings,
         own,
-        goal);
+        goal,
+        pprof);
   }
 
   /**
@@ -194,7 +238,7 @@ public final class Bench {
   }
 
   private Bench until(RunGoal other) {
-    return new Bench(placement, profile, settings, own, Optional.of(other));
+    return new Bench(placement, profile, settings, own, Optional.of(other), pprof);
   }
 
   /**
@@ -207,10 +251,11 @@ public final class Bench {
         profile,
         with(settings, key, Stream.of(values).map(String::valueOf).toList()),
         own,
-        goal);
+        goal,
+        pprof);
   }
 
-  private static <T> Map<String, T> with(Map<String, T> map, String key, T value) {
+  static <T> Map<String, T> with(Map<String, T> map, String key, T value) {
     Map<String, T> more = new LinkedHashMap<>(map);
     more.put(key, value);
     return more;
@@ -224,6 +269,14 @@ public final class Bench {
    */
   public Bench gentle() {
     return at(placement.protecting(true, placement.allowGrowth(), placement.quotaBytes()));
+  }
+
+  /**
+   * On an existing cluster: uses all members in its member list, like {@code --cluster-members}.
+   * Managed members are always all used.
+   */
+  public Bench allMembers() {
+    return at(placement.onAllMembers());
   }
 
   /**
@@ -253,8 +306,17 @@ public final class Bench {
     return at(placement.savingTo(folder));
   }
 
+  /**
+   * After measuring, collects CPU and heap profiles from managed members in an extra run that is
+   * not scored, like {@code --pprof}. They are saved with the result, so {@link #saveTo} is
+   * required.
+   */
+  public Bench pprof() {
+    return new Bench(placement, profile, settings, own, goal, true);
+  }
+
   private Bench at(Placement other) {
-    return new Bench(other, profile, settings, own, goal);
+    return new Bench(other, profile, settings, own, goal, pprof);
   }
 
   /**
@@ -265,6 +327,24 @@ public final class Bench {
    */
   public Result run() {
     return execute(new Experiment.Run(goal, Optional.empty())).get(0);
+  }
+
+  /**
+   * Measures writes to the leader and predicts a change, like {@code predict --endpoints}. It uses
+   * the {@code writes} profile unless another is set. An existing cluster is measured on {@link
+   * #allMembers}, and with a {@link #gentle} load unless one is set.
+   *
+   * @return see {@link Result#predict}
+   * @throws IllegalArgumentException if a setting is invalid, or the change does not fit the
+   *     cluster
+   * @throws BenchException if the run fails, or the thread is interrupted
+   */
+  public List<Prediction> predict(ScaleOut change) {
+    Bench bench = (profile.equals(ONE_TEST) ? profile("writes") : this).allMembers();
+    return (placement.isManaged() || setsHeavierLoad() ? bench : bench.gentle())
+        .execute(new Experiment.Run(goal, Optional.empty()), change::check)
+        .get(0)
+        .predict(change);
   }
 
   /**
@@ -280,7 +360,7 @@ public final class Bench {
     Resumption resumed = Resumption.of(result);
     RunProfile stored = resumed.profile();
     Bench bench =
-        profile.equals(ONE_TEST) && own.isEmpty()
+        profile.equals(ONE_TEST) && own.operations().isEmpty()
             ? profile(stored.fileName(), stored.text())
             : this;
     return bench.execute(new Experiment.Run(goal, Optional.of(resumed))).get(0);
@@ -355,7 +435,7 @@ public final class Bench {
     if (number < 1
         || number > workers
         || workers > Crew.MOST
-        || !own.isEmpty()
+        || !own.operations().isEmpty()
         || !Call.NAME.matcher(runName).matches()) {
       throw new IllegalArgumentException(
           "a worker needs a number between 1 and the worker count (at most "
@@ -380,11 +460,16 @@ public final class Bench {
   }
 
   private List<Result> execute(Experiment experiment) {
+    return execute(experiment, runner -> {});
+  }
+
+  private List<Result> execute(Experiment experiment, Consumer<Runner> check) {
     LogListener listener = new LogListener();
     List<RunOutcome> outcomes =
         BenchException.unchecked(
             () -> {
               Runner runner = prepare(experiment);
+              check.accept(runner);
               runner.preview().notice().forEach(listener::progress);
               runner.preview().warnings().forEach(listener::warning);
               return runner.run(listener);
@@ -397,16 +482,22 @@ public final class Bench {
 
   Runner prepare(Experiment experiment) throws ClusterException, InterruptedException {
     boolean builtIn = settings.containsKey("operation") || !profile.equals(ONE_TEST);
-    if (!builtIn && own.isEmpty()) {
+    if (!builtIn && own.operations().isEmpty()) {
       throw new IllegalArgumentException(
           "no tests specified; call a method such as measure(\"put\") or profile(\"quick\")");
     }
-    if (!own.isEmpty() && !(experiment instanceof Experiment.Run)) {
-      throw new IllegalArgumentException("custom operations can only be measured with run()");
+    if (own.operations().isEmpty() && !own.parameters().isEmpty()) {
+      throw new IllegalArgumentException(
+          "param() applies only to custom code; for built-in operations, use set()");
     }
     if (goal.isPresent() && !(experiment instanceof Experiment.Run)) {
       throw new IllegalArgumentException(
           "precisionPct and maxTime apply only to run() and resume()");
+    }
+    boolean runs = experiment instanceof Experiment.Run || experiment instanceof Experiment.Compare;
+    if (pprof && (!runs || placement.results().isEmpty())) {
+      throw new IllegalArgumentException(
+          "pprof() requires saveTo(), and applies only to run(), resume() and compareVersions()");
     }
     if (placement.gentle() && (!(experiment instanceof Experiment.Run) || setsHeavierLoad())) {
       throw new IllegalArgumentException(
@@ -420,12 +511,14 @@ public final class Bench {
             placement.site(),
             placement.results(),
             placement.worker(),
-            own.isEmpty() ? Optional.empty() : Optional.of(new OwnTests(own, builtIn)),
+            own.operations().isEmpty() ? Optional.empty() : Optional.of(own.besideBuiltIn(builtIn)),
             List.of(),
             System.getenv(),
             Time.SYSTEM,
             Optional.empty());
-    return Runner.prepare(options, experiment, new LogListener()::progress);
+    return pprof
+        ? Runner.prepareWithPprof(options, experiment, new LogListener()::progress)
+        : Runner.prepare(options, experiment, new LogListener()::progress);
   }
 
   private boolean setsHeavierLoad() {

@@ -7,7 +7,8 @@ import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 
 /**
- * The outcome of comparing a result with its baseline on throughput, p99 latency and error rate.
+ * The outcome of comparing a result with its baseline on throughput, p99 latency, error rate, and
+ * the CPU time and memory of managed members.
  */
 public final class GateDecision {
 
@@ -25,7 +26,7 @@ public final class GateDecision {
     throw new InconclusiveException(refusal.what() + ": " + String.join("; ", refusal.reasons()));
   }
 
-  /** Returns whether a metric is more than 5% worse, with statistical significance. */
+  /** Returns whether a metric is worse than its tolerance allows, with statistical significance. */
   public boolean regression() {
     return report.verdict() == GateVerdict.REGRESSION;
   }

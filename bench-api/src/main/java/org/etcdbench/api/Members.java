@@ -1,5 +1,6 @@
 package org.etcdbench.api;
 
+import io.etcd.jetcd.ClientBuilder;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.internal.JetcdClients;
 
 /** A managed cluster that runs until it is closed or the process exits. */
 public final class Members implements AutoCloseable {
@@ -32,6 +34,11 @@ public final class Members implements AutoCloseable {
   /** Returns the credentials that a client needs. Members on hosts use mutual TLS by default. */
   public Access access() {
     return cluster.access();
+  }
+
+  /** Returns a jetcd builder that has the {@link #endpoints} and the {@link #access}. */
+  public ClientBuilder clientBuilder() {
+    return JetcdClients.builder(endpoints(), access());
   }
 
   /**

@@ -6,42 +6,72 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
-import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.run.internal.load.CustomDriver;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.workload.Request;
 
-/** A driver that calls a custom operation instead of sending a request, from a single thread. */
-final class OwnDriver implements Driver {
-  private final OwnOperation operation;
-  private final Duration timeout;
+/** A driver that calls custom code instead of sending requests. */
+abstract class OwnDriver<S> implements CustomDriver {
+  private final SetUp<S> setUp;
+  private final Scenario test;
   private final AtomicLong calls = new AtomicLong();
+  private volatile SetUpState state = new SetUpState(null);
 
-  /** Completions that arrive after their run has ended are discarded. */
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          new ThreadFactoryBuilder().setNameFormat("own-operation").setDaemon(true).build(),
-          new ThreadPoolExecutor.DiscardPolicy());
+  OwnDriver(SetUp<S> setUp, Scenario test) {
+    this.setUp = setUp;
+    this.test = test;
+  }
 
-  OwnDriver(OwnOperation operation, Duration timeout) {
-    this.operation = operation;
-    this.timeout = timeout;
+  /** See {@link Connection#loop}. */
+  abstract Executor loop();
+
+  /** Starts one call without blocking, and completes it within the timeout. */
+  abstract void start(Completion completion);
+
+  @Override
+  public final SetUpState setUp(Cluster cluster) throws Exception {
+    return new SetUpState(setUp.open(new TestContext(cluster, test.parameters())));
   }
 
   @Override
-  public Connection connect(Endpoint endpoint) {
+  public final void use(SetUpState prepared) {
+    state = prepared;
+  }
+
+  // the state comes from this test's set-up, and is null only if that returned null
+  @SuppressWarnings({"unchecked", "NullAway"})
+  final S state() {
+    return (S) state.value();
+  }
+
+  final long nextIndex() {
+    return calls.getAndIncrement();
+  }
+
+  final Duration timeout() {
+    return test.timeout();
+  }
+
+  static void fail(Completion completion, Throwable failure) {
+    completion.failed(
+        failure instanceof TimeoutException ? Outcome.TIMEOUT : Outcome.FAILED,
+        Throwables.getRootCause(failure).toString());
+  }
+
+  static ThreadFactory daemons(String name) {
+    return new ThreadFactoryBuilder().setNameFormat(name).setDaemon(true).build();
+  }
+
+  @Override
+  public final Connection connect(Endpoint endpoint) {
     return new Connection() {
       @Override
       public Endpoint endpoint() {
@@ -55,39 +85,16 @@ final class OwnDriver implements Driver {
 
       @Override
       public Executor loop() {
-        return thread;
+        return OwnDriver.this.loop();
       }
 
       @Override
       public void submit(Request request, Completion completion) {
-        call(completion);
+        start(completion);
       }
 
       @Override
       public void close() {}
     };
-  }
-
-  private void call(Completion completion) {
-    var unused =
-        CompletableFuture.completedFuture(calls.getAndIncrement())
-            .thenCompose(operation::call)
-            .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-            .whenCompleteAsync(
-                (value, failure) -> {
-                  if (failure == null) {
-                    completion.succeeded();
-                  } else {
-                    completion.failed(
-                        failure instanceof TimeoutException ? Outcome.TIMEOUT : Outcome.FAILED,
-                        Throwables.getRootCause(failure).toString());
-                  }
-                },
-                thread);
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

@@ -9,13 +9,19 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface OwnOperation {
   /**
-   * Starts one call and returns immediately. Run blocking code on separate threads, for example
-   * with {@link java.util.concurrent.CompletableFuture#runAsync(Runnable,
-   * java.util.concurrent.Executor)}.
+   * Starts one call and returns immediately. Blocking here makes the result invalid; use a {@link
+   * BlockingOperation} for such code.
    *
    * @param index the number of the call within its run, starting at 0
    * @return a stage that completes when the call does; a call that fails or throws counts as an
    *     error
    */
   CompletionStage<?> call(long index);
+
+  /** An {@link OwnOperation} that uses the result of a {@link SetUp}. */
+  @FunctionalInterface
+  interface WithState<S> {
+    /** See {@link OwnOperation#call}. */
+    CompletionStage<?> call(S state, long index);
+  }
 }

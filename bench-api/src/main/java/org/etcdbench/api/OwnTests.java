@@ -1,52 +1,121 @@
 package org.etcdbench.api;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.api.runner.RunOptions;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.internal.ParameterText;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Call;
+import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Load;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 
 /**
- * The tests that run custom operations.
+ * The tests that run custom code: one for each operation, load and combination of parameters.
  *
- * @param operations the custom operations, by test name
+ * @param operations by test name
+ * @param parameters the values of each parameter, by name
  * @param withBuiltIn whether the plan's built-in tests also run
  */
-record OwnTests(Map<String, OwnOperation> operations, boolean withBuiltIn)
+record OwnTests(
+    Map<String, Code> operations, Map<String, List<String>> parameters, boolean withBuiltIn)
     implements RunOptions.OwnTests {
+  static final OwnTests NONE = new OwnTests(Map.of(), Map.of(), false);
+
+  private static final Pattern VALUE =
+      Pattern.compile("[^,\\p{C}\\s]([^,\\p{C}]{0,58}[^,\\p{C}\\s])?");
+  private static final int MAX_COMBINATIONS = 1000;
+
+  /** A custom operation, as the drivers that call it. */
+  record Code(boolean blocking, Function<Scenario, Driver> driver) {}
+
+  OwnTests withOperation(String name, Code code) {
+    if (!Call.NAME.matcher(name).matches()
+        || operations.containsKey(name)
+        || Stream.of(Operation.values()).map(Operation::label).anyMatch(name::equals)) {
+      throw new IllegalArgumentException(
+          "a test name must contain only letters, digits, '-' and '_', and must differ from all other tests and operations, got: '"
+              + name
+              + "'");
+    }
+    return new OwnTests(Bench.with(operations, name, code), parameters, withBuiltIn);
+  }
+
+  OwnTests withParameter(String name, List<String> values) {
+    if (!Call.NAME.matcher(name).matches() || ScenarioKey.labelled(name).isPresent()) {
+      throw new IllegalArgumentException(
+          "a parameter name must contain only letters, digits, '-' and '_', and must not be one of "
+              + ScenarioKey.labels()
+              + ", got: '"
+              + name
+              + "'");
+    }
+    if (values.isEmpty()
+        || Set.copyOf(values).size() < values.size()
+        || !values.stream().allMatch(VALUE.asMatchPredicate())) {
+      throw new IllegalArgumentException(
+          "parameter "
+              + name
+              + " needs distinct values of 1 to 60 characters, without commas, control characters or surrounding spaces");
+    }
+    Map<String, List<String>> all = Bench.with(parameters, name, values);
+    if (all.values().stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b)
+        > MAX_COMBINATIONS) {
+      throw new IllegalArgumentException(
+          "the parameters have more than " + MAX_COMBINATIONS + " combinations; use fewer values");
+    }
+    return new OwnTests(operations, all, withBuiltIn);
+  }
+
+  OwnTests besideBuiltIn(boolean builtIn) {
+    return new OwnTests(operations, parameters, builtIn);
+  }
 
   @Override
   public Plan addTo(Plan plan) {
     List<Scenario> tests = new ArrayList<>(withBuiltIn ? plan.scenarios() : List.of());
-    Map<Load, Scenario> byLoad = new LinkedHashMap<>();
-    plan.scenarios().forEach(test -> byLoad.putIfAbsent(test.load(), test));
-    operations
-        .keySet()
-        .forEach(name -> byLoad.values().forEach(like -> tests.add(calls(name, like))));
+    Map<List<Object>, Scenario> models = new LinkedHashMap<>();
+    for (Scenario test : plan.scenarios()) {
+      models.putIfAbsent(List.of(test.members(), test.load(), test.stored()), test);
+    }
+    operations.forEach(
+        (name, code) -> {
+          for (List<String> values : Lists.cartesianProduct(List.copyOf(parameters.values()))) {
+            models.values().forEach(like -> tests.add(calls(name, code, values, like)));
+          }
+        });
     return plan.with(tests);
   }
 
   @Override
   public Driver driver(Scenario test) {
-    return new OwnDriver(Objects.requireNonNull(operations.get(test.keys())), test.timeout());
+    return Objects.requireNonNull(operations.get(test.name())).driver().apply(test);
   }
 
-  private static Scenario calls(String name, Scenario like) {
+  private Scenario calls(String name, Code code, List<String> values, Scenario like) {
+    Map<String, String> chosen = new LinkedHashMap<>();
+    parameters.keySet().forEach(parameter -> chosen.put(parameter, values.get(chosen.size())));
     return new Scenario(
         like.members(),
         DriverKind.OTHER,
         Operation.CALL,
         null,
         Target.ALL,
-        like.load(),
+        code.blocking() ? withinThreadLimit(like.load()) : like.load(),
         like.data(),
         like.warmup(),
         like.measurement(),
@@ -57,6 +126,20 @@ record OwnTests(Map<String, OwnOperation> operations, boolean withBuiltIn)
         null,
         null,
         like.database(),
-        like.variant());
+        chosen.isEmpty() ? null : ParameterText.format(chosen));
+  }
+
+  private static Load withinThreadLimit(Load load) {
+    if (load instanceof OpenLoad open) {
+      int threads = Math.min(open.maxInFlight(), BlockingDriver.MAX_THREADS);
+      return new OpenLoad(open.conns(), open.rate(), open.arrival(), threads);
+    }
+    if (((ClosedLoad) load).clients() > BlockingDriver.MAX_THREADS) {
+      throw new IllegalArgumentException(
+          "blocking code can have at most "
+              + BlockingDriver.MAX_THREADS
+              + " clients, because each needs a thread; use fewer, or use measure with asynchronous code");
+    }
+    return load;
   }
 }

@@ -23,11 +23,13 @@ import org.etcdbench.core.run.EtcdSecurity;
  * @param managed where members are started if there are no URLs
  * @param urls the client URLs of an existing cluster; empty for managed members
  * @param access overrides the profile's {@code access}
+ * @param allMembers whether the other members are added from the cluster's member list
  */
 record Placement(
     Site managed,
     List<URI> urls,
     Optional<Access> access,
+    boolean allMembers,
     boolean gentle,
     boolean allowGrowth,
     OptionalLong quotaBytes,
@@ -40,12 +42,20 @@ record Placement(
 
   static Placement of(List<URI> urls, Optional<Access> access) {
     return new Placement(
-        HERE, urls, access, false, false, OptionalLong.empty(), Optional.empty(), Optional.empty());
+        HERE,
+        urls,
+        access,
+        false,
+        false,
+        false,
+        OptionalLong.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   Placement on(Hosts hosts) {
     return new Placement(
-        hosts.site(), urls, access, gentle, allowGrowth, quotaBytes, results, worker);
+        hosts.site(), urls, access, allMembers, gentle, allowGrowth, quotaBytes, results, worker);
   }
 
   boolean isManaged() {
@@ -57,24 +67,48 @@ record Placement(
       throw new IllegalArgumentException(
           "gentle, allowGrowth and quota apply only to an existing cluster");
     }
-    return new Placement(managed, urls, access, gentleLoad, growth, quota, results, worker);
+    return new Placement(
+        managed, urls, access, allMembers, gentleLoad, growth, quota, results, worker);
+  }
+
+  Placement onAllMembers() {
+    return new Placement(
+        managed, urls, access, true, gentle, allowGrowth, quotaBytes, results, worker);
   }
 
   Placement savingTo(Path folder) {
     return new Placement(
-        managed, urls, access, gentle, allowGrowth, quotaBytes, Optional.of(folder), worker);
+        managed,
+        urls,
+        access,
+        allMembers,
+        gentle,
+        allowGrowth,
+        quotaBytes,
+        Optional.of(folder),
+        worker);
   }
 
   Placement as(WorkerSeat seat) {
     return new Placement(
-        managed, urls, access, gentle, allowGrowth, quotaBytes, results, Optional.of(seat));
+        managed,
+        urls,
+        access,
+        allMembers,
+        gentle,
+        allowGrowth,
+        quotaBytes,
+        results,
+        Optional.of(seat));
   }
 
   Site site() {
     return isManaged()
         ? managed
         : new Site.Existing(
-            ofProfile -> new Site.Existing.Endpoints(urls, access.orElseGet(() -> read(ofProfile))),
+            ofProfile ->
+                new Site.Existing.Endpoints(
+                    urls, access.orElseGet(() -> read(ofProfile)), allMembers),
             new Safety(
                 gentle,
                 false,

@@ -3,25 +3,88 @@ package org.etcdbench.api;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.summary.Objective;
+import org.etcdbench.report.summary.internal.run.FaultTolerance;
 
 /**
- * The predicted, not measured, performance of writes to the leader at a larger cluster size.
+ * The predicted, not measured, performance of writes to the leader after a change of membership.
  *
  * @param from the measured test
  * @param members the predicted size
  * @param meanLatencyMs empty if the model does not support it
  * @param throughputPerSec empty if the model or the measured load does not support it
- * @param withheld why a figure is empty; empty if none is
+ * @param withheld why the mean or the throughput is empty; empty if neither is
+ * @param p99LatencyMs empty for concurrent clients, and if the model does not support it
+ * @param newMembers {@code fast} or {@code slow} if the size has a prediction for each; otherwise
+ *     empty
+ * @param remarks causes, risks, remedies and assumptions of all outcomes, as sentences
  */
 public record Prediction(
     Row from,
     int members,
     Optional<Estimate> meanLatencyMs,
     Optional<Estimate> throughputPerSec,
-    Optional<String> withheld) {
+    Optional<String> withheld,
+    Optional<Estimate> p99LatencyMs,
+    String newMembers,
+    List<String> remarks) {
+
+  public Prediction {
+    remarks = List.copyOf(remarks);
+  }
+
+  /** Creates a prediction of the mean and the throughput only. */
+  public Prediction(
+      Row from,
+      int members,
+      Optional<Estimate> meanLatencyMs,
+      Optional<Estimate> throughputPerSec,
+      Optional<String> withheld) {
+    this(from, members, meanLatencyMs, throughputPerSec, withheld, Optional.empty(), "", List.of());
+  }
+
   /** A predicted value, with an interval for the model's error and the variation between runs. */
   public record Estimate(double value, double low, double high) {}
+
+  /** Returns how many members can fail without losing the quorum. */
+  public int toleratedFailures() {
+    return FaultTolerance.tolerated(members);
+  }
+
+  /**
+   * Returns whether the whole interval meets a target, such as {@code p99<50ms}.
+   *
+   * @throws IllegalArgumentException unless it is a target for the mean, p99 or qps of puts
+   * @throws InconclusiveException if the figure was not predicted, or its interval includes the
+   *     limit
+   */
+  public boolean meets(String target) {
+    TargetCheck check =
+        TargetCheck.of(
+            Slo.parse(target), range(meanLatencyMs), range(p99LatencyMs), range(throughputPerSec));
+    if (check.verdict() == Objective.Verdict.UNKNOWN) {
+      throw new InconclusiveException(
+          "cannot tell whether "
+              + members
+              + " members meet "
+              + target
+              + ": "
+              + (check.figure().isEmpty()
+                  ? "the figure was not predicted"
+                  : "the interval includes the limit"));
+    }
+    return check.verdict() == Objective.Verdict.MET;
+  }
+
+  /** Returns the same test at the predicted size in a result, or empty if it has no valid one. */
+  public Optional<Row> measuredIn(Result result) {
+    return PredictionCheck.sameTest(from.details(), members, result.details())
+        .map(row -> new Row(result.details(), row));
+  }
 
   static List<Prediction> of(BenchResult result, Forecast forecast) {
     return forecast.tests().stream()
@@ -35,11 +98,18 @@ public record Prediction(
                                 size.members(),
                                 size.latencyMs().map(Prediction::estimate),
                                 size.perSec().map(Prediction::estimate),
-                                size.withheld())))
+                                size.withheld(),
+                                size.p99Ms().map(Prediction::estimate),
+                                size.newMembers(),
+                                forecast.remarks())))
         .toList();
   }
 
   private static Estimate estimate(Forecast.Range range) {
     return new Estimate(range.value(), range.low(), range.high());
+  }
+
+  private static Optional<Forecast.Range> range(Optional<Estimate> estimate) {
+    return estimate.map(known -> new Forecast.Range(known.value(), known.low(), known.high()));
   }
 }

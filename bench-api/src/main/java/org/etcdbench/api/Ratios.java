@@ -1,5 +1,6 @@
 package org.etcdbench.api;
 
+import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
@@ -36,8 +37,16 @@ public final class Ratios {
     return of(Metrics.LATENCY_P99);
   }
 
+  /**
+   * Returns the ratio of a resource that the members used. Memory is estimated for equal amounts of
+   * stored data, so its ratio can differ from that of the two {@link Row#cost} values.
+   */
+  public Ratio cost(MemberCost cost) {
+    return of(Metrics.byName(cost.label()));
+  }
+
   private Ratio of(Metric metric) {
-    String what = metric.name() + " of " + row.name() + " / " + base.name();
+    String what = metric.name() + " of " + row.nameBeside(base) + " / " + base.nameBeside(row);
     ScenarioResult other = row.usableFor(metric);
     Difference difference = Difference.of(metric, base.usableFor(metric), other, true);
     RatioEstimate estimate =

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.api.internal.StaleLatest;
 import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.api.runner.PrecisionStatus;
@@ -23,6 +24,7 @@ import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.gate.GateBaseline;
+import org.etcdbench.report.scaleout.Forecast;
 
 /** The result of a benchmark. */
 public final class Result {
@@ -56,8 +58,8 @@ public final class Result {
   }
 
   /**
-   * Returns the row for an operation and the given keys, which are named as in {@code results.csv}:
-   * {@code Map.of("value_size", 1024)}.
+   * Returns the row for an operation and the given keys, which are parameters or named as in {@code
+   * results.csv}: {@code Map.of("value_size", 1024)}.
    */
   public Row row(String name, Map<String, ?> keys) {
     List<Row> found =
@@ -202,15 +204,20 @@ public final class Result {
   }
 
   /**
-   * Predicts writes to the leader at larger cluster sizes, as {@code etcd-bench predict} does.
+   * Predicts writes to the leader after a change of membership, as {@code etcd-bench predict} does.
+   * For a saved result of an existing cluster, the prediction is kept for {@code compare}.
    *
-   * @return one prediction for each test and size, starting with the lightest load
+   * @return one prediction for each test and size, starting with the lightest load; two for a size
+   *     if it matters whether new members are fast or slow
    * @throws IllegalArgumentException if the result has no valid test of puts to the leader with the
-   *     metrics of all members, or no measured size is below the given ones
+   *     metrics of all members, or the change does not fit its cluster
    * @throws BenchException if a host cannot be measured
    */
   public List<Prediction> predict(ScaleOut scaleOut) {
-    return Prediction.of(details, scaleOut.from(details));
+    Forecast forecast = scaleOut.from(details);
+    directory.ifPresent(
+        saved -> PredictionStore.add(saved, details, forecast, new LogListener()::warning));
+    return Prediction.of(details, forecast);
   }
 
   /** Returns the full contents of {@code run.json}. */
@@ -273,9 +280,9 @@ public final class Result {
     return as("jmh-table");
   }
 
-  /** Returns the summary and its table, as the command line prints them. */
+  /** Returns the summary and its table, with hints that name methods instead of options. */
   @Override
   public String toString() {
-    return as("summary");
+    return ProgramSummary.of(details);
   }
 }

@@ -1,19 +1,24 @@
 package org.etcdbench.api;
 
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.ParameterText;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberCost;
+import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -32,7 +37,11 @@ import org.etcdbench.report.summary.DefaultQuota;
 public final class Row {
   /** Findings that a busy machine cannot explain. */
   private static final Set<Finding.Code> FAULTS =
-      EnumSet.of(Finding.Code.ERRORS, Finding.Code.PROMISE_BROKEN, Finding.Code.DATA_DIFFERS);
+      EnumSet.of(
+          Finding.Code.ERRORS,
+          Finding.Code.PROMISE_BROKEN,
+          Finding.Code.DATA_DIFFERS,
+          Finding.Code.CODE_BLOCKED);
 
   private final BenchResult result;
   private final ScenarioResult details;
@@ -44,27 +53,61 @@ public final class Row {
 
   /** Returns the name of the built-in or custom operation. */
   public String name() {
-    Scenario test = details.scenario();
-    return test.operation() == Operation.CALL
-        ? String.valueOf(test.keys())
-        : test.operation().label();
+    return details.scenario().name();
+  }
+
+  /** Returns this row's values of the {@linkplain Bench#param parameters}, by name. */
+  public Map<String, String> params() {
+    return details.scenario().parameters();
+  }
+
+  /** The name, with the settings and parameters in which this row differs from the other. */
+  String nameBeside(Row other) {
+    Map<String, String> differing = new LinkedHashMap<>();
+    for (ScenarioKey key : ScenarioKey.values()) {
+      boolean inName =
+          key == ScenarioKey.OPERATION
+              || (custom() && (key == ScenarioKey.KEY_SET || key == ScenarioKey.VARIANT))
+              || (custom() != other.custom()
+                  && (key == ScenarioKey.DRIVER || key == ScenarioKey.TARGET));
+      Optional<String> theirs = other.details.key(key);
+      details
+          .key(key)
+          .filter(value -> !inName && theirs.isPresent() && !theirs.get().equals(value))
+          .ifPresent(value -> differing.put(key.label(), value));
+    }
+    differing.putAll(
+        Maps.filterEntries(
+            params(), one -> !one.getValue().equals(other.params().get(one.getKey()))));
+    return differing.isEmpty() ? name() : name() + " (" + ParameterText.format(differing) + ")";
+  }
+
+  private boolean custom() {
+    return details.scenario().operation() == Operation.CALL;
   }
 
   boolean has(Map<String, ?> keys) {
     return keys.entrySet().stream()
         .allMatch(
-            entry ->
-                details
-                    .key(key(entry.getKey()))
-                    .equals(Optional.of(String.valueOf(entry.getValue()))));
+            entry -> value(entry.getKey()).equals(Optional.of(String.valueOf(entry.getValue()))));
   }
 
-  private static ScenarioKey key(String label) {
+  private Optional<String> value(String name) {
+    return params().containsKey(name) ? Optional.of(params().get(name)) : details.key(key(name));
+  }
+
+  private ScenarioKey key(String label) {
     return ScenarioKey.labelled(label)
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "unknown key '" + label + "'; valid keys: " + ScenarioKey.labels()));
+                    "unknown key '"
+                        + label
+                        + "'; valid keys: "
+                        + ScenarioKey.labels()
+                        + params().keySet().stream()
+                            .map(", "::concat)
+                            .collect(Collectors.joining())));
   }
 
   /** Returns the number of successful requests per second. */
@@ -85,6 +128,24 @@ public final class Row {
   /** Returns the maximum latency. */
   public Duration max() {
     return time(Metrics.LATENCY_MAX);
+  }
+
+  /**
+   * Returns a resource that the members used, as the mean over the runs, in the unit that its
+   * constant states.
+   *
+   * @throws InconclusiveException if it was not measured, as on an existing cluster
+   */
+  public double cost(MemberCost cost) {
+    double value = MemberCosts.of(usable()).get(cost);
+    if (Double.isNaN(value)) {
+      throw new InconclusiveException(
+          cost.label()
+              + " of "
+              + name()
+              + " was not measured in every run; costs require managed members, and bytes per write require writes");
+    }
+    return value;
   }
 
   /** Returns the number of failed requests, even if the row is invalid. */
@@ -179,6 +240,6 @@ public final class Row {
 
   @Override
   public String toString() {
-    return details.scenario().id();
+    return custom() ? RowLabels.ofAllKeys().of(details) : details.scenario().id();
   }
 }

@@ -9,44 +9,82 @@ import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.HostInspection;
+import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.Site;
 import org.etcdbench.core.cluster.ssh.SshClusters;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
 import org.etcdbench.report.scaleout.NewMembers;
 
-/** The cluster sizes and new members for {@link Result#predict}. Immutable. */
+/** A change of membership, for {@link Bench#predict} and {@link Result#predict}. Immutable. */
 public final class ScaleOut {
-
-  private final List<Integer> sizes;
+  private final MembershipPlan plan;
   private final List<Double> syncMs;
   private final List<Double> roundTripMs;
-  private final OptionalDouble cpus;
   private final Optional<Hosts> hosts;
 
   private ScaleOut(
-      List<Integer> sizes,
-      List<Double> syncMs,
-      List<Double> roundTripMs,
-      OptionalDouble cpus,
-      Optional<Hosts> hosts) {
-    this.sizes = sizes;
+      MembershipPlan plan, List<Double> syncMs, List<Double> roundTripMs, Optional<Hosts> hosts) {
+    this.plan = plan.with(NewMembers.of(syncMs, roundTripMs, plan.joining().cpus()));
     this.syncMs = syncMs;
     this.roundTripMs = roundTripMs;
-    this.cpus = cpus;
     this.hosts = hosts;
   }
 
-  /** Grows the cluster to each of these sizes, with members like the current ones. */
+  /**
+   * Grows or shrinks the cluster to each of these sizes. New members are like the current ones, and
+   * the slowest members leave first.
+   */
   public static ScaleOut to(int members, int... otherSizes) {
+    return of(IntStream.concat(IntStream.of(members), IntStream.of(otherSizes)).boxed().toList());
+  }
+
+  /**
+   * Starts a change whose size follows from {@link #remove}, {@link #replace} and {@link #leader}.
+   */
+  public static ScaleOut change() {
+    return of(List.of());
+  }
+
+  private static ScaleOut of(List<Integer> sizes) {
     return new ScaleOut(
-        IntStream.concat(IntStream.of(members), IntStream.of(otherSizes)).boxed().toList(),
-        List.of(),
-        List.of(),
-        OptionalDouble.empty(),
-        Optional.empty());
+        MembershipPlan.of(sizes, NewMembers.EQUAL), List.of(), List.of(), Optional.empty());
+  }
+
+  /** Removes these members. */
+  public ScaleOut remove(String... members) {
+    return with(List.of(members), plan.replaced(), plan.leader(), plan.linkBytesPerSec());
+  }
+
+  /** Replaces each of these members with a new one. */
+  public ScaleOut replace(String... members) {
+    return with(plan.removed(), List.of(members), plan.leader(), plan.linkBytesPerSec());
+  }
+
+  /** Moves the leadership to this member. New members are named {@code new-1} and so on. */
+  public ScaleOut leader(String member) {
+    return with(plan.removed(), plan.replaced(), Optional.of(member), plan.linkBytesPerSec());
+  }
+
+  /** Sets the speed of the leader's network link, such as {@code 1e9} for 1 Gbit/s. */
+  public ScaleOut linkBitsPerSec(double speed) {
+    return with(
+        plan.removed(),
+        plan.replaced(),
+        plan.leader(),
+        OptionalDouble.of(positive("the link speed", speed) / Byte.SIZE));
+  }
+
+  private ScaleOut with(
+      List<String> removed, List<String> replaced, Optional<String> leader, OptionalDouble link) {
+    return new ScaleOut(
+        new MembershipPlan(plan.sizes(), plan.joining(), removed, replaced, leader, link),
+        syncMs,
+        roundTripMs,
+        hosts);
   }
 
   /**
@@ -54,25 +92,33 @@ public final class ScaleOut {
    * applies to any further member.
    */
   public ScaleOut sync(Duration... times) {
-    return new ScaleOut(sizes, ms(times), roundTripMs, cpus, hosts);
+    return new ScaleOut(plan, ms(times), roundTripMs, hosts);
   }
 
   /** Sets the new members' round trips to the leader, like {@link #sync}. */
   public ScaleOut roundTrip(Duration... times) {
-    return new ScaleOut(sizes, syncMs, ms(times), cpus, hosts);
+    return new ScaleOut(plan, syncMs, ms(times), hosts);
   }
 
   /** Sets the CPUs that the leader can use, for a result that does not show them. */
   public ScaleOut cpus(double count) {
-    if (!(count > 0 && Double.isFinite(count))) {
-      throw new IllegalArgumentException("cpus must be > 0, got: " + count);
-    }
-    return new ScaleOut(sizes, syncMs, roundTripMs, OptionalDouble.of(count), hosts);
+    return new ScaleOut(
+        plan.with(new NewMembers(List.of(), OptionalDouble.of(positive("cpus", count)))),
+        syncMs,
+        roundTripMs,
+        hosts);
   }
 
   /** Measures the new members' disks and distances on these hosts. It replaces {@link #sync}. */
   public ScaleOut on(Hosts candidates) {
-    return new ScaleOut(sizes, syncMs, roundTripMs, cpus, Optional.of(candidates));
+    return new ScaleOut(plan, syncMs, roundTripMs, Optional.of(candidates));
+  }
+
+  private static double positive(String name, double value) {
+    if (!(value > 0 && Double.isFinite(value))) {
+      throw new IllegalArgumentException(name + " must be > 0, got: " + value);
+    }
+    return value;
   }
 
   private static List<Double> ms(Duration... times) {
@@ -82,9 +128,15 @@ public final class ScaleOut {
     return Stream.of(times).map(time -> time.toNanos() / NS_PER_MS).toList();
   }
 
+  /** Refuses a change that does not fit an existing cluster, before it gets any load. */
+  void check(Runner runner) {
+    if (!runner.existingVoters().isEmpty()) {
+      plan.check(runner.existingVoters());
+    }
+  }
+
   Forecast from(BenchResult result) {
-    NewMembers given = NewMembers.of(syncMs, roundTripMs, cpus);
-    Forecast forecast = Forecaster.predict(result, sizes, given);
+    Forecast forecast = Forecaster.predict(result, plan);
     if (hosts.isEmpty()) {
       return forecast;
     }
@@ -92,13 +144,9 @@ public final class ScaleOut {
     LogListener log = new LogListener();
     SshClusters.Context context =
         new SshClusters.Context(System.getenv(), Time.SYSTEM, log::progress, log::warning);
-    return Forecaster.predict(
-        result,
-        sizes,
-        given.on(
-            BenchException.unchecked(
-                () ->
-                    HostInspection.candidates(
-                        result, site.ssh(), site.security().tls(), context))));
+    List<NewMembers.Candidate> candidates =
+        BenchException.unchecked(
+            () -> HostInspection.candidates(result, site.ssh(), site.security().tls(), context));
+    return Forecaster.predict(result, plan.with(plan.joining().on(candidates)));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.FreePorts;
+import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,28 @@ class BenchTest {
 
     assertThat(puts(7).against(puts(3)).throughput().value())
         .isEqualTo(puts(7).perSec() / puts(3).perSec());
+    assertThat(puts(7).against(puts(3)).throughput().what())
+        .isEqualTo("qps of put (members=7) / put (members=3)");
     assertThat(REFERENCE.toString()).contains("7 members compared with 3");
+  }
+
+  @Test
+  void hasTheMembersCostsAndTheirRatios() {
+    // every member appends each write to its own log
+    assertThat(puts(7).against(puts(3)).cost(MemberCost.WAL_BYTES).value())
+        .isCloseTo(7.0 / 3, within(0.02))
+        .isCloseTo(
+            puts(7).cost(MemberCost.WAL_BYTES) / puts(3).cost(MemberCost.WAL_BYTES), within(1e-9));
+    assertThatThrownBy(() -> puts(3).cost(MemberCost.DISK_BYTES))
+        .isInstanceOf(InconclusiveException.class)
+        .hasMessageContaining("bytes.disk of put was not measured");
+  }
+
+  @Test
+  void pprofNeedsAFolderToSaveTheProfilesIn() {
+    assertThatThrownBy(() -> EtcdBench.local(1).measure("put").pprof().run())
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("pprof() requires saveTo()");
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.etcdbench.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,27 @@ class PredictionTest {
   }
 
   @Test
-  void refusesSizesThatAreNotLarger() {
-    assertThatIllegalArgumentException().isThrownBy(() -> reference.predict(ScaleOut.to(3)));
+  void judgesTargetsByTheWholeInterval() {
+    Prediction slow = reference.predict(ScaleOut.to(7).sync(Duration.ofMillis(28))).get(0);
+
+    assertThat(slow.toleratedFailures()).isEqualTo(3);
+    assertThat(slow.p99LatencyMs().orElseThrow().value()).isBetween(29.0, 45.0);
+    assertThat(slow.meets("p99<100ms")).isTrue();
+    assertThat(slow.meets("mean<10ms")).isFalse();
+    assertThatThrownBy(() -> slow.meets("mean<30ms")).isInstanceOf(InconclusiveException.class);
+    assertThat(slow.measuredIn(reference)).isPresent();
+  }
+
+  @Test
+  void derivesTheSizeFromTheMembersThatLeave() {
+    assertThat(reference.predict(ScaleOut.change().remove("m6", "m7")))
+        .extracting(Prediction::members)
+        .containsOnly(5);
+  }
+
+  @Test
+  void refusesAnUnknownMember() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> reference.predict(ScaleOut.change().leader("m8")));
   }
 }

@@ -141,6 +141,7 @@ final class Cli {
       }
       if (refused) {
         err.println(e.getMessage());
+        DiagnoseHint.of(command, surroundings.screen().program()).ifPresent(err::println);
         return ExitCode.USAGE;
       }
       if (e instanceof FailedException || e instanceof ClusterException) {

@@ -15,6 +15,7 @@ import org.etcdbench.cli.members.AlarmsCommand;
 import org.etcdbench.cli.members.CaptureCommand;
 import org.etcdbench.cli.members.ClusterCommand;
 import org.etcdbench.cli.members.DefragCommand;
+import org.etcdbench.cli.members.DiagnoseCommand;
 import org.etcdbench.cli.members.DownCommand;
 import org.etcdbench.cli.members.HashKvCommand;
 import org.etcdbench.cli.members.HealthCommand;
@@ -39,7 +40,7 @@ import picocli.CommandLine.ParseResult;
  * that the arguments do not mention get only a name and a description.
  */
 final class Commands {
-  /** Commands that start no process, contact no cluster and replace files atomically. */
+  /** Commands that start no process, change no cluster and replace files atomically. */
   private static final Set<Class<?>> OFFLINE =
       Set.of(
           ReportCommand.class,
@@ -47,6 +48,7 @@ final class Commands {
           GateCommand.class,
           TrendCommand.class,
           ImportCommand.class,
+          DiagnoseCommand.class,
           LogsCommand.class,
           ProfilesCommand.class,
           CompletionCommand.class,
@@ -69,6 +71,7 @@ final class Commands {
         new Entry(GateCommand.class, () -> new GateCommand(with.time())),
         new Entry(TrendCommand.class, () -> new TrendCommand()),
         new Entry(ImportCommand.class, () -> new ImportCommand(with)),
+        new Entry(DiagnoseCommand.class, () -> new DiagnoseCommand(with)),
         new Entry(LogsCommand.class, () -> new LogsCommand(with)),
         new Entry(
             ClusterCommand.class,

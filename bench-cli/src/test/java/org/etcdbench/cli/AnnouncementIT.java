@@ -45,7 +45,7 @@ class AnnouncementIT {
                 : "run --runs 1 -p measurement.iterations=1 -p measurement.time=1s -p warmup.iterations=0")
             + switch (profile) {
               case "kubernetes" -> " -p nodes=10";
-              case "locks" -> "";
+              case "locks", "regression" -> "";
               default -> " -p key-space=100";
             }
             + " -p sync-delay=0ms -p leader=any"
@@ -68,6 +68,7 @@ class AnnouncementIT {
       CliRun run =
           CliRun.run(Stream.concat(Stream.of(command.split(" ")), where).toArray(String[]::new));
 
+      assertThat(directory.resolve("results/latest")).as(run.err()).exists();
       assertThat(ResultFiles.load(directory.resolve("results/latest")).status())
           .as(run.err())
           .isEqualTo(BenchResult.Status.COMPLETE);

@@ -74,6 +74,7 @@ class ArchitectureTest {
                     resideInAnyPackage(
                             REPORT,
                             "org.etcdbench.core.internal",
+                            "org.etcdbench.core.internal.diagnosis",
                             "org.etcdbench.core.result",
                             "org.etcdbench.core.result.log",
                             "org.etcdbench.core.result.member",
@@ -163,6 +164,7 @@ class ArchitectureTest {
     onlyIn(
         "com.fasterxml.jackson..",
         "org.etcdbench.core.capture",
+        "org.etcdbench.core.internal.evidence",
         "org.etcdbench.core.profile",
         "org.etcdbench.core.result..",
         "org.etcdbench.core.cluster.local",
@@ -196,7 +198,12 @@ class ArchitectureTest {
   @ParameterizedTest
   @ValueSource(strings = {"io.etcd..", "io.grpc.."})
   void onlyDriversAndClustersKnowTheClientLibraries(String library) {
-    onlyIn(library, "org.etcdbench.core.driver..", "org.etcdbench.core.cluster..");
+    // the library hands a jetcd builder to custom code
+    onlyIn(
+        library,
+        "org.etcdbench.core.driver..",
+        "org.etcdbench.core.cluster..",
+        "org.etcdbench.api");
   }
 
   @Test

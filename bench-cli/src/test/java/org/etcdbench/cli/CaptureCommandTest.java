@@ -30,9 +30,9 @@ class CaptureCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--time soon | --time: a duration must be a whole number and a unit",
+        "--time soon | --time: a duration must be a number and a unit",
         "--time 10ms | --time: must be 1s..24h, got: 10ms",
-        "--time 2d | --time: a duration must be a whole number and a unit",
+        "--time 2d | --time: a duration must be a number and a unit",
         "--max-bytes much | --max-bytes: must be a number of bytes like",
         "--max-bytes 0MB | --max-bytes: must be at least 1 byte, got: 0MB",
         "--metrics-urls nowhere | --metrics-urls: metrics-urls: metrics URL must be of the form",

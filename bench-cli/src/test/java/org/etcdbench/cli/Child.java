@@ -112,7 +112,7 @@ final class Child implements AutoCloseable {
 
   private void await(String what, BooleanSupplier condition) throws InterruptedException {
     Await.until(
-        what + "; stderr so far:\n" + err(),
+        what,
         () -> {
           assertThat(process.isAlive()).as("it runs; stderr:%n%s", err()).isTrue();
           return condition.getAsBoolean();

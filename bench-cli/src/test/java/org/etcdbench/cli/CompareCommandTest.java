@@ -3,6 +3,7 @@ package org.etcdbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
@@ -24,6 +25,20 @@ class CompareCommandTest {
         .contains("By result (baseline: 20260101T000000Z)")
         .containsPattern("20260103T000000Z vs 20260101T000000Z +-3\\d%");
     assertThat(run.err()).contains("WARNING started: 2026-01-01T00:00:00Z against 2026-01-03");
+  }
+
+  @Test
+  void refusesADamagedGoProfileAndNamesTheFile() throws IOException {
+    Path first = keep(1, result("3.6.4", 1.6));
+    Path second = keep(2, result("3.6.4", 1.6));
+    Path damaged = Files.createDirectories(first.resolve("pprof/put")).resolve("m1-1.cpu.pprof");
+    Files.writeString(damaged, "404 page not found");
+
+    assertThat(compare(first, second).endsWith(ExitCode.OK).out()).doesNotContain("Profiles");
+
+    Files.createDirectories(second.resolve("pprof/put"));
+    assertThat(compare(first, second).endsWith(ExitCode.USAGE).err())
+        .contains(damaged + " is not a readable Go profile", "run again with --pprof");
   }
 
   @Test

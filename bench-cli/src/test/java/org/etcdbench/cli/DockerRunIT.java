@@ -132,6 +132,14 @@ class DockerRunIT {
   }
 
   @Test
+  void passesVariablesToTheMembers() {
+    // etcd refuses to start if a variable repeats one of its flags
+    CliRun run = CliRun.run(quick("docker:1", "-p", "etcd.env.ETCD_NAME=x").toArray(String[]::new));
+
+    assertThat(run.endsWith(ExitCode.FAILED).err()).contains("conflicting", "ETCD_NAME");
+  }
+
+  @Test
   void passesOnWhatEtcdSaysAboutAWrongArgument() {
     CliRun run =
         CliRun.run(quick("docker:1", "-p", "etcd.args=--bogus").toArray(String[]::new))

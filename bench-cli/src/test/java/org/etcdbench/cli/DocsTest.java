@@ -72,7 +72,7 @@ class DocsTest {
   /** Arguments that need real members, run until a time limit, or run nothing. */
   private static final Pattern NOT_WITH_LOOPBACK =
       Pattern.compile(
-          "--(hosts|endpoints|resume|precision|max-time|dry-run)|docker.*|kubernetes|storage|db-size=.*");
+          "--(hosts|endpoints|resume|precision|max-time|dry-run)|docker.*|kubernetes|storage|db-size=.*|etcd\\.(env|flags)\\..*");
 
   @TempDir private static Path directory;
   private static Path mine;
@@ -151,7 +151,9 @@ class DocsTest {
     if (args.contains("--hosts")) {
       commandLine().parseArgs(HostOptions.keepingFileNames(args.toArray(String[]::new)));
     } else if (List.of("capacity", "capture", "cluster", "disturb", "preflight")
-        .contains(args.get(0))) {
+            .contains(args.get(0))
+        || args.contains("--endpoints")
+        || (args.get(0).equals("diagnose") && args.contains("--prometheus"))) {
       // integration tests run these commands on real members
       commandLine().parseArgs(args.toArray(String[]::new));
     } else if (args.get(0).equals("predict") && !args.get(1).contains("reference")) {
@@ -166,7 +168,7 @@ class DocsTest {
       CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.INCONCLUSIVE);
     } else if (!args.get(0).equals("run")) {
       CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.OK);
-    } else if (args.contains("--endpoints") || args.contains("--resume")) {
+    } else if (args.contains("--resume")) {
       commandLine().parseArgs(args.toArray(String[]::new));
     } else {
       List<String> dry = new ArrayList<>(args);
@@ -195,7 +197,9 @@ class DocsTest {
   /** Creates stub binaries, since a dry run of events only queries their versions. */
   private static Map<String, String> cacheWithVersionsOf(List<String> args) throws IOException {
     Path cache = Files.createTempDirectory(directory, "cache");
-    Matcher version = VERSION.matcher(EtcdBinaries.DEFAULT_VERSION + " " + args);
+    Matcher version =
+        VERSION.matcher(
+            EtcdBinaries.DEFAULT_VERSION + " " + EtcdBinaries.COMPACTING_VERSION + " " + args);
     while (version.find()) {
       Path etcd = Files.createDirectories(cache.resolve("etcd/" + version.group())).resolve("etcd");
       Files.writeString(etcd, "#!/bin/sh\necho 'etcd Version: " + version.group() + "'\n");

@@ -52,14 +52,13 @@ class EveryEventIT {
   @Test
   @Timeout(value = 6, unit = TimeUnit.MINUTES)
   void succeedsAndTheWritesAreAudited() throws Exception {
-    EtcdForTests.version("3.4");
     EtcdForTests.version("3.5");
     assertThat(Stream.of(EVENTS.split(" ")).map(event -> DisturbEvent.parse(event).action()))
         .contains(Action.values());
 
     CliRun run =
         disturb(
-                "--full --etcd-version 3.4 --tls --auth -p etcd.args=--bcrypt-cost=4 -p generator-warmup=0s -p rate=20 -p value-size=10KiB -p key-space=100",
+                "--full --etcd-version 3.5.16 --tls --auth -p etcd.args=--bcrypt-cost=4 -p generator-warmup=0s -p rate=20 -p value-size=10KiB -p key-space=100",
                 EVENTS)
             .measures(directory.resolve("results"));
 
@@ -82,12 +81,27 @@ class EveryEventIT {
         .anyMatch(sentence -> sentence.startsWith("m4 caught up in "));
   }
 
+  @Test
+  void anUpgradeFromThreeFourSucceedsWithoutAuthentication() throws Exception {
+    EtcdForTests.version("3.4");
+    EtcdForTests.version("3.5");
+
+    disturb("--etcd-version 3.4 -p generator-warmup=0s -p rate=20", "upgrade=3.5.16@1s")
+        .measures(directory.resolve("results"));
+
+    assertThat(
+            ResultFiles.load(directory.resolve("results/latest")).disturbed().orElseThrow().steps())
+        .singleElement()
+        .matches(step -> step.failed().isEmpty());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "--etcd-version 3.5 | upgrade=3.4@1s | cannot be downgraded",
         "--etcd-version 3.4 -p etcd.args=--experimental-backend-bbolt-freelist-type=map | upgrade=3.5@1s | does not accept etcd.args",
+        "--etcd-version 3.4 --auth | upgrade=3.5@1s | from 3.4 with authentication",
         "--etcd-version 3.4 | add-member@1s add-member@2s | 1 learner at a time",
         "--etcd-version 3.4 | kill-follower@1s add-member@2s | while a voter is down"
       })

@@ -228,4 +228,20 @@ class LauncherIT {
 
     assertThat(started.err()).contains("Using " + collector);
   }
+
+  /** The commands lack arguments, so they end before they connect to anything. */
+  @ParameterizedTest
+  @CsvSource({"predict --endpoints, Parallel", "predict, Serial"})
+  @SystemTest
+  void startsPredictLikeRunOnlyIfItMeasures(String args, String collector) throws Exception {
+    Started started =
+        start(
+            Map.of("ETCD_BENCH_ARCHIVE", "off", "ETCD_BENCH_JAVA_OPTS", "-Xlog:gc:stderr"),
+            "sh",
+            "-c",
+            "\"$0\" " + args + " || [ $? = 2 ]",
+            home.resolve("etcd-bench").toString());
+
+    assertThat(started.err()).contains("Using " + collector);
+  }
 }

@@ -37,7 +37,7 @@ class PredictCommandTest {
         new ObjectMapper().readTree(run.endsWith(ExitCode.OK).out()).at("/tests/1/predictions/0");
     // measured with 7 members in the same result
     assertThat(saturated.at("/predicted_qps/value").asDouble())
-        .isCloseTo(648, withinPercentage(20));
+        .isCloseTo(648, withinPercentage(12));
     assertThat(saturated.at("/predicted_bottleneck").asText()).isEqualTo("leader CPU");
     assertThat(directory.resolve("out.md")).content().contains("PREDICTED");
   }
@@ -47,7 +47,13 @@ class PredictCommandTest {
       delimiter = '|',
       textBlock =
           """
-          --members 3                | only larger clusters can be predicted
+          --members 7 --remove m9    | there is no voting member 'm9'
+          --remove m2 --leader m2    | only one of these
+          --remove m2 --sync 1ms     | none joins
+          --link 1GB                 | such as 1Gbit
+          --slo range.p99<1ms        | only the mean, p99 and qps of puts
+          --saturate                 | --saturate requires --endpoints
+          --endpoints 127.0.0.1:1    | either a saved result, or a cluster
           --members 11               | at most 9 members
           --sync 28                  | --sync: a delay must be a number and a unit
           --sync 1ms,2ms,3ms         | one for each of the 4 new members
@@ -61,6 +67,14 @@ class PredictCommandTest {
             .toArray(String[]::new);
 
     assertThat(CliRun.runBare(args).endsWith(ExitCode.USAGE).err()).contains(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mean<1s, 0", "mean<10ms, 10", "p99<1s, 11"})
+  void exitsWithTheVerdictOfATarget(String target, int code) {
+    // the result also has 100 clients, whose p99 is not predicted
+    CliRun.runBare("predict", REFERENCE, "--members", "7", "--sync", "28ms", "--slo", target)
+        .endsWith(code);
   }
 
   @Test

@@ -12,6 +12,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Any mutation of a valid log, table or profile gives a result or a usage error. */
 @Timeout(120)
+@SystemTest
 class ReaderPropertiesTest {
   private static final int MUTATIONS = Integer.getInteger("mutations", 60);
 
@@ -115,6 +117,24 @@ class ReaderPropertiesTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "| ENDPOINT | ID | VERSION | DB SIZE | RAFT INDEX | ERRORS |\n| a | a1 | 3.5.1 | 2 MB | 7 | |\n| b | b2 | 3.5.1 | 2.0 GB | 9 | x |",
+        "a:1, a1, 3.6.1, 3.6.0, 9 MB, 1 MB, 89%, 2.1 GB, true, false, 4, 90, 90, , , false\na1, started, a, http://a:2, http://a:1, false\na:1 is unhealthy: x",
+        "[{\"Endpoint\":\"a\",\"Status\":{\"header\":{\"member_id\":1},\"version\":\"3.5.1\",\"dbSize\":9,\"leader\":1,\"raftTerm\":2}}]\n{\"members\":[{\"ID\":1,\"peerURLs\":[]}]}",
+        "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.5\"} 10\netcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"} 900\netcd_mvcc_db_total_size_in_bytes 2e9\netcd_server_leader_changes_seen_total 9\netcd_server_leader_changes_seen_total 19",
+        "fio-3.33\n sync percentiles (usec):\n | 1.00th=[ 2], 99.00th=[ 21000]",
+        "2025-03-05T10:00:01Z {pod=\"a\"} 2025-03-05 10:00:09.000000 C | wal: no space left on device\npanic: x\n1,\"a \"\"b\"\"\""
+      })
+  void diagnose(String valid) throws IOException {
+    Random random = new Random(valid.hashCode());
+    for (int i = 0; i < MUTATIONS / 2; i++) {
+      Path input = write(valid, random);
+      endsClearly(CliRun.runBare("diagnose", input.toString(), "--full"), input);
+    }
+  }
+
   @Test
   void logs() throws IOException {
     Random random = new Random(1);
@@ -138,7 +158,9 @@ class ReaderPropertiesTest {
         "etcd-benchmark-put.txt",
         "perfdash.json",
         "check-perf.txt",
-        "dbtester-summary.txt"
+        "dbtester-summary.txt",
+        "go-ycsb.txt",
+        "rw-heatmaps.csv"
       })
   void imports(String example) throws IOException {
     String valid = Files.readString(Repo.root().resolve("docs/examples").resolve(example));

@@ -394,6 +394,12 @@ class RunCommandTest {
   }
 
   @Test
+  void refusesPprofWithoutManagedMembers() {
+    refusedRun(at("http://127.0.0.1:1", "--pprof"), "--pprof", "existing cluster");
+    refusedRun(loopback("--pprof"), "--pprof", "loopback driver");
+  }
+
+  @Test
   void refusesAccessOptionsThatDoNotFitEachOther() {
     refusedRun(
         at("https://a:1", "--cert", "x"),
@@ -494,7 +500,7 @@ class RunCommandTest {
       delimiter = '|',
       value = {
         "soon           | --stop-if: a latency limit must be p1..p99 or max | like p99>100ms, got: 'soon'",
-        "p99>soon       | --stop-if: a duration must be a whole number      | got: 'soon'",
+        "p99>soon       | --stop-if: a duration must be a number      | got: 'soon'",
         "p99>100ms,never | --stop-if: 'never' cannot be combined with other values | got: [p99>100ms, never]"
       })
   void saysWhatALimitForOtherClientsLooksLike(String limit, String what, String got) {
@@ -706,6 +712,38 @@ class RunCommandTest {
     assertThat(run.err()).contains("cannot save the result", results.toString());
     assertThat(run.out()).isEmpty();
     assertThat(results).hasContent("in the way");
+  }
+
+  @Test
+  void plansEveryCombinationOfFlagAndVariableValues() throws IOException {
+    profile =
+        profile("tuned", "etcd: { env: { GOGC: [50, off] } }\noperation: put\nscenarios: [{}]");
+
+    CliRun run = bare("--dry-run", "-p", "etcd.flags.max_wals=1,5").endsWith(ExitCode.OK);
+
+    assertThat(run.out().lines().filter(line -> line.startsWith("# max-wals")))
+        .containsExactly(
+            "# max-wals_1-GOGC_50",
+            "# max-wals_1-GOGC_off",
+            "# max-wals_5-GOGC_50",
+            "# max-wals_5-GOGC_off");
+  }
+
+  @Test
+  void namesAValueWithACommaByALetter() {
+    CliRun run = bare("--dry-run", "-p", "etcd.env.GODEBUG=a=1\\,b=1,c=1").endsWith(ExitCode.OK);
+
+    assertThat(run.out().lines()).contains("# a", "# b").doesNotContain("# c");
+  }
+
+  @Test
+  void refusesListsOfSettingsThatCannotBeCompared() {
+    refusedRun(bare("-p", "etcd.env.GOGC=1,2", "--etcd-version", "3.4,3.5"), "choose one value");
+    refusedRun(bare("-p", "etcd.env.GOGC=1,2", "-p", "etcd.env.GOGC=3"), "specified twice");
+    refusedRun(bare("-p", "etcd.flags.snapshot-count=10,000"), "write 10000");
+    refusedRun(
+        bare("-p", "etcd.env.A=1,2,3", "-p", "etcd.env.B=1,2,3", "-p", "etcd.env.C=1,2,3"),
+        "more than 26 configurations");
   }
 
   private Path profile(String name, String text) throws IOException {

@@ -119,6 +119,14 @@ class RunIT {
   }
 
   @Test
+  void passesVariablesToTheMembers() {
+    // etcd refuses to start if a variable repeats one of its flags
+    CliRun run = run("-p", "etcd.env.ETCD_NAME=other", "--work-dir", work.toString());
+
+    assertThat(run.endsWith(ExitCode.FAILED).err()).contains("conflicting", "ETCD_NAME");
+  }
+
+  @Test
   void measuresMembersThatAreThereAndDeletesItsKeysAndNoOthers() throws Exception {
     try (LocalMember member = LocalMember.start(work)) {
       member.put(THEIRS);

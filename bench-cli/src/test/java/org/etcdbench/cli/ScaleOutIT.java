@@ -2,6 +2,8 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,6 +64,58 @@ class ScaleOutIT {
     return members.stream().map(member -> member.uri().toString()).collect(Collectors.joining(","));
   }
 
+  /** Clusters that m1 leads. */
+  private LocalClusters withSyncDelay(String delay) throws Exception {
+    LocalSettings plain = EtcdForTests.settings(EtcdForTests.any(), directory);
+    WhatIf whatIf =
+        new WhatIf(
+            new MemberDelays(List.of(MemberDelays.Entry.parse(delay))), MemberDelays.NONE, "m1");
+    MemberMachine machine =
+        new MemberMachine(CpuShare.Rule.SHARED, PeerDelay.NONE, Pairing.ALTERNATING, whatIf);
+    return LocalClusters.prepare(
+        new LocalSettings(
+            plain.etcd(),
+            plain.origin(),
+            plain.args(),
+            directory,
+            plain.failedLogs(),
+            null,
+            machine),
+        Time.SYSTEM);
+  }
+
+  @Test
+  void predictsFromOneEndpointAndComparesThePredictionWithTheOutcome() throws Exception {
+    Components.program("strace");
+    try (LocalClusters clusters = withSyncDelay("m2-m3=80ms");
+        Cluster cluster = clusters.open(3, "theirs")) {
+      String one = urls(cluster.endpoints().subList(1, 2));
+      String options =
+          " -p runs=1 -p generator-warmup=0s -p measurement.time=2s --stop-if never --endpoints "
+              + one;
+      String predict = "predict -o json --out " + directory.resolve("results") + options;
+
+      cli(predict + " --leader m4").endsWith(ExitCode.USAGE);
+      assertThat(directory.resolve("results/latest")).doesNotExist();
+
+      // a busy machine can invalidate the measurement or withhold the figures
+      CliRun predicted = cli(predict + " --leader m2");
+      assertThat(predicted.code()).isIn(ExitCode.OK, ExitCode.INCONCLUSIVE, ExitCode.INVALID);
+      Path before = latest();
+      assertThat(QuorumRun.of(ResultStore.load(before).scenarios().get(0)).get(0).followers())
+          .hasSize(2);
+
+      cli("run writes --cluster-members" + options).measures(directory.resolve("results"));
+      boolean checked =
+          predicted.code() == ExitCode.OK
+              && ResultStore.load(latest()).scenarios().get(0).verdict().valid();
+      JsonNode compared =
+          new ObjectMapper().readTree(cli("compare -o json " + before + " " + latest()).out());
+      assertThat(compared.path("predictions").findValuesAsText("change"))
+          .isEqualTo(checked ? List.of("led by m2") : List.of());
+    }
+  }
+
   @Test
   void measuresTheDelayedDiskAndTheDistanceOfTheNamedMembers() throws Exception {
     Components.program("strace");
@@ -86,22 +140,7 @@ class ScaleOutIT {
   @Test
   void warnsOfASlowMinorityInThePreflight() throws Exception {
     Components.program("strace");
-    LocalSettings plain = EtcdForTests.settings(EtcdForTests.any(), directory);
-    WhatIf whatIf =
-        new WhatIf(
-            new MemberDelays(List.of(MemberDelays.Entry.parse("m3=100ms"))),
-            MemberDelays.NONE,
-            "m1");
-    LocalSettings settings =
-        new LocalSettings(
-            plain.etcd(),
-            plain.origin(),
-            plain.args(),
-            directory,
-            plain.failedLogs(),
-            null,
-            new MemberMachine(CpuShare.Rule.SHARED, PeerDelay.NONE, Pairing.ALTERNATING, whatIf));
-    try (LocalClusters clusters = LocalClusters.prepare(settings, Time.SYSTEM);
+    try (LocalClusters clusters = withSyncDelay("m3=100ms");
         Cluster cluster = clusters.open(3, "theirs");
         GrpcControlPlane slow =
             new GrpcControlPlane(

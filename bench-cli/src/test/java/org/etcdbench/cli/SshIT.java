@@ -249,6 +249,20 @@ class SshIT {
   }
 
   @Test
+  void passesVariablesToTheMembers() throws IOException {
+    // etcd refuses to start if a variable repeats one of its flags
+    CliRun run =
+        cli(
+            "run " + file("short.yaml", SHORT) + " --hosts h1 -p members=1",
+            "-p",
+            "etcd.env.ETCD_NAME=it's $HOME",
+            "-p",
+            "etcd.env.etcd=unused");
+
+    assertThat(run.endsWith(ExitCode.FAILED).err()).contains("conflicting", "ETCD_NAME");
+  }
+
+  @Test
   void checksAndCleansUpAHostThatHasOnlyBusyBox() {
     Path busybox = Components.program("busybox");
     hosts.exec(

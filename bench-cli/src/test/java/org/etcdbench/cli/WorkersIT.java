@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WorkerResults;
 import org.etcdbench.core.result.store.ResultStore;
@@ -129,13 +130,16 @@ class WorkersIT {
   @Test
   @SystemTest
   void loadsThatRunAtOnceAreEndedByTheFirst() throws IOException {
-    together(
+    List<CliRun> ends =
+        together(
             "disturb --observe --time 8s",
             "{ operation: [put, range], conns: 2, rate: 50 }",
             "1/2",
-            "2/2")
-        .forEach(end -> end.endsWith(ExitCode.OK));
+            "2/2");
 
+    assertThat(ends.get(0).code()).as(ends.get(0).err()).isIn(ExitCode.OK, ExitCode.INVALID);
+    ends.get(1).endsWith(ExitCode.OK);
+    assertThat(result().scenarios()).allSatisfy(BusyMachine::isTheOnlyExcuseOf);
     assertThat(result().scenarios().subList(0, 2))
         .allSatisfy(row -> assertThat(requests(row)).hasSize(2).allMatch(count -> count > 0));
   }

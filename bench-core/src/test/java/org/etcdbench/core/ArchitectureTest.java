@@ -88,6 +88,7 @@ class ArchitectureTest {
             "scenario.."),
         knows("driver.coordination"),
         knows("driver.http2"),
+        knows("driver.internal", "driver", "access.."),
         knows("watch..", "driver", "scenario..", "time..", "workload.."),
         knows("kubernetes..", "driver", "result", "scenario..", "time..", "workload.."),
         knows("coordination..", "driver..", "scenario..", "time..", "workload.."));
@@ -120,9 +121,10 @@ class ArchitectureTest {
             "time.."),
         knows("observe.metrics..", "access..", "cluster", "driver..", "result", "time.."),
         knows("observe.probe..", "cluster", "driver..", "scenario..", "time..", "workload.."),
-        knows("observe.logs..", "result", "result.log.."),
+        knows("observe.logs..", "internal.diagnosis", "result", "result.log.."),
         knows(
             "preflight..",
+            "internal.diagnosis",
             "access..",
             "cluster",
             "cluster.existing..",
@@ -147,6 +149,23 @@ class ArchitectureTest {
             "scenario..",
             "time.."),
         knows("profile..", "access..", "disturb..", "run..", "result", "scenario..", "text.."));
+  }
+
+  private static Stream<ArchRule> diagnosisArrows() {
+    return Stream.of(
+        knows("internal.diagnosis", "result", "result.log", "result.member"),
+        knows(
+            "internal.evidence",
+            "access",
+            "cluster",
+            "cluster.operate",
+            "driver",
+            "internal.diagnosis",
+            "observe.logs",
+            "observe.metrics.internal",
+            "result..",
+            "text",
+            "time"));
   }
 
   private static Stream<ArchRule> runArrows() {
@@ -299,6 +318,7 @@ class ArchitectureTest {
                 "result..",
                 "cluster.local..",
                 "cluster.ssh..",
+                "internal.evidence",
                 "observe.logs.."),
             "com.fasterxml.jackson.."),
         only(List.of("record..", "result.."), "org.HdrHistogram.."),
@@ -356,6 +376,7 @@ class ArchitectureTest {
             computing(),
             requestArrows(),
             arrows(),
+            diagnosisArrows(),
             runArrows(),
             clusterArrows(),
             hostArrows(),
@@ -389,6 +410,8 @@ class ArchitectureTest {
         .isSubsetOf(
             "",
             ".internal",
+            ".internal.diagnosis",
+            ".internal.evidence",
             ".time",
             ".text",
             ".access",
@@ -412,6 +435,7 @@ class ArchitectureTest {
             ".driver",
             ".driver.coordination",
             ".driver.http2",
+            ".driver.internal",
             ".cluster",
             ".affinity",
             ".cluster.binary",
@@ -426,6 +450,7 @@ class ArchitectureTest {
             ".cluster.ssh",
             ".observe",
             ".observe.metrics",
+            ".observe.metrics.internal",
             ".observe.logs",
             ".observe.probe",
             ".run",

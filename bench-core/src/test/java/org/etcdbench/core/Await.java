@@ -7,8 +7,11 @@ import org.etcdbench.core.time.Time;
 
 /** Waits for something that another thread or process does. */
 public final class Await {
-  /** Long enough that only a hang times out, even on a slow machine. */
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  /**
+   * Long enough that only a hang times out. The system tier runs three test JVMs for each CPU,
+   * where starting members over SSH can take more than a minute.
+   */
+  private static final Duration LIMIT = Duration.ofSeconds(170);
 
   private static final Duration POLL = Duration.ofMillis(20);
 

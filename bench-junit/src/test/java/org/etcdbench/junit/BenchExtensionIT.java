@@ -50,7 +50,7 @@ class BenchExtensionIT {
 
       assertThat(result.row("mine").details().ok().count()).isEqualTo(100);
       assertThat(result.row("mine").details().ok().minNs()).isGreaterThan(20_000_000);
-      assertThat(result.toString()).contains("Calls (mine)");
+      assertThat(result.toString()).contains("Calls of mine");
       assertThat(result.as("html")).contains("mine");
     }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.etcdbench.api.Bench;
 import org.etcdbench.api.EtcdBench;
@@ -68,7 +69,7 @@ class ExamplesIT {
 
   @SystemTest
   @Test
-  void theReadmeComparesTwoSizes() {
+  void comparesTwoSizesInAJmhTable() {
     Result result =
         EtcdBench.local(3, 7)
             .measure("put")
@@ -78,7 +79,6 @@ class ExamplesIT {
             .runs(2)
             .run();
 
-    System.out.println(result.jmhTable());
     Ratio cost = result.row("put", 7).against(result.row("put", 3)).throughput();
 
     assertThat(cost.value()).isBetween(cost.low(), cost.high());
@@ -99,6 +99,10 @@ class ExamplesIT {
         sources.append(Files.readString(example));
       }
     }
+    for (String example : List.of("IncrementTest", "example/PutBenchmark")) {
+      sources.append(
+          Files.readString(Path.of("../docs/examples/consumer/src/test/java", example + ".java")));
+    }
     String source = sources.toString();
 
     assertThat(
@@ -107,7 +111,7 @@ class ExamplesIT {
                     Files.readString(Path.of("../docs/guides/library.md"))
                         + Files.readString(Path.of("../README.md")))
                 .results())
-        .hasSize(9)
+        .hasSize(12)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
   }
 }

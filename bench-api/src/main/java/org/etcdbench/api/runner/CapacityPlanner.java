@@ -194,7 +194,8 @@ record CapacityPlanner(Experiment.Capacity asked) {
     return List.of(
         scenario.members(),
         scenario.driver(),
-        scenario.operation(),
+        scenario.name(),
+        scenario.parameters(),
         scenario.readConsistency(),
         scenario.listed(),
         scenario.mixed(),
@@ -234,6 +235,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
         profile.freshMembers(),
         profile.warmUntilSteady(),
         // each trial depends on the previous ones, so a search stays in one process
-        /* forked= */ false);
+        /* forked= */ false,
+        profile.etcdEnv());
   }
 }

@@ -80,7 +80,7 @@ final class ClusterFactory {
     if (!plan.machine().whatIf().syncDelay().none()) {
       requireSyncDelay();
     }
-    EtcdBinary etcd = binary(local.etcd(), plan.etcdVersion(), listener::progress);
+    EtcdBinary etcd = binary(local.etcd(), plan, listener::progress);
     PeerDelay delay = plan.machine().peerDelay();
     if (!delay.none()) {
       listener.progress(
@@ -96,8 +96,9 @@ final class ClusterFactory {
             local.etcd().workRoot(options.environment()),
             failedLogs,
             security(plan, local.security(), result),
-            plan.machine()),
-        limits(plan, listener),
+            plan.machine(),
+            plan.etcdEnv()),
+        limits(job, listener),
         options.time());
   }
 
@@ -112,8 +113,7 @@ final class ClusterFactory {
       return Optional.empty();
     }
     EtcdBinary etcd =
-        binary(
-            LocalEtcd.of(job.site()).orElseThrow(), job.plan().etcdVersion(), listener::progress);
+        binary(LocalEtcd.of(job.site()).orElseThrow(), job.plan(), listener::progress);
     return Optional.of(
         new DatabaseCache(
             cache.get().directory(),
@@ -133,12 +133,13 @@ final class ClusterFactory {
       }
     }
     return new SshMembers(
-        binary(hosts.etcd(), plan.etcdVersion(), listener::progress),
+        binary(hosts.etcd(), plan, listener::progress),
         hosts.etcd().chosenByPath(options.environment()),
         upgrades,
         plan.etcdArgs(),
         security(plan, hosts.security(), result),
-        result.directory().resolve(FAILED_LOGS));
+        result.directory().resolve(FAILED_LOGS),
+        plan.etcdEnv());
   }
 
   private ClusterProvider onHosts(
@@ -168,12 +169,13 @@ final class ClusterFactory {
   }
 
   /** Finds each binary once, because planning may need it before the provider does. */
-  EtcdBinary binary(LocalEtcd etcd, String version, Consumer<String> progress)
+  EtcdBinary binary(LocalEtcd etcd, Plan plan, Consumer<String> progress)
       throws ClusterException, InterruptedException {
-    EtcdBinary found = binaries.get(List.of(etcd, version));
+    List<Object> key = List.of(etcd, plan.etcdVersion(), plan.compacts());
+    EtcdBinary found = binaries.get(key);
     if (found == null) {
-      found = etcd.find(version, options.environment(), progress);
-      binaries.put(List.of(etcd, version), found);
+      found = etcd.find(plan.etcdVersion(), plan.compacts(), options.environment(), progress);
+      binaries.put(key, found);
     }
     return found;
   }
@@ -191,13 +193,13 @@ final class ClusterFactory {
     return tls || auth ? new LocalSecurity(tls, auth, result.directory().resolve(TLS)) : null;
   }
 
-  private CpuLimits limits(Plan plan, RunnerListener listener) throws InterruptedException {
+  private CpuLimits limits(Job job, RunnerListener listener) throws InterruptedException {
     if (limits != null) {
       return new BorrowedLimits(limits);
     }
     try {
-      CpuLimits prepared = CpuLimits.prepare(DisturbPlanner.cpuDemand(plan), options.time());
-      if (plan.machine().cpus() != CpuShare.Rule.SHARED) {
+      CpuLimits prepared = CpuLimits.prepare(job.cpuDemand(), options.time());
+      if (job.sideBySide() || job.plan().machine().cpus() != CpuShare.Rule.SHARED) {
         listener.progress(prepared.memberCpus().sentence());
       }
       limits = prepared;

@@ -22,13 +22,15 @@ import org.etcdbench.core.scenario.EtcdArgs;
 /** Checks a script of events against the etcd versions that will run it, before anything starts. */
 record DisturbPlanner(
     LocalEtcd etcd,
+    Site site,
     ClusterFactory clusters,
     Map<String, String> environment,
     Consumer<String> progress,
     Consumer<String> warnings) {
 
-  /** etcd's upgrade guide for 3.6 requires at least this release. */
-  private static final Release BEFORE_3_6 = new Release(5, 26);
+  /** The oldest patches from which etcd's guides allow an upgrade to the next minor version. */
+  private static final List<Release> OLDEST_UPGRADABLE =
+      List.of(new Release(5, 32), new Release(6, 11));
 
   /** The minor and patch number of an etcd 3 release. */
   record Release(int minor, int patch) {
@@ -95,13 +97,13 @@ record DisturbPlanner(
     if (script.events().stream().anyMatch(event -> event.action() == Action.CUT_OFF)) {
       requireCutOff();
     }
-    String version = clusters.binary(etcd, plan.etcdVersion(), progress).version();
+    String version = clusters.binary(etcd, plan, progress).version();
     boolean addsWhileDown = Release.of(version).addsWhileVoterIsDown();
     Map<String, Path> binaries = new HashMap<>();
     for (DisturbEvent event : script.events()) {
       if (event.action() == Action.UPGRADE) {
         EtcdBinary target = clusters.upgradeTarget(event.version(), progress);
-        checkUpgrade(event, version, target.version()).ifPresent(warnings);
+        checkUpgrade(event, version, target.version(), authenticates(plan)).ifPresent(warnings);
         requireArguments(event, target, plan.etcdArgs());
         binaries.put(event.version(), target.path());
         version = target.version();
@@ -111,6 +113,12 @@ record DisturbPlanner(
     check(
         script, members, allowQuorumLoss, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
     return kind.plan(plan, script, binaries);
+  }
+
+  private boolean authenticates(Plan plan) {
+    return plan.security().auth()
+        || (site instanceof Site.Local local && local.security().auth())
+        || (site instanceof Site.Hosts hosts && hosts.security().auth());
   }
 
   private static void check(
@@ -135,7 +143,7 @@ record DisturbPlanner(
   }
 
   /** Refuses an upgrade that etcd does not support, and returns a warning for a risky one. */
-  static Optional<String> checkUpgrade(DisturbEvent event, String from, String to) {
+  static Optional<String> checkUpgrade(DisturbEvent event, String from, String to, boolean auth) {
     Release running = Release.of(from);
     int steps = Release.of(to).minor() - running.minor();
     if (steps < 0) {
@@ -158,15 +166,26 @@ record DisturbPlanner(
               + (running.minor() + 1)
               + " first");
     }
-    return steps == 1
-            && running.minor() == BEFORE_3_6.minor()
-            && running.patch() < BEFORE_3_6.patch()
-        ? Optional.of(
-            "etcd's upgrade guide requires 3.5."
-                + BEFORE_3_6.patch()
-                + " or later before an upgrade to 3.6, and the members run "
-                + from)
-        : Optional.empty();
+    if (steps == 1 && running.minor() == 4 && auth) {
+      throw new RunRefusedException(
+          "event "
+              + event.text()
+              + ": etcd does not support a rolling upgrade from 3.4 with authentication, because 3.5 changed its WAL entries; remove --auth or etcd.auth, or start with 3.5");
+    }
+    return OLDEST_UPGRADABLE.stream()
+        .filter(oldest -> steps == 1 && oldest.minor() == running.minor())
+        .filter(oldest -> running.patch() < oldest.patch())
+        .findFirst()
+        .map(
+            oldest ->
+                "etcd's upgrade guide requires 3."
+                    + oldest.minor()
+                    + "."
+                    + oldest.patch()
+                    + " or later before an upgrade to 3."
+                    + (oldest.minor() + 1)
+                    + ", and the members run "
+                    + from);
   }
 
   private void requireArguments(DisturbEvent event, EtcdBinary target, List<String> args)

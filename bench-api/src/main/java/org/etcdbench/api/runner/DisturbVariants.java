@@ -39,6 +39,7 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
       scripts.add(
           new DisturbPlanner(
                   LocalEtcd.of(job.site()).orElseThrow(),
+                  job.site(),
                   clusters,
                   options.environment(),
                   progress,

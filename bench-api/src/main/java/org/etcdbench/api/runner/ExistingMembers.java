@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -15,6 +16,8 @@ import org.etcdbench.core.cluster.existing.ExistingClusters;
 import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.cluster.existing.LeftoverCheck;
 import org.etcdbench.core.cluster.existing.RunPrefix;
+import org.etcdbench.core.cluster.operate.MemberUrls;
+import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.FactsFromMetrics;
 import org.etcdbench.core.result.MemberStatus;
@@ -39,8 +42,9 @@ record ExistingMembers(
     Time time) {
 
   /** Reads the members' status, unless the experiment cannot run on an existing cluster. */
-  static ExistingMembers ask(Site.Existing site, Experiment experiment, RunOptions options)
-      throws ClusterException {
+  static ExistingMembers ask(
+      Site.Existing site, Experiment experiment, RunOptions options, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
     if (experiment instanceof Experiment.Disturb) {
       throw new RunRefusedException(
           "events cannot be applied to an existing cluster; use --observe to measure the impact on clients while you change it yourself");
@@ -53,22 +57,33 @@ record ExistingMembers(
       CapacityPlanner.requireLimit(capacity);
     }
     Site.Existing.Endpoints to = site.endpoints().apply(options.profile().access());
+    List<URI> urls = to.allMembers() ? discover(to, options.time(), progress) : to.urls();
     try (ExistingClusters there =
         new ExistingClusters(
-            ExistingSettings.of(to.urls(), "names"),
-            to.access(),
-            MemberFacts.NONE,
-            options.time())) {
+            ExistingSettings.of(urls, "names"), to.access(), MemberFacts.NONE, options.time())) {
       // read the names first, because this call explains why an endpoint is unusable
       List<String> names = there.names();
       return new ExistingMembers(
-          to.urls(),
+          urls,
           to.access(),
           site.safety(),
           there.listed(),
           names,
           there.statuses(),
           options.time());
+    }
+  }
+
+  private static List<URI> discover(
+      Site.Existing.Endpoints to, Time time, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    try (Operator operator = Operator.open(to.urls(), to.access(), time)) {
+      MemberUrls all = operator.memberUrls();
+      if (all.urls().isEmpty()) {
+        throw new ClusterException(String.join("; ", all.leftOut()));
+      }
+      all.leftOut().forEach(progress);
+      return all.urls();
     }
   }
 

@@ -120,7 +120,8 @@ public final class HostInspection {
                     List.of(),
                     List.of(),
                     tls ? new LocalSecurity(true, false, work.path()) : null,
-                    work.path()),
+                    work.path(),
+                    Map.of()),
                 HostNeeds.NONE,
                 1,
                 context)) {

@@ -171,6 +171,9 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   }
 
   private String peak() {
+    if (hasCustomCode()) {
+      return "Peak: unknown, because custom code has its own connections and requests";
+    }
     LoadFootprint.Peak peak = footprint.peak();
     return "Peak: "
         + Units.count((int) peak.connections(), "connection")
@@ -187,9 +190,13 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         + "/s of data";
   }
 
+  private boolean hasCustomCode() {
+    return plan.scenarios().stream().anyMatch(test -> test.operation() == Operation.CALL);
+  }
+
   private String writes() {
-    if (plan.scenarios().stream().anyMatch(test -> test.operation() == Operation.CALL)) {
-      return "Writes: unknown, because custom code can write any amount to any key; keys that it writes are not deleted; the load stops before a database reaches "
+    if (hasCustomCode()) {
+      return "Writes: unknown, because custom code can write any amount to any key; only keys under its keyPrefix() are deleted; the load stops before a database reaches "
           + QuotaLimits.STOP_PCT
           + "% of its quota";
     }

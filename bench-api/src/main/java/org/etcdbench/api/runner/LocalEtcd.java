@@ -33,11 +33,22 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
   public EtcdBinary find(
       String otherwise, Map<String, String> environment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
+    return find(otherwise, /* compacts= */ false, environment, progress);
+  }
+
+  /** Finds the binary; tests that compact have another default version. */
+  EtcdBinary find(
+      String otherwise,
+      boolean compacts,
+      Map<String, String> environment,
+      Consumer<String> progress)
+      throws ClusterException, InterruptedException {
     try {
-      EtcdBinary etcd =
-          EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress)
-              .resolve(new BinaryRequest(binary, version == null ? otherwise : version));
-      return announced(etcd, progress);
+      EtcdBinaries binaries =
+          EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress);
+      BinaryRequest request = new BinaryRequest(binary, version == null ? otherwise : version);
+      return announced(
+          compacts ? binaries.resolveForCompaction(request) : binaries.resolve(request), progress);
     } catch (EtcdNotFoundException e) {
       if (binary != null) {
         throw RunRefusedException.because(e);

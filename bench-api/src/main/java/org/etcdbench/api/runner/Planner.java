@@ -24,6 +24,7 @@ import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Turns an experiment into the plans that it runs and the notice that announces them. */
@@ -81,7 +82,8 @@ record Planner(
 
   private Plan read(RunProfile profile) {
     Plan plan = profile.plan(names());
-    return options.site() instanceof Site.Hosts hosts ? new HostPlanner(hosts).adapt(plan) : plan;
+    return withOwnTests(
+        options.site() instanceof Site.Hosts hosts ? new HostPlanner(hosts).adapt(plan) : plan);
   }
 
   private Plan withOwnTests(Plan plan) {
@@ -136,10 +138,10 @@ record Planner(
   }
 
   private Plan planOf(RunProfile profile, boolean gentle) {
-    return withOwnTests(
-        gentle
-            ? GentleLoad.plan(profile.without("rate"), existing.orElseThrow().size(), names())
-            : read(profile));
+    return gentle
+        ? withOwnTests(
+            GentleLoad.plan(profile.without("rate"), existing.orElseThrow().size(), names()))
+        : read(profile);
   }
 
   private Planned repeated(Experiment.Run asked, Plan plan, boolean gentle)
@@ -157,9 +159,7 @@ record Planner(
           planOf(sized(resumed.withStoredOverrides(resumed.profile())), gentle), plan);
       Optional<LocalEtcd> etcd = LocalEtcd.of(options.site());
       if (etcd.isPresent() && !plan.drivers().contains(DriverKind.LOOPBACK)) {
-        check
-            .requireSameEtcd(clusters.binary(etcd.get(), plan.etcdVersion(), progress))
-            .ifPresent(warnings::add);
+        check.requireSameEtcd(clusters.binary(etcd.get(), plan, progress)).ifPresent(warnings::add);
       }
     }
     RepetitionPlanner planner =
@@ -210,8 +210,7 @@ record Planner(
 
   private Planned capacity(Experiment.Capacity asked) throws InterruptedException {
     CapacityPlanner planner = new CapacityPlanner(asked);
-    CapacityPlan search =
-        RunRefusedException.checked(() -> planner.plan(withOwnTests(read(profile()))));
+    CapacityPlan search = RunRefusedException.checked(() -> planner.plan(read(profile())));
     Plan plan = search.plan();
     Plan most = planner.atMost(search);
     return planned(
@@ -236,11 +235,13 @@ record Planner(
             .anyMatch(event -> event.action() == Action.CUT_OFF);
     Plan plan =
         cuts && given.machine().peerDelay().none()
-            ? profile().without("peer-delay").with("peer-delay", MIN_PEER_DELAY).plan(names())
+            ? withOwnTests(
+                profile().without("peer-delay").with("peer-delay", MIN_PEER_DELAY).plan(names()))
             : given;
     List<String> warnings = new ArrayList<>();
     DisturbPlan disturb =
-        new DisturbPlanner(etcd, clusters, options.environment(), progress, warnings::add)
+        new DisturbPlanner(
+                etcd, options.site(), clusters, options.environment(), progress, warnings::add)
             .plan(plan, asked);
     return planned(
         List.of(new Job(ScriptKind.of(disturb).resultName(plan), plan, options.site())),
@@ -257,13 +258,13 @@ record Planner(
     }
     // the write estimate depends on these profile keys
     Plan plan =
-        profile()
-            .with("runs", 1)
-            .with("warmup.iterations", 0)
-            .with("measurement.iterations", 1)
-            .with("measurement.time", Durations.format(length))
-            .with("iteration-limit", Durations.format(length.plusMinutes(1)))
-            .plan(names());
+        read(
+            profile()
+                .with("runs", 1)
+                .with("warmup.iterations", 0)
+                .with("measurement.iterations", 1)
+                .with("measurement.time", Durations.format(length))
+                .with("iteration-limit", Durations.format(length.plusMinutes(1))));
     Plan all = RunRefusedException.checked(() -> ObserveBenchmark.allLoads(plan, length));
     LoadFootprint footprint = LoadFootprint.concurrent(all, length);
     return planned(
@@ -284,7 +285,7 @@ record Planner(
     for (Experiment.Compare.Variant variant : variants) {
       Plan plan = read(variant.profile());
       requireNoEvents(plan);
-      jobs.add(new Job(plan.source().name() + "-" + variant.name(), plan, variant.site()));
+      jobs.add(Job.ofVariant(plan.source().name() + "-" + variant.name(), plan, variant.site()));
     }
     Plan first = jobs.get(0).plan();
     if (first.drivers().contains(DriverKind.LOOPBACK)) {
@@ -305,7 +306,7 @@ record Planner(
     }
     return planned(
         jobs,
-        Estimate.of(first).multipliedBy(jobs.size()),
+        Estimate.ofVariants(first, jobs.size()),
         List.of(),
         List.of(),
         (sessions, listener) ->
@@ -334,6 +335,11 @@ record Planner(
     }
     existing.ifPresent(there -> new ReachableTargets(there).require(jobs.get(0).plan()));
     List<String> all = new ArrayList<>(warnings);
+    if (jobs.get(0).plan().machine().pairing() == Pairing.SIDE_BY_SIDE
+        && !jobs.get(0).sideBySide()) {
+      all.add(
+          "pairing: side-by-side applies only to a comparison on local members, such as --etcd OLD,NEW; the tests run one after the other");
+    }
     if (existing.isPresent() && !notice.isEmpty()) {
       new MemberConnectionCheck(existing.get()).require(jobs.get(0).plan());
       new ReachableTargets(existing.get()).warning(options.profile()).ifPresent(all::add);

@@ -50,6 +50,7 @@ record ResumeCheck(Resumption resumed) {
         plan.source().name(),
         plan.scenarios(),
         plan.etcdArgs(),
+        plan.etcdEnv(),
         plan.machine(),
         plan.freshMembers(),
         plan.maxErrorPct(),

@@ -13,10 +13,14 @@ import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.DatabaseImages;
+import org.etcdbench.core.cluster.ListedMember;
+import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.scenario.Sessions;
+import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.workers.Crew;
 
 /**
@@ -28,11 +32,14 @@ public final class Runner {
   private final RunOptions options;
   private final Planner.Planned planned;
   private final ClusterFactory clusters;
+  private final boolean pprof;
 
-  private Runner(RunOptions options, Planner.Planned planned, ClusterFactory clusters) {
+  private Runner(
+      RunOptions options, Planner.Planned planned, ClusterFactory clusters, boolean pprof) {
     this.options = options;
     this.planned = planned;
     this.clusters = clusters;
+    this.pprof = pprof;
   }
 
   /**
@@ -52,6 +59,22 @@ public final class Runner {
     return plan(options, experiment, progress);
   }
 
+  /** Like {@link #prepare}, but the runner also collects CPU and heap profiles after measuring. */
+  public static Runner prepareWithPprof(
+      RunOptions options, Experiment experiment, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    if (options.site() instanceof Site.Existing || options.worker().isPresent()) {
+      throw new RunRefusedException(
+          "--pprof restarts the members with profiling enabled, so it cannot be used with an existing cluster (--endpoints) or with --worker");
+    }
+    Runner runner = prepare(options, experiment, progress);
+    Plan plan = runner.preview().plan();
+    if (!plan.source().script().isEmpty() || plan.drivers().contains(DriverKind.LOOPBACK)) {
+      throw new RunRefusedException("--pprof cannot be used with events or the loopback driver");
+    }
+    return new Runner(options, runner.planned, runner.clusters, true);
+  }
+
   private static Runner plan(RunOptions options, Experiment experiment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     if (experiment instanceof Experiment.Observe && options.profile().sets("runs")) {
@@ -60,7 +83,7 @@ public final class Runner {
     }
     Optional<ExistingMembers> existing =
         options.site() instanceof Site.Existing site
-            ? Optional.of(ExistingMembers.ask(site, experiment, options))
+            ? Optional.of(ExistingMembers.ask(site, experiment, options, progress))
             : Optional.empty();
     ClusterFactory clusters = new ClusterFactory(options, existing);
     Planner.Planned planned =
@@ -70,7 +93,7 @@ public final class Runner {
                     disturb.variants(),
                     new Experiment.Disturb(disturb.allowQuorumLoss(), List.of()))
             : new Planner(options, existing, clusters, progress).plan(experiment);
-    return new Runner(options, withHostNotice(planned, experiment, options), clusters);
+    return new Runner(options, withHostNotice(planned, experiment, options), clusters, false);
   }
 
   /** Only the process that the user started asks before it logs in to hosts. */
@@ -106,6 +129,15 @@ public final class Runner {
 
   public RunPreview preview() {
     return planned.preview();
+  }
+
+  /** The names of an existing cluster's voting members; empty for managed members. */
+  public List<String> existingVoters() {
+    return clusters.existing().stream()
+        .flatMap(members -> members.listed().stream())
+        .filter(member -> !member.learner())
+        .map(ListedMember::name)
+        .toList();
   }
 
   /** A provider of the first plan's clusters, for a caller that keeps its own members running. */
@@ -166,6 +198,9 @@ public final class Runner {
                 ? to.handToParent(ends.get(i))
                 : to.save(ends.get(i), listener::warning));
       }
+      if (pprof && fork.isEmpty() && outcomes.stream().allMatch(Runner::savedInFull)) {
+        collectProfiles(destinations, listener);
+      }
       return outcomes;
     } catch (UncheckedIOException e) {
       List<RunOutcome> unsaved =
@@ -186,22 +221,12 @@ public final class Runner {
       for (int i = 0; i < destinations.size(); i++) {
         ResultDestination to = destinations.get(i);
         Job job = planned.jobs().get(i);
-        ClusterProvider provider = clusters.provider(job, to, listener);
-        closer.register((Closeable) provider::close);
-        Optional<DatabaseImages> images = clusters.images(job, to, listener);
-        images.ifPresent(cache -> closer.register((Closeable) cache::close));
-        sessions.add(
-            new Session(
-                to.id(),
-                provider,
-                version(),
-                options.time(),
-                RunListener.both(
-                    RunListener.both(listener.runs(i), new PrefillNotice(listener::progress)),
-                    to.checkpointer(listener::warning)),
-                test -> options.ownTests().orElseThrow().driver(test),
-                crew,
-                images));
+        RunListener runs =
+            RunListener.both(
+                RunListener.both(listener.runs(i), new PrefillNotice(listener::progress)),
+                to.checkpointer(listener::warning));
+        Session session = open(clusters, job, to, listener, closer);
+        sessions.add(Sessions.reportingTo(session, runs).leading(crew));
         if (job.resumed().isPresent()) {
           Resumption resumed = job.resumed().get();
           new ResumeCheck(resumed).requireSameEnvironment(job, sessions.get(i));
@@ -210,5 +235,54 @@ public final class Runner {
       }
       return planned.body().run(sessions, listener);
     }
+  }
+
+  private static boolean savedInFull(RunOutcome outcome) {
+    return outcome.result().status() == Status.COMPLETE && outcome.directory().isPresent();
+  }
+
+  /** The results are already saved and stay valid, so a failure is only a warning. */
+  private void collectProfiles(List<ResultDestination> destinations, RunnerListener listener)
+      throws InterruptedException {
+    // the first factory's CPU limits and SSH connections are closed by now
+    ClusterFactory factory = new ClusterFactory(options, Optional.empty());
+    try (Closer closer = Closer.create()) {
+      List<PprofRun> runs = new ArrayList<>();
+      for (Job measured : planned.jobs()) {
+        ResultDestination to = destinations.get(runs.size());
+        listener.progress("Saved " + to.directory() + "; adding CPU and heap profiles in pprof/");
+        Job job = new Job(measured.name(), PprofRun.planFor(measured.plan()), measured.site());
+        runs.add(
+            new PprofRun(job.plan(), open(factory, job, to, listener, closer), to.directory()));
+      }
+      int tests = preview().plan().scenarios().size();
+      for (int test = 0; test < tests; test++) {
+        listener.progress("Profiling test " + (test + 1) + " of " + tests + " (not scored)");
+        for (PprofRun run : runs) {
+          run.collect(test);
+        }
+      }
+    } catch (ClusterException | IOException e) {
+      listener.warning("Profiling stopped early: " + e.getMessage());
+    }
+  }
+
+  /** Opens a single-process session that reports no runs. The closer releases its resources. */
+  private Session open(
+      ClusterFactory factory, Job job, ResultDestination to, RunnerListener listener, Closer closer)
+      throws ClusterException, InterruptedException {
+    ClusterProvider provider = factory.provider(job, to, listener);
+    closer.register((Closeable) provider::close);
+    Optional<DatabaseImages> images = factory.images(job, to, listener);
+    images.ifPresent(cache -> closer.register((Closeable) cache::close));
+    return new Session(
+        to.id(),
+        provider,
+        version(),
+        options.time(),
+        new RunListener() {},
+        test -> options.ownTests().orElseThrow().driver(test),
+        Optional.empty(),
+        images);
   }
 }

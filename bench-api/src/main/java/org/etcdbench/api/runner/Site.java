@@ -62,7 +62,16 @@ public sealed interface Site {
    */
   record Existing(Function<AccessSettings, Endpoints> endpoints, Safety safety) implements Site {
 
-    /** The members' client URLs, and how to authenticate to them. */
-    public record Endpoints(List<URI> urls, Access access) {}
+    /**
+     * The members' client URLs, and how to authenticate to them.
+     *
+     * @param allMembers whether to add the other members from the cluster's member list
+     */
+    public record Endpoints(List<URI> urls, Access access, boolean allMembers) {
+      /** Uses only these URLs. */
+      public Endpoints(List<URI> urls, Access access) {
+        this(urls, access, false);
+      }
+    }
   }
 }

@@ -18,7 +18,7 @@ class DisturbPlannerTest {
   @ParameterizedTest
   @CsvSource({"3.4.23, 3.6.1, one minor version at a time", "3.5.16, 3.4.23, cannot be downgraded"})
   void refusesASkippedMinorVersionAndAMinorDowngrade(String from, String to, String why) {
-    assertThatThrownBy(() -> DisturbPlanner.checkUpgrade(UPGRADE, from, to))
+    assertThatThrownBy(() -> DisturbPlanner.checkUpgrade(UPGRADE, from, to, false))
         .isInstanceOf(RunRefusedException.class)
         .hasMessageContaining(why);
   }
@@ -26,12 +26,16 @@ class DisturbPlannerTest {
   @ParameterizedTest
   @CsvSource({
     "3.5.16, 3.6.1, true",
-    "3.5.26, 3.6.0-rc.1, false",
+    "3.5.31, 3.6.1, true",
+    "3.5.32, 3.6.0-rc.1, false",
+    "3.6.10, 3.7.1, true",
+    "3.6.11, 3.7.1, false",
+    "3.6.5, 3.6.14, false",
     "3.4.23, 3.5.16, false",
     "3.5.21, 3.5.16, false"
   })
-  void warnsOnlyAboutAnOldPatchReleaseBeforeThreeSix(String from, String to, boolean warns) {
-    assertThat(DisturbPlanner.checkUpgrade(UPGRADE, from, to).isPresent()).isEqualTo(warns);
+  void warnsOnlyAboutAnOldPatchReleaseBeforeAMinorUpgrade(String from, String to, boolean warns) {
+    assertThat(DisturbPlanner.checkUpgrade(UPGRADE, from, to, false).isPresent()).isEqualTo(warns);
   }
 
   @ParameterizedTest
@@ -45,6 +49,15 @@ class DisturbPlannerTest {
   })
   void knowsWhichVersionsAddMembersWhileAVoterIsDown(String version, boolean adds) {
     assertThat(DisturbPlanner.Release.of(version).addsWhileVoterIsDown()).isEqualTo(adds);
+  }
+
+  @Test
+  void refusesAuthenticationOnlyInAnUpgradeFromThreeFourToThreeFive() {
+    assertThatThrownBy(() -> DisturbPlanner.checkUpgrade(UPGRADE, "3.4.23", "3.5.30", true))
+        .isInstanceOf(RunRefusedException.class)
+        .hasMessageContaining("from 3.4 with authentication");
+    assertThat(DisturbPlanner.checkUpgrade(UPGRADE, "3.4.23", "3.4.45", true)).isEmpty();
+    assertThat(DisturbPlanner.checkUpgrade(UPGRADE, "3.5.32", "3.6.14", true)).isEmpty();
   }
 
   @Test

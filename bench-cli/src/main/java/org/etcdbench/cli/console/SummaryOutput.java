@@ -1,23 +1,33 @@
 package org.etcdbench.cli.console;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.core.internal.PprofKind;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.DisturbText;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.format.TurnsText;
+import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.pprof.PprofView;
+import org.etcdbench.report.internal.view.summary.SideBySideView;
+import org.etcdbench.report.internal.view.summary.TuningView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.internal.run.Title;
 
 /** Prints summaries to the terminal. */
 public final class SummaryOutput {
@@ -46,6 +56,27 @@ public final class SummaryOutput {
     write(new TurnsText(summary, turns.decision(), turns.allUsable())::write);
   }
 
+  /** Prints the decision on two variants that were loaded at the same time. */
+  public void print(SideBySideView view) {
+    print(view.document());
+  }
+
+  /** Prints the first screen of a document. */
+  public void print(Document document) {
+    write((width, colors, to) -> new TerminalWriter(width, colors).writeSummary(document, to));
+  }
+
+  /** Prints results that differ in the members' settings, given as values by name for each. */
+  public void printTuning(List<BenchResult> results, List<Map<String, String>> settings) {
+    Comparison comparison = Comparison.by(new ComparedKey.OfResult(), results);
+    Summary summary =
+        Invocations.runnable(Summary.of(comparison, results), results, List.of(), screen.program());
+    TuningView view =
+        new TuningView(Title.subject(results, comparison), summary, comparison, settings);
+    write(
+        (width, colors, to) -> new TerminalWriter(width, colors).writeSummary(view.document(), to));
+  }
+
   /** Prints the summary that suits the kind of the result. */
   public void print(BenchResult result) {
     write(
@@ -61,6 +92,25 @@ public final class SummaryOutput {
   /** Prints the summary of a disturb or storage result. */
   public void printDisturbed(BenchResult result) {
     print(result);
+  }
+
+  /** Compares the CPU and heap profiles of each result with the first's, if both have any. */
+  public void printProfileChanges(List<Path> directories) {
+    for (Path other : Iterables.skip(directories, 1)) {
+      PprofView view =
+          new PprofView(
+              directories.get(0).resolve(PprofKind.DIRECTORY), other.resolve(PprofKind.DIRECTORY));
+      if (Files.isDirectory(view.base()) && Files.isDirectory(view.other())) {
+        try {
+          Document changes = view.document();
+          out.println();
+          write((width, colors, to) -> new TerminalWriter(width, colors).writeSummary(changes, to));
+        } catch (IOException e) {
+          throw new UsageException(
+              e.getMessage() + "; delete its directory, or run again with --pprof");
+        }
+      }
+    }
   }
 
   private interface Text {

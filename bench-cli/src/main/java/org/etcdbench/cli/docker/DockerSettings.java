@@ -2,6 +2,7 @@ package org.etcdbench.cli.docker;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param security TLS and authentication settings; null for neither
  * @param version the etcd version that the image must contain
  * @param demand the members' CPU requirements
+ * @param env extra environment variables of every member
  */
 public record DockerSettings(
     EtcdImage image,
@@ -27,7 +29,8 @@ public record DockerSettings(
     Path failedLogs,
     @Nullable LocalSecurity security,
     VersionPrefix version,
-    CpuDemand demand) {
+    CpuDemand demand,
+    Map<String, String> env) {
   public DockerSettings {
     Objects.requireNonNull(image, "image is null");
     Objects.requireNonNull(workRoot, "workRoot is null");
@@ -35,6 +38,19 @@ public record DockerSettings(
     Objects.requireNonNull(version, "version is null");
     Objects.requireNonNull(demand, "demand is null");
     args = List.copyOf(args);
+    env = Map.copyOf(env);
+  }
+
+  /** Creates settings without extra environment variables. */
+  public DockerSettings(
+      EtcdImage image,
+      List<String> args,
+      Path workRoot,
+      Path failedLogs,
+      @Nullable LocalSecurity security,
+      VersionPrefix version,
+      CpuDemand demand) {
+    this(image, args, workRoot, failedLogs, security, version, demand, Map.of());
   }
 
   /** For one cluster at a time, with at most {@code largest} members. */

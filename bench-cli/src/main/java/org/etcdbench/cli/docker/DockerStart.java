@@ -192,7 +192,7 @@ final class DockerStart {
     String name = directory.getFileName() + "-" + spec.name();
     try {
       String id =
-          spec.container(client, image, name, network, ownership, cpus.quota(), settings.args())
+          spec.container(client, image, name, network, ownership, cpus.quota(), settings)
               .exec()
               .getId();
       spec.copyFiles(client, id);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.etcdbench.core.cluster.cpu.ContainerCpus;
@@ -110,7 +111,7 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
       String network,
       Ownership ownership,
       Optional<ContainerCpus.Quota> quota,
-      List<String> extraArgs) {
+      DockerSettings settings) {
     ExposedPort port = ExposedPort.tcp(CLIENT_PORT);
     Ports.Binding loopback = Ports.Binding.bindIpAndPort("127.0.0.1", clientPort);
     HostConfig host =
@@ -120,17 +121,19 @@ record MemberSpec(int number, int members, int clientPort, String token, LocalAc
             // the engine's default logging driver may discard logs
             .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE));
     quota.ifPresent(cpus -> host.withCpuPeriod(cpus.periodUs()).withCpuQuota(cpus.quotaUs()));
+    Map<String, String> env = new TreeMap<>(settings.env());
+    quota.ifPresent(cpus -> env.putIfAbsent("GOMAXPROCS", Integer.toString(cpus.threads())));
     return client
         .createContainerCmd(image)
         .withName(containerName)
         .withLabels(ownership.labels())
-        .withCmd(command(extraArgs))
+        .withCmd(command(settings.args()))
         // the volume is owned by root
         .withUser("0")
         .withVolumes(new Volume(DATA))
         .withExposedPorts(port)
         .withAliases(name())
-        .withEnv(quota.stream().map(cpus -> "GOMAXPROCS=" + cpus.threads()).toList())
+        .withEnv(env.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList())
         .withHostConfig(host);
   }
 }

@@ -1,25 +1,18 @@
 package org.etcdbench.cli.measure;
 
-import java.net.URI;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.etcdbench.api.runner.Fork;
-import org.etcdbench.api.runner.Safety;
 import org.etcdbench.api.runner.Site;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
-import org.etcdbench.cli.options.AccessOptions;
-import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.EtcdctlVariables;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.HostOptions;
-import org.etcdbench.cli.options.LeftoverOptions;
-import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.scenario.DriverKind;
@@ -44,17 +37,7 @@ final class ClusterOptions {
           "Start managed members as processes (local), in containers (docker) or on the hosts of --hosts (ssh). Optional cluster sizes, as in local:3,5,7, override those in the profile. Default: local.")
   private @Nullable String cluster;
 
-  @Heading(Heading.Group.COMMON)
-  @Option(
-      names = "--endpoints",
-      paramLabel = "URL",
-      split = Options.COMMA,
-      splitSynopsisLabel = ",",
-      description =
-          "Benchmark an existing cluster at these client URLs. List every member, because only the listed members get connections. All keys are written under /etcd-bench/ and deleted afterwards.")
-  private List<String> endpoints = new ArrayList<>();
-
-  @Mixin private AccessOptions access;
+  @Mixin private ExistingOptions existing;
 
   @Option(
       names = "--tls",
@@ -64,16 +47,6 @@ final class ClusterOptions {
 
   @Option(names = "--auth", description = "Enable authentication on managed members.")
   private boolean auth;
-
-  @Heading(Heading.Group.EXISTING)
-  @Option(
-      names = "--keep",
-      description = "With --endpoints: do not delete the benchmark keys after the run.")
-  private boolean keep;
-
-  @Mixin private LeftoverOptions leftovers = new LeftoverOptions();
-
-  @Mixin private SafetyOptions safety = new SafetyOptions();
 
   @Mixin private EtcdOptions etcd = new EtcdOptions();
 
@@ -95,23 +68,22 @@ final class ClusterOptions {
       description = "With --cluster docker: etcd container image. It is pulled if necessary.")
   private @Nullable String image;
 
-  @Heading(Heading.Group.METRICS)
-  @Option(
-      names = "--metrics-urls",
-      paramLabel = "URL",
-      split = Options.COMMA,
-      splitSynopsisLabel = ",",
-      description =
-          "Metrics URLs of the members, in member order or as member=URL. Default: the client URLs.")
-  private List<String> metricsUrls = new ArrayList<>();
-
   @Spec private CommandSpec command;
 
   private boolean mentionedEtcdctl;
 
+  ClusterOptions() {
+    this(new ExistingOptions());
+  }
+
+  /** For a command that has only the options of an existing cluster. */
+  ClusterOptions(ExistingOptions existing) {
+    this.existing = existing;
+  }
+
   /** Validates option values and combinations. */
   void check(List<DriverKind> drivers) {
-    if (cluster != null && !endpoints.isEmpty()) {
+    if (cluster != null && existing()) {
       throw new UsageException("--cluster and --endpoints are mutually exclusive");
     }
     if (cluster != null && !SIZES.matcher(cluster).matches()) {
@@ -122,7 +94,7 @@ final class ClusterOptions {
     }
     checkHosts();
     checkImage();
-    if (!endpoints.isEmpty() && etcd.given()) {
+    if (existing() && etcd.given()) {
       throw new UsageException(
           "--etcd, --etcd-version and --work-dir apply only to local members and cannot be used with --endpoints");
     }
@@ -130,32 +102,11 @@ final class ClusterOptions {
       throw new UsageException(
           "--tls and --auth apply only to managed members; for an existing cluster, use --cacert, --cert and --key, or --user");
     }
-    if (keep && endpoints.isEmpty()) {
-      throw new UsageException(
-          "--keep requires --endpoints: the data of managed members is always deleted");
-    }
-    if (leftovers.remove() && endpoints.isEmpty()) {
-      throw new UsageException(
-          LeftoverOptions.REMOVE
-              + " requires --endpoints: managed members always start without data");
-    }
-    checkAccess();
-    safety.check(existing(), hosts.given());
+    existing.check(hosts.given());
     if (drivers.contains(DriverKind.LOOPBACK)
         && (existing() || etcd.binaryGiven() || image != null || tls || auth)) {
       throw new UsageException(
           "the loopback driver sends no requests to etcd; remove --endpoints, --etcd, --etcd-version, --image, --tls and --auth");
-    }
-  }
-
-  /** The options of an existing cluster are checked later, with the profile and the environment. */
-  private void checkAccess() {
-    endpoints.forEach(text -> ClientUrls.parse(text, false));
-    if (!existing()) {
-      access.check(List.of());
-      if (access.given().isPresent()) {
-        throw new UsageException(access.given().get() + " requires --endpoints");
-      }
     }
   }
 
@@ -210,7 +161,7 @@ final class ClusterOptions {
   }
 
   boolean existing() {
-    return !endpoints.isEmpty();
+    return existing.given();
   }
 
   boolean docker() {
@@ -226,7 +177,7 @@ final class ClusterOptions {
   }
 
   List<String> metricsUrls() {
-    return List.copyOf(metricsUrls);
+    return existing.metricsUrls();
   }
 
   /**
@@ -237,19 +188,7 @@ final class ClusterOptions {
    */
   Site site(EtcdOptions members, boolean gentle, Surroundings surroundings) {
     if (existing()) {
-      return new Site.Existing(
-          ofProfile -> {
-            access.fallBackOn(ofProfile);
-            List<URI> urls = access.urls(endpoints, surroundings);
-            return new Site.Existing.Endpoints(urls, access.access(urls, surroundings));
-          },
-          new Safety(
-              gentle,
-              keep,
-              leftovers.remove(),
-              safety.allowed(),
-              safety.hashUpToBytes(),
-              safety.quotaBytes()));
+      return existing.site(gentle, surroundings);
     }
     if (hosts.given()) {
       return new Site.Hosts(
@@ -288,6 +227,6 @@ final class ClusterOptions {
   }
 
   SafetyOptions safety() {
-    return safety;
+    return existing.safety();
   }
 }

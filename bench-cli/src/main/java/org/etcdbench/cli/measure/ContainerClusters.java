@@ -42,7 +42,7 @@ record ContainerClusters(
       EtcdImage etcd =
           image
               .map(EtcdImage::new)
-              .orElseGet(() -> EtcdImage.ofVersion(version.orElse(plan.etcdVersion())));
+              .orElseGet(() -> EtcdImage.ofVersion(version.orElse(versionOf(plan))));
       progress.accept("etcd from image " + etcd.name());
       return DockerClusters.prepare(
           new DockerSettings(
@@ -52,12 +52,19 @@ record ContainerClusters(
               failedLogs,
               security,
               image.isPresent() ? VersionPrefix.parse(plan.etcdVersion()) : VersionPrefix.ANY,
-              plan.cpuDemand()),
+              plan.cpuDemand(),
+              plan.etcdEnv()),
           surroundings.environment(),
           surroundings.time(),
           progress);
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
+  }
+
+  private static String versionOf(Plan plan) {
+    return plan.etcdVersion().isEmpty() && plan.compacts()
+        ? EtcdBinaries.COMPACTING_VERSION
+        : plan.etcdVersion();
   }
 }

@@ -129,7 +129,11 @@ public final class DisturbCommand implements Callable<Integer> {
     }
     Duration watched = Options.read(TIME, () -> Durations.parse(length));
     events.forEach(event -> Options.read(EVENT, () -> DisturbEvent.parse(event)));
-    List<Variant> variants = variantOptions.variants(options.overrides(), cluster.etcd());
+    List<Variant> variants =
+        variantOptions.variants(
+            options.overrides(),
+            VariantOptions.lists(profile(options.overrides())),
+            cluster.etcd());
     if (observe && variants.size() > 1) {
       throw new UsageException(
           "--observe measures one existing cluster, so it cannot compare etcd versions or settings");

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
@@ -33,12 +35,13 @@ import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
+import org.etcdbench.report.internal.view.summary.SideBySideView;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 
 /**
  * Runs a profile on interleaved variants, saves a result for each, and reports regressions against
- * the first.
+ * the first. Variants that are values of flags or variables get a table instead of a decision.
  */
 final class InterleavedRun {
   private final RunSession session;
@@ -110,7 +113,9 @@ final class InterleavedRun {
     int code = ExitCode.OK;
     List<BenchResult> results = new ArrayList<>();
     List<String> directories = new ArrayList<>();
-    for (RunOutcome outcome : outcomes) {
+    List<Variant> measured = new ArrayList<>();
+    for (int i = 0; i < outcomes.size(); i++) {
+      RunOutcome outcome = outcomes.get(i);
       int own = RunCommand.code(outcome.result());
       if (outcome.measured() || outcome.failure().isPresent()) {
         own = session.end(outcome, own);
@@ -118,10 +123,13 @@ final class InterleavedRun {
       code = code == ExitCode.OK ? own : code;
       if (outcome.measured()) {
         results.add(outcome.result());
+        measured.add(variants.get(i));
         directories.add(outcome.directory().map(Path::toString).orElse(""));
       }
     }
-    List<Gate> gates = code == ExitCode.OK ? gates(results) : List.of();
+    // A worse value is a finding of a tuning run, not a regression.
+    boolean tuning = !variants.get(0).settings().isEmpty();
+    List<Gate> gates = code == ExitCode.OK && !tuning ? gates(results) : List.of();
     List<String> lacking =
         gates.stream()
             .flatMap(
@@ -138,11 +146,24 @@ final class InterleavedRun {
     if (json) {
       CommandOutput.print(
           session.command(), to -> TurnsJson.write(results, directories, decisions, to));
+    } else if (tuning) {
+      printTuning(results, measured.stream().map(Variant::settings).toList());
+      printPlaces(outcomes, false);
     } else {
       for (int i = 1; i < results.size(); i++) {
-        print(List.of(results.get(0), results.get(i)));
+        print(
+            List.of(results.get(0), results.get(i)),
+            measured.get(0).suffix(),
+            measured.get(i).suffix());
       }
-      printPlaces(variants, outcomes);
+      for (int i = 1; i < variants.size(); i++) {
+        legend(variants.get(0), variants.get(i), i == 1).forEach(out::println);
+      }
+      printPlaces(outcomes, !decisions.isEmpty() && sideBySide(results.get(0)));
+    }
+    if (!json) {
+      new SummaryOutput(surroundings.screen(), out)
+          .printProfileChanges(outcomes.stream().flatMap(one -> one.directory().stream()).toList());
     }
     return code == ExitCode.OK ? code(decisions) : code;
   }
@@ -164,7 +185,7 @@ final class InterleavedRun {
   }
 
   /** Compares the second of two results with the first. */
-  private void print(List<BenchResult> pair) {
+  private void print(List<BenchResult> pair, String baseName, String otherName) {
     Comparison comparison = Comparison.by(new ComparedKey.OfResult(), pair);
     Gate gate = gates(pair).get(0);
     boolean complete =
@@ -177,6 +198,9 @@ final class InterleavedRun {
         out.println();
       }
       CommandOutput.print(session.command(), to -> new ComparisonText(pair).write(comparison, to));
+    } else if (allUsable && decision.isPresent() && sideBySide(pair.get(0))) {
+      new SummaryOutput(surroundings.screen(), out)
+          .print(new SideBySideView(List.of(baseName, otherName), pair, decision.get()));
     } else {
       new SummaryOutput(surroundings.screen(), out)
           .print(new TurnsText(Summary.of(comparison, pair), decision, allUsable), pair);
@@ -184,10 +208,25 @@ final class InterleavedRun {
     out.println();
   }
 
-  private void printPlaces(List<Variant> variants, List<RunOutcome> outcomes) {
-    for (int i = 1; i < variants.size(); i++) {
-      legend(variants.get(0), variants.get(i), i == 1).forEach(out::println);
+  private static boolean sideBySide(BenchResult result) {
+    return result.environment().sharesOfMembers().filter(MemberCpus::sideBySide).isPresent();
+  }
+
+  private void printTuning(List<BenchResult> results, List<Map<String, String>> settings) {
+    if (results.size() < 2) {
+      return;
     }
+    new SummaryOutput(surroundings.screen(), out).printTuning(results, settings);
+    out.println();
+    if (full) {
+      Comparison comparison = Comparison.by(new ComparedKey.OfResult(), results);
+      CommandOutput.print(
+          session.command(), to -> new ComparisonText(results).write(comparison, to));
+      out.println();
+    }
+  }
+
+  private void printPlaces(List<RunOutcome> outcomes, boolean sideBySide) {
     List<String> directories =
         outcomes.stream()
             .flatMap(outcome -> outcome.directory().stream())
@@ -195,10 +234,11 @@ final class InterleavedRun {
             .toList();
     directories.forEach(directory -> out.println("Result:  " + directory));
     if (directories.size() > 1 && !full) {
+      boolean gate = sideBySide && directories.size() == 2;
       out.println(
           "Details: "
               + ResultCommand.quoted(surroundings.screen().program())
-              + " compare --full --ignore-fingerprint "
+              + (gate ? " gate --full --baseline " : " compare --full --ignore-fingerprint ")
               + directories.stream().map(ResultCommand::quoted).collect(Collectors.joining(" ")));
     }
     out.flush();

@@ -39,7 +39,7 @@ final class Progress implements RunListener {
   Progress(PrintWriter err, Time time, Plan plan, boolean existing, int repetitionsBefore) {
     this.err = err;
     this.plan = plan;
-    this.timeLeft = new TimeLeft(time, plan, repetitionsBefore);
+    this.timeLeft = new TimeLeft(time, plan, repetitionsBefore, 1);
 
     this.drivers = plan.drivers().size();
     this.existing = existing;

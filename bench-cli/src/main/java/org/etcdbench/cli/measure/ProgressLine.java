@@ -38,14 +38,13 @@ final class ProgressLine implements RunListener {
   private final TimeLeft timeLeft;
   private final RowWords words;
   private final String name;
-  private final int variants;
 
   private final @Nullable InterimAnswer interim;
   private String run = "";
 
   /** Reports progress after other processes completed {@code repetitionsBefore} repetitions. */
   ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, int repetitionsBefore) {
-    this(err, screen, new TimeLeft(time, plan, repetitionsBefore), plan, "", 1);
+    this(err, screen, new TimeLeft(time, plan, repetitionsBefore, 1), plan, "", 1);
   }
 
   /**
@@ -54,13 +53,12 @@ final class ProgressLine implements RunListener {
    * @param variants the total number of variants
    */
   ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, String name, int variants) {
-    this(err, screen, new TimeLeft(time, plan, 0), plan, name, variants);
+    this(err, screen, new TimeLeft(time, plan, 0, variants), plan, name, variants);
   }
 
   private ProgressLine(
       PrintWriter err, Screen screen, TimeLeft timeLeft, Plan plan, String name, int variants) {
     this.name = name.isEmpty() ? "" : name + " ";
-    this.variants = variants;
     this.err = err;
     this.live = screen.live();
     this.width = screen.width();
@@ -134,15 +132,13 @@ final class ProgressLine implements RunListener {
   @Override
   public void runStarted(Scenario scenario, int number, int position, int total) {
     timeLeft.runStarted(position);
-    // after the first run, the measured pace already includes the other variants' time
-    Duration left = position == 1 ? timeLeft.get().multipliedBy(variants) : timeLeft.get();
     run =
         name
             + timeLeft.position(position)
             + "/"
             + timeLeft.total()
             + ", "
-            + DurationText.text(left)
+            + DurationText.text(timeLeft.get())
             + " left: "
             + name(scenario);
     show(run + ": starting");

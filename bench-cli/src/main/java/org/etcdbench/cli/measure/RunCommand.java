@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -69,6 +70,8 @@ import picocli.CommandLine.Spec;
       "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 an --slo target was missed; 11 an --slo target could not be evaluated; 13 invalid result; 130 interrupted."
     })
 public final class RunCommand implements Callable<Integer> {
+  static final String PPROF = "--pprof";
+
   private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
@@ -126,6 +129,14 @@ public final class RunCommand implements Callable<Integer> {
           "Expose request rate, latency, errors and phase to Prometheus during the run, at an address such as :9464.")
   private @Nullable String prometheus;
 
+  @Heading(Heading.Group.METRICS)
+  @Option(
+      names = PPROF,
+      description =
+          "Collect CPU and heap profiles from managed members in an extra run that is not scored. Comparisons then list the functions whose share changed.")
+  @SuppressWarnings("UnusedVariable") // RunSession reads it from the parse result
+  private boolean pprof;
+
   @Option(
       names = "--dry-run",
       description = "Print the tests and their estimated duration without running them.")
@@ -148,7 +159,9 @@ public final class RunCommand implements Callable<Integer> {
     if (experiment.resumed().isEmpty()) {
       takeVersionsOfProfile();
     }
-    List<Variant> variants = variantOptions.variants(overrides, cluster.etcd());
+    Map<String, List<String>> lists =
+        experiment.resumed().isEmpty() ? VariantOptions.lists(profile(overrides)) : Map.of();
+    List<Variant> variants = variantOptions.variants(overrides, lists, cluster.etcd());
     Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
     RunSession session = new RunSession(surroundings, cluster, spec, resultsFolder());
     if (variants.size() > 1) {

@@ -24,6 +24,7 @@ import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.run.Plan;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -39,20 +40,32 @@ record RunSession(
    */
   Runner prepare(RunProfile profile, Experiment experiment, EtcdOptions etcd, boolean gentle)
       throws ClusterException, InterruptedException {
+    return prepare(profile, experiment, etcd, gentle, Invocations.of(command));
+  }
+
+  /** Plans an experiment whose result records another command, with which it can be repeated. */
+  Runner prepare(
+      RunProfile profile,
+      Experiment experiment,
+      EtcdOptions etcd,
+      boolean gentle,
+      Invocation invocation)
+      throws ClusterException, InterruptedException {
+    RunOptions options =
+        new RunOptions(
+            profile,
+            cluster.site(etcd, gentle, surroundings),
+            Optional.of(results),
+            cluster.workers().worker(surroundings.environment()),
+            Optional.empty(),
+            thisCommand(),
+            surroundings.environment(),
+            surroundings.time(),
+            Optional.of(invocation));
     Runner runner =
-        Runner.prepare(
-            new RunOptions(
-                profile,
-                cluster.site(etcd, gentle, surroundings),
-                Optional.of(results),
-                cluster.workers().worker(surroundings.environment()),
-                Optional.empty(),
-                thisCommand(),
-                surroundings.environment(),
-                surroundings.time(),
-                Optional.of(Invocations.of(command))),
-            experiment,
-            this::say);
+        command.commandLine().getParseResult().matchedOptionValue(RunCommand.PPROF, false)
+            ? Runner.prepareWithPprof(options, experiment, this::say)
+            : Runner.prepare(options, experiment, this::say);
     for (Plan plan : runner.preview().plans()) {
       cluster.check(plan.drivers());
       cluster.check(plan.machine());

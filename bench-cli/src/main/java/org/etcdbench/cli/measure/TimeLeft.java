@@ -3,6 +3,7 @@ package org.etcdbench.cli.measure;
 import java.time.Duration;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
@@ -13,6 +14,7 @@ final class TimeLeft {
 
   private final Time time;
   private final Plan plan;
+  private final int turns;
   private Duration expectedOfRuns = Duration.ZERO;
   private int repetitions;
   private long firstRunNs;
@@ -21,8 +23,13 @@ final class TimeLeft {
   private Duration expectedOfReplaced = Duration.ZERO;
   private Duration expectedOfDone = Duration.ZERO;
 
-  /** Starts after other processes completed {@code repetitionsBefore} repetitions. */
-  TimeLeft(Time time, Plan plan, int repetitionsBefore) {
+  /**
+   * Starts after other processes completed {@code repetitionsBefore} repetitions.
+   *
+   * @param variants the number of etcd builds or settings that each run this plan
+   */
+  TimeLeft(Time time, Plan plan, int repetitionsBefore, int variants) {
+    this.turns = plan.machine().pairing() == Pairing.SIDE_BY_SIDE ? 1 : variants;
     this.time = time;
     this.plan = plan;
     expect(repetitionsBefore, plan.runs());
@@ -81,8 +88,9 @@ final class TimeLeft {
     // the first runs include starting members, and simultaneous runs end together
     if (expectedOfDone.isZero()
         || expectedOfDone.multipliedBy(PACE_KNOWN_AFTER).compareTo(expectedOfRuns) < 0) {
-      return left;
+      return left.multipliedBy(turns);
     }
+    // the measured pace includes the other variants' time
     double slower = (double) (time.nanoTime() - firstRunNs) / expectedOfDone.toNanos();
     return Duration.ofNanos(Math.round(left.toNanos() * slower));
   }

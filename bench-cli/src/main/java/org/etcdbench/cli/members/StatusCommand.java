@@ -4,7 +4,10 @@ import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.StatusRules;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 
@@ -24,6 +27,9 @@ public final class StatusCommand extends MemberCommand {
   @Override
   Outcome ask(Operator operator) throws InterruptedException {
     List<MemberStatus> statuses = operator.statuses();
+    for (Problem problem : StatusRules.problems(statuses)) {
+      err().println("# WARNING: " + String.join(" ", problem.evidence()) + " " + problem.advice());
+    }
     return new Outcome(
         OperatorTables.status(statuses),
         statuses.stream().allMatch(status -> status.errors().isEmpty()));

@@ -188,7 +188,8 @@ public final class UpCommand implements Callable<Integer> {
         root,
         root.resolve("failed"),
         security(withTls),
-        MemberMachine.SHARED);
+        MemberMachine.SHARED,
+        Map.of());
   }
 
   private void warn(String line) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SummaryOutput;
@@ -27,6 +28,8 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.format.ComparisonText;
+import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
@@ -112,19 +115,27 @@ public final class CompareCommand implements Callable<Integer> {
     if (capacities) {
       return compareCapacities(results);
     }
-    if (!detail.full() && !json.asked()) {
-      summarize(comparison, results);
+    List<PredictionCheck> checks =
+        results.size() == 2
+            ? PredictionStore.check(
+                ResultLocation.of(paths.get(0)).directory(),
+                results.get(0),
+                results.get(1),
+                this::warn)
+            : List.of();
+    if (json.asked()) {
+      CommandOutput.print(spec, out -> ComparisonJson.write(comparison, results, checks, out));
       return ExitCode.OK;
     }
-    CommandOutput.print(
-        spec,
-        out -> {
-          if (json.asked()) {
-            ComparisonJson.write(comparison, results, out);
-          } else {
-            new ComparisonText(results).write(comparison, out);
-          }
-        });
+    if (detail.full()) {
+      CommandOutput.print(spec, out -> new ComparisonText(results).write(comparison, out));
+      printChecks(checks);
+    } else {
+      summarize(comparison, results, checks);
+    }
+    new SummaryOutput(surroundings.screen(), spec.commandLine().getOut())
+        .printProfileChanges(
+            paths.stream().map(path -> ResultLocation.of(path).directory()).toList());
     return ExitCode.OK;
   }
 
@@ -148,17 +159,27 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   /** With several results, the summary omits tests that appear in only one. */
-  private void summarize(Comparison comparison, List<BenchResult> results) {
+  private void summarize(
+      Comparison comparison, List<BenchResult> results, List<PredictionCheck> checks) {
     boolean several = results.size() > 1;
     PrintWriter out = spec.commandLine().getOut();
     new SummaryOutput(surroundings.screen(), out)
         .print(Summary.of(several ? comparison.shared() : comparison, results), results, paths);
+    printChecks(checks);
     int alone = several ? comparison.alone().size() : 0;
     out.println();
     if (alone > 0) {
       out.println("Not compared: " + Units.count(alone, "test") + " found in only one result.");
     }
     out.println("Details: run the same command with --full");
+  }
+
+  private void printChecks(List<PredictionCheck> checks) {
+    if (!checks.isEmpty()) {
+      PrintWriter out = spec.commandLine().getOut();
+      out.println();
+      new SummaryOutput(surroundings.screen(), out).print(PredictionCheckView.of(checks));
+    }
   }
 
   private static ComparedKey defaultKey(List<BenchResult> results) {

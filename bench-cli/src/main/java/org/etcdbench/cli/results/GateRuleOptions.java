@@ -21,14 +21,15 @@ final class GateRuleOptions {
       paramLabel = "NAME",
       split = Options.COMMA,
       splitSynopsisLabel = ",",
-      description = "Metrics to compare in each test. Default: qps,latency.p99.")
+      description =
+          "Metrics to compare in each test. Managed members also have cpu, memory.heap, memory.resident, bytes.disk, bytes.wal and bytes.peer. Default: qps,latency.p99,cpu,memory.resident; for builds that ran side by side, latency.p50,cpu,memory.resident.")
   private List<String> metrics = new ArrayList<>();
 
   @Option(
       names = "--tolerance",
       paramLabel = "SHARE",
       description =
-          "How much worse a metric may be than the baseline: 5%% allows 1.05 times the latency, or the throughput divided by 1.05. Use the form latency.p99=10%% for a single metric. May be repeated. Default: 5%%.")
+          "How much worse a metric may be than the baseline: 5%% allows 1.05 times the latency, or the throughput divided by 1.05. Use the form latency.p99=10%% for a single metric. May be repeated. Default: 5%%, and 10%% for memory; builds that ran side by side have a default for each test.")
   private List<String> tolerances = new ArrayList<>();
 
   @Option(

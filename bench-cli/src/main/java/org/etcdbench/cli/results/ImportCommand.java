@@ -63,14 +63,14 @@ public final class ImportCommand implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "FILE",
       description =
-          "Files to import: the output of etcd's benchmark tool, its perfdash JSON, a dbtester summary, the output of etcdctl check perf, or a Markdown or CSV table. All files are combined into one result.")
+          "Files to import: the output of etcd's benchmark tool, its perfdash JSON, a dbtester summary, the output of etcdctl check perf or go-ycsb, the CSV of rw-heatmaps, or a Markdown or CSV table. All files are combined into one result.")
   private List<Path> files = new ArrayList<>();
 
   @Option(
       names = "--from",
       paramLabel = "NAME",
       description =
-          "Input format: benchmark, perfdash, dbtester, check-perf, markdown or csv. Default: detected from the content.")
+          "Input format: benchmark, perfdash, dbtester, check-perf, go-ycsb, rw-heatmaps, markdown or csv. Default: detected from the content.")
   private @Nullable String from;
 
   @Option(

@@ -1,25 +1,19 @@
 package org.etcdbench.cli.results;
 
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.InputFiles;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.observe.logs.LogAnalyzer;
@@ -55,7 +49,6 @@ import picocli.CommandLine.Spec;
 public final class LogsCommand implements Callable<Integer> {
   private static final String HTML = "--html";
   private static final String PROFILE = "--profile";
-  private static final Path STDIN = Path.of("-");
 
   private final Surroundings surroundings;
 
@@ -64,7 +57,7 @@ public final class LogsCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "Logs of one cluster, plain or gzip-compressed: JSON or text, as written by etcd, journalctl, kubectl logs, a container runtime, Docker or k3s. Default, or -: standard input.")
+          "Logs of one cluster, plain or gzip-compressed: JSON or text, as written by etcd, journalctl, kubectl logs, a container runtime, Docker, k3s, k0s, Talos or Loki. Default, or -: standard input.")
   private List<Path> files = new ArrayList<>();
 
   @Mixin private JsonOption json;
@@ -101,10 +94,16 @@ public final class LogsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    List<Path> inputs = files.isEmpty() ? List.of(STDIN) : files;
-    check(inputs);
+    InputFiles inputs = new InputFiles(files.isEmpty() ? List.of(InputFiles.STDIN) : files);
+    SideFiles.checkFile(HTML, html);
+    SideFiles.checkFile(PROFILE, profile);
+    inputs.check(html, profile);
     LogAnalyzer analyzer = new LogAnalyzer(surroundings.time().now());
-    inputs.forEach(file -> read(file, name(file, inputs), analyzer));
+    try {
+      inputs.readEach(spec, surroundings.screen(), analyzer::read);
+    } catch (LogException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
     LogAnalysis logs = analyzer.finish();
     PrintWriter out = spec.commandLine().getOut();
     if (json.asked() || writeOut == JsonOption.Format.JSON) {
@@ -114,69 +113,6 @@ public final class LogsCommand implements Callable<Integer> {
     }
     out.flush();
     return writeFiles(logs);
-  }
-
-  /** Validates all paths first, because reading the logs may take minutes. */
-  private void check(List<Path> inputs) throws IOException {
-    SideFiles.checkFile(HTML, html);
-    SideFiles.checkFile(PROFILE, profile);
-    Set<Path> seen = new HashSet<>();
-    for (Path file : inputs) {
-      if (!file.equals(STDIN) && (Files.isDirectory(file) || !Files.exists(file))) {
-        throw new UsageException(
-            file
-                + (Files.isDirectory(file)
-                    ? ": is a directory; pass the log files in it, as in " + file.resolve("*.log")
-                    : ": No such file or directory"));
-      }
-      if (!seen.add(identity(file))) {
-        throw new UsageException(file + ": is given twice, so its events would count twice");
-      }
-    }
-    for (Path output : Stream.of(html, profile).filter(Objects::nonNull).toList()) {
-      if (!seen.add(identity(output))) {
-        throw new UsageException(
-            output + ": would overwrite an input or another output; choose another name");
-      }
-    }
-  }
-
-  private static Path identity(Path file) throws IOException {
-    return Files.isRegularFile(file) ? file.toRealPath() : file.toAbsolutePath().normalize();
-  }
-
-  /** The file's name, or its path if it is a pipe or another input has the same name. */
-  private static String name(Path file, List<Path> inputs) {
-    if (file.equals(STDIN)) {
-      return "stdin";
-    }
-    boolean unique =
-        inputs.stream()
-                .filter(other -> Objects.equals(other.getFileName(), file.getFileName()))
-                .count()
-            == 1;
-    return String.valueOf(unique && Files.isRegularFile(file) ? file.getFileName() : file);
-  }
-
-  private void read(Path file, String name, LogAnalyzer analyzer) {
-    try {
-      if (file.equals(STDIN)) {
-        if (surroundings.screen().live() != null) {
-          CommandOutput.progress(
-              spec, "Reading standard input. If you paste lines, end them with Ctrl-D.");
-        }
-        analyzer.read(name, System.in);
-        return;
-      }
-      // Files.newInputStream seeks, which fails on the pipe of a process substitution
-      try (InputStream in = new FileInputStream(file.toFile())) {
-        analyzer.read(name, in);
-      }
-    } catch (LogException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw new UsageException(file + ": cannot be read: " + e.getMessage());
-    }
   }
 
   private int writeFiles(LogAnalysis logs) {

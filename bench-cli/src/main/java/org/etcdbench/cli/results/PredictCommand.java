@@ -1,37 +1,39 @@
 package org.etcdbench.cli.results;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.measure.WriteMeasurement;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
+import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ssh.SshClusters;
 import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.HostSetup;
-import org.etcdbench.core.scenario.PeerDelay;
-import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ForecastJson;
-import org.etcdbench.report.format.ForecastText;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.scaleout.MembershipPlan;
+import org.etcdbench.report.internal.scaleout.TargetCheck;
+import org.etcdbench.report.internal.view.forecast.ForecastView;
+import org.etcdbench.report.internal.write.MarkdownWriter;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
 import org.etcdbench.report.scaleout.NewMembers;
@@ -43,72 +45,46 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Predicts writes at larger cluster sizes from a saved result. */
+/** Predicts writes after a change of membership, from a running cluster or a saved result. */
 @Command(
     name = "predict",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Predict write latency and throughput with more members, from a result at the current size. The cluster is not changed.",
+        "Predict write latency and throughput after adding, removing or replacing members, or moving the leadership. The membership is not changed.",
     footer = {
       "",
       "Examples:",
-      "  etcd-bench predict results/latest --members 5,7",
-      "  etcd-bench predict results/latest --members 7 --sync 28ms --round-trip 1ms",
+      "  etcd-bench predict --endpoints http://10.0.0.1:2379 --members 5,7",
+      "  etcd-bench predict results/latest --members 7 --sync 28ms --slo 'p99<50ms'",
       "  etcd-bench predict results/latest --members 5,7 --hosts @candidates.txt",
+      "  etcd-bench predict results/latest --remove m4,m5 --leader m2",
       "",
-      "Exit codes: 0 something was predicted; 1 a host could not be measured; 2 usage error, or an unsuitable result; 11 every figure was withheld."
+      "Exit codes: 0 something was predicted; 1 the cluster or a host could not be measured; 2 usage error, or an unsuitable result; 10 an --slo target would be missed; 11 every figure was withheld, or an --slo target is undecided; 13 invalid measurement; 130 interrupted."
     })
 public final class PredictCommand implements Callable<Integer> {
-  private static final String SYNC = "--sync";
-  private static final String ROUND_TRIP = "--round-trip";
   private static final String MARKDOWN = "--markdown";
 
   private final Surroundings surroundings;
-
   @Spec private CommandSpec spec;
   @Mixin private JsonOption json;
+  @Mixin private ChangeOptions change;
+  @Mixin private WriteMeasurement measurement;
   @Mixin private HostOptions hosts = new HostOptions();
 
   @Parameters(
       paramLabel = "DIR",
+      arity = "0..1",
       description =
-          "Result directory or its run.json. It needs a test of puts to the leader, as in the quick profile.")
-  private Path path;
+          "Result directory or its run.json, with a test of puts to the leader. Without it, the cluster at --endpoints is measured with the writes profile, which takes under a minute.")
+  private @Nullable Path path;
 
   @Option(
-      names = "--members",
-      paramLabel = "N",
-      split = Options.COMMA,
-      splitSynopsisLabel = ",",
+      names = SloOption.NAME,
+      paramLabel = SloOption.LABEL,
       description =
-          "Cluster sizes to predict (at most 9). Default: those of 5 and 7 that are larger than the smallest measured size.")
-  private List<Integer> members = new ArrayList<>();
-
-  @Option(
-      names = SYNC,
-      paramLabel = "TIME",
-      split = Options.COMMA,
-      splitSynopsisLabel = ",",
-      description =
-          "Mean WAL sync time of the new members, such as 28ms: one value for all, or one for each in the order in which they join. Default: like the current members, or as measured with --hosts.")
-  private List<String> sync = new ArrayList<>();
-
-  @Option(
-      names = ROUND_TRIP,
-      paramLabel = "TIME",
-      split = Options.COMMA,
-      splitSynopsisLabel = ",",
-      description =
-          "Round trip between the new members and the leader, in the same form. Default: like the current members, or as measured with --hosts.")
-  private List<String> roundTrip = new ArrayList<>();
-
-  @Option(
-      names = "--cpus",
-      paramLabel = "N",
-      description =
-          "CPUs that the leader can use. Default: from the result; etcd reports them from version 3.6.")
-  private @Nullable Double cpus;
+          "Target for the predicted mean, p99 or qps of puts, such as 'p99<50ms'. It is met only if the whole interval meets it. May be repeated.")
+  private List<String> slo = new ArrayList<>();
 
   @Heading(Heading.Group.OUTPUT)
   @Option(
@@ -123,66 +99,70 @@ public final class PredictCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws ClusterException, InterruptedException {
+    if ((path == null) != measurement.given()) {
+      throw new UsageException(
+          "specify either a saved result, or a cluster to measure with --endpoints");
+    }
+    measurement.check();
     hosts.check(false);
     SideFiles.checkAppendable(MARKDOWN, markdown);
-    if (cpus != null && !(cpus > 0 && Double.isFinite(cpus))) {
-      throw new UsageException("--cpus must be > 0, got: " + cpus);
+    SloOption.parse(slo)
+        .forEach(target -> Options.read(SloOption.NAME, () -> TargetCheck.predictable(target)));
+    MembershipPlan plan = change.plan(hosts.given());
+    if (path != null) {
+      return predict(ResultFiles.load(path), ResultLocation.of(path).directory(), plan);
     }
-    if (hosts.given() && !sync.isEmpty()) {
-      throw new UsageException(
-          "--hosts measures the sync times, so it cannot be used with " + SYNC);
-    }
-    BenchResult result = ResultFiles.load(path);
-    List<Integer> sizes = sizes(result);
-    int added =
-        Collections.max(sizes)
-            - Options.read("--members", () -> Forecaster.currentSize(result, sizes));
-    NewMembers given =
-        NewMembers.of(
-            times(SYNC, sync, added),
-            times(ROUND_TRIP, roundTrip, added),
-            cpus == null ? OptionalDouble.empty() : OptionalDouble.of(cpus));
+    return measurement.run(
+        surroundings,
+        voters -> {
+          usable(
+              () -> {
+                plan.check(voters);
+                return plan;
+              });
+          candidates(plan.mostAdded(voters.size()));
+        },
+        (result, directory) -> predict(result, directory, plan));
+  }
+
+  private int predict(BenchResult result, Path directory, MembershipPlan plan)
+      throws ClusterException, InterruptedException {
     // reject an unsuitable result before connecting to any host
-    Forecast forecast = predict(result, sizes, given);
-    return print(
-        hosts.given() ? predict(result, sizes, given.on(measure(result, added))) : forecast);
-  }
-
-  private List<Integer> sizes(BenchResult result) {
-    int smallest =
-        result.scenarios().stream().mapToInt(row -> row.scenario().members()).min().orElse(0);
-    List<Integer> usual = Stream.of(5, 7).filter(size -> size > smallest).toList();
-    return !members.isEmpty() ? members : usual.isEmpty() ? List.of(Scenario.MAX_MEMBERS) : usual;
-  }
-
-  private static List<Double> times(String option, List<String> texts, int added) {
-    if (texts.size() > 1 && texts.size() != added) {
-      throw new UsageException(
-          option
-              + " needs one value, or one for each of the "
-              + added
-              + " new members, got: "
-              + texts.size());
+    Forecast forecast = usable(() -> Forecaster.predict(result, plan));
+    Optional<SshSettings> candidates = candidates(plan.mostAdded(forecast.members()));
+    if (candidates.isPresent()) {
+      SshClusters.Context context =
+          new SshClusters.Context(
+              surroundings.environment(), surroundings.time(), this::say, this::warn);
+      NewMembers measured =
+          plan.joining()
+              .on(HostInspection.candidates(result, candidates.get(), hosts.tls(), context));
+      forecast = usable(() -> Forecaster.predict(result, plan.with(measured)));
     }
-    return texts.stream()
-        .map(
-            text ->
-                Options.read(option, () -> PeerDelay.parseTime(text.strip())).toNanos() / NS_PER_MS)
-        .toList();
+    PredictionStore.add(directory, result, forecast, this::warn);
+    return print(forecast, SloOption.parse(slo));
   }
 
-  private static Forecast predict(BenchResult result, List<Integer> sizes, NewMembers joining) {
+  /** Turns a refusal into a usage error. */
+  static <T> T usable(Supplier<T> step) {
     try {
-      return Forecaster.predict(result, sizes, joining);
+      return step.get();
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
   }
 
-  private List<NewMembers.Candidate> measure(BenchResult result, int added)
-      throws ClusterException, InterruptedException {
-    Consumer<String> warnings = line -> say("WARNING: " + line);
-    SshSettings settings = hosts.settings(HostSetup.Order.FIXED, Optional.empty(), warnings);
+  /** Checks the description of the new members, and returns their hosts if there are any. */
+  private Optional<SshSettings> candidates(int added) {
+    change.check(added);
+    if (!hosts.given()) {
+      return Optional.empty();
+    }
+    if (added == 0) {
+      throw new UsageException(
+          "--hosts describes new members, but none joins; add --replace, or a larger size with --members");
+    }
+    SshSettings settings = hosts.settings(HostSetup.Order.FIXED, Optional.empty(), this::warn);
     if (settings.hosts().size() < added) {
       throw new UsageException(
           added
@@ -192,32 +172,33 @@ public final class PredictCommand implements Callable<Integer> {
               + settings.hosts().size()
               + "; add hosts, or predict smaller sizes with --members");
     }
-    return HostInspection.candidates(
-        result,
-        settings.first(added),
-        hosts.tls(),
-        new SshClusters.Context(
-            surroundings.environment(), surroundings.time(), this::say, warnings));
+    return Optional.of(settings.first(added));
   }
 
   private void say(String line) {
     CommandOutput.progress(spec, line);
   }
 
-  private int print(Forecast forecast) {
-    CommandOutput.print(
-        spec,
-        out -> {
-          if (json.asked()) {
-            ForecastJson.write(forecast, out);
-          } else {
-            new ForecastText(forecast).write(surroundings.screen().width(), out);
-          }
-        });
+  private void warn(String line) {
+    say("WARNING: " + line);
+  }
+
+  private int print(Forecast forecast, List<Slo> targets) {
+    Document document = ForecastView.of(forecast, targets);
+    if (json.asked()) {
+      CommandOutput.print(spec, out -> ForecastJson.write(forecast, targets, out));
+    } else {
+      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()).print(document);
+    }
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (markdown != null) {
-      side.append(MARKDOWN, markdown, new ForecastText(forecast)::writeMarkdown);
+      side.append(MARKDOWN, markdown, out -> MarkdownWriter.write(document, out));
     }
-    return side.code(forecast.predictsAnything() ? ExitCode.OK : ExitCode.INCONCLUSIVE);
+    return side.code(
+        switch (TargetCheck.verdict(forecast, targets)) {
+          case MISSED -> ExitCode.REGRESSION;
+          case UNKNOWN -> ExitCode.INCONCLUSIVE;
+          case MET -> forecast.predictsAnything() ? ExitCode.OK : ExitCode.INCONCLUSIVE;
+        });
   }
 }

@@ -61,7 +61,7 @@ public final class TrendCommand implements Callable<Integer> {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Metrics to analyze: qps; latency.mean, latency.p50, latency.p90, latency.p99, latency.p99.9, latency.max; service.mean, service.p50, service.p99. Default: qps,latency.p50,latency.p99.")
+          "Metrics to analyze: qps; latency.mean, latency.p50, latency.p90, latency.p99, latency.p99.9, latency.max; service.mean, service.p50, service.p99; cpu, memory.heap, memory.resident, bytes.disk, bytes.wal, bytes.peer. Default: qps,latency.p50,latency.p99, and cpu,memory.resident where results have them.")
   private List<String> metrics = new ArrayList<>();
 
   @Option(

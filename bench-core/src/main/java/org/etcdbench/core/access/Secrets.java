@@ -1,6 +1,5 @@
 package org.etcdbench.core.access;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +25,7 @@ public final class Secrets {
    */
   private static final String NAME =
       "(?:password|passwd|passphrase|(?<![a-z])pass|pwd|secret|credentials?"
-          + "|(?<!auth-)(?<!cluster-)token|(?:api|access)[-_]?key)";
+          + "|(?<!auth-)(?<!cluster-)token|(?:api|access|secret|private)[-_]?key)";
 
   private static final String IN_QUERY = "[?&][\\w.-]*(?:key|sig|signature|auth|session|code)=";
 
@@ -52,11 +51,13 @@ public final class Secrets {
   private static final Pattern OPTION = Pattern.compile("(?i)--?[\\w.-]*?" + NAME);
   private static final Pattern USER_OPTION = Pattern.compile("(?i)-u|--user(?:name)?");
 
-  /** Matches an event such as {@code kill-leader@20s}, which only resembles user and host. */
-  private static final Pattern EVENT =
-      Pattern.compile("(?i)(?:events=)?[\\w=+. -]+@\\s*(?:\\+?\\d+(?:ms|[smh])\\w*|caught-up)\\s*");
+  /** Captures the password of a URL, or its user if that is all it has, which may be a token. */
+  private static final Pattern IN_URL = Pattern.compile("://(?:[^:@]*:)?((?:(?!://).)*)@");
 
-  private static final Pattern SCHEME = Pattern.compile("^[\\w.=+-]*://");
+  /** Captures the password in {@code user:password@host}, but no port, image tag or SSH user. */
+  private static final Pattern BEFORE_HOST =
+      Pattern.compile("(?:^|[,=])[^\\s:/@,=]+:(?!//|\\d+,)(.*?)@(?!sha\\d+:)[^@,]*(?=,|$)");
+
   private static final Pattern ASSIGNED =
       Pattern.compile("(?is)(?:" + NAME + "\\s*=|" + IN_QUERY + ")\\s*(.+)$");
   private static final Pattern ASSIGNED_USER =
@@ -96,9 +97,8 @@ public final class Secrets {
       }
       assigned(ASSIGNED, argument, found);
       assigned(ASSIGNED_USER, argument, found);
-      if (argument.indexOf('@') > 0) {
-        found.addAll(ofUrls(argument));
-      }
+      assigned(IN_URL, argument, found);
+      assigned(BEFORE_HOST, argument, found);
       if (argument.toUpperCase(Locale.ROOT).contains("PRIVATE KEY-----")) {
         found.add(argument);
         found.addAll(argument.lines().toList());
@@ -110,29 +110,10 @@ public final class Secrets {
   /** Also adds each list element, because a message may quote just one. */
   private static void assigned(Pattern pattern, String argument, Set<String> found) {
     Matcher matcher = pattern.matcher(argument);
-    if (matcher.find()) {
+    while (matcher.find()) {
       found.add(matcher.group(1));
       found.addAll(List.of(matcher.group(1).split(",")));
     }
-  }
-
-  /**
-   * Extracts passwords from comma-separated URLs. A password may itself contain a comma, so a part
-   * without a host is treated as the start of one.
-   */
-  private static List<String> ofUrls(String argument) {
-    List<String> found = new ArrayList<>();
-    List<String> parts = List.of(argument.split(",", -1));
-    for (int i = 0; i < parts.size(); i++) {
-      String part = SCHEME.matcher(parts.get(i)).replaceFirst("");
-      int at = part.lastIndexOf('@');
-      boolean begins = i + 1 < parts.size() && !parts.get(i + 1).contains("://");
-      if (!EVENT.matcher(parts.get(i)).matches() && (at > 0 || begins)) {
-        String user = at > 0 ? part.substring(0, at) : part;
-        found.add(user.substring(user.indexOf(':') + 1));
-      }
-    }
-    return found;
   }
 
   /** Replaces known secrets, and text that looks like a secret, with {@link #HIDDEN}. */

@@ -24,6 +24,7 @@ record ClientCalls(
     boolean complete) {
   private static final String SERVED = "grpc_server_handled_total{grpc_code=OK,grpc_method=%s}";
   private static final String RANGES = SERVED.formatted("Range");
+  private static final String STREAMED_RANGES = SERVED.formatted("RangeStream");
   private static final String PUTS = SERVED.formatted("Put");
   private static final String TXNS = SERVED.formatted("Txn");
   private static final String LEASES = SERVED.formatted("LeaseGrant");
@@ -59,11 +60,11 @@ record ClientCalls(
         new Sent(
             count(withMetrics, SENT_BYTES),
             count(withMetrics, WATCH_ANSWERS),
-            count(withMetrics, RANGES),
+            count(withMetrics, RANGES) + count(withMetrics, STREAMED_RANGES),
             count(withMetrics, PUTS) + count(withMetrics, TXNS));
     return Optional.of(
         new ClientCalls(
-            perSec(withMetrics, RANGES),
+            perSec(withMetrics, RANGES) + perSec(withMetrics, STREAMED_RANGES),
             perSec(withMetrics, PUTS),
             perSec(withMetrics, TXNS),
             perSec(withMetrics, LEASES),

@@ -70,6 +70,11 @@ public interface ClusterProvider extends AutoCloseable {
     throw new ClusterException("cannot restore a database to " + describe());
   }
 
+  /** Whether members would treat a file from {@link DatabaseImages} like one of their own. */
+  default boolean canRestore(Path database) throws ClusterException {
+    return true;
+  }
+
   /** The simulated conditions that deliberately make members unequal. */
   default WhatIf whatIf() {
     return WhatIf.NONE;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.ThreadNames;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
 
@@ -75,9 +76,12 @@ public final class GeneratorProbe {
 
   private Map<Long, Long> threads() {
     Map<Long, Long> times = new HashMap<>();
-    for (long id : THREADS.getAllThreadIds()) {
-      if (!relays.contains(id)) {
-        times.put(id, threadCpuNs(id));
+    for (ThreadInfo thread : THREADS.getThreadInfo(THREADS.getAllThreadIds())) {
+      // no request queues behind a blocking client, and its CPU time is what is being measured
+      if (thread != null
+          && !relays.contains(thread.getThreadId())
+          && !thread.getThreadName().equals(ThreadNames.BLOCKING_CLIENT)) {
+        times.put(thread.getThreadId(), threadCpuNs(thread.getThreadId()));
       }
     }
     return times;

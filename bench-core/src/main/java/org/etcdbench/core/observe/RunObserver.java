@@ -54,6 +54,7 @@ public final class RunObserver implements AutoCloseable {
   private final @Nullable MachineProbe machine;
   private final ThrottlingWatch throttling;
   private final CpuWaits waits;
+  private final ProcessUse use;
   private final List<SeriesPoint> generator = new ArrayList<>();
   private final Thread thread;
   private final long startedNs;
@@ -76,6 +77,7 @@ public final class RunObserver implements AutoCloseable {
     this.machine = machineProbe();
     this.throttling = ThrottlingWatch.start(CpuQuotas.here(), processes);
     this.waits = CpuWaits.start(PROCESSES, processes);
+    this.use = new ProcessUse(PROCESSES, processes, waits);
     this.startedNs = time.nanoTime();
     this.thread = new Thread(this::run, "observer");
     thread.setDaemon(true);
@@ -147,6 +149,7 @@ public final class RunObserver implements AutoCloseable {
     // Read local figures before the final scrape, which may be slow.
     long elapsedNs = Math.max(1, time.nanoTime() - startedNs);
     MachineUse used = machineUse();
+    use.end();
     List<CpuThrottling> throttled = throttling.read();
     Map<String, Double> waited = new HashMap<>();
     scraper
@@ -163,6 +166,7 @@ public final class RunObserver implements AutoCloseable {
         scraper.metrics().stream()
             .map(member -> limited(member, throttled))
             .map(member -> waited(member, waited))
+            .map(use::addTo)
             .toList(),
         logs.read(),
         new GeneratorPauses(elapsedNs, gc.collectors(), pauses.hiccups()),

@@ -4,6 +4,7 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.etcdbench.core.internal.diagnosis.LatencyMetric;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.preflight.internal.MemberFiles;
 import org.etcdbench.core.result.MetricReading.Histogram;
@@ -22,16 +23,26 @@ final class LifetimeChecks {
 
   static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
 
-  private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
-  private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
+  private static final String WAL_FSYNC = LatencyMetric.WAL_SYNC.metric();
+  private static final String BACKEND_COMMIT = LatencyMetric.COMMIT.metric();
   private static final double FILES_SHARE = 0.8;
 
   private LifetimeChecks() {}
 
   /** A latency histogram and its limit from the etcd FAQ. */
   private enum Observed {
-    WAL(Topic.WAL_FSYNC, WAL_FSYNC, 10, "syncs", "failed to send out heartbeat on time"),
-    COMMIT(Topic.BACKEND_COMMIT, BACKEND_COMMIT, 25, "commits", "apply entries took too long");
+    WAL(
+        Topic.WAL_FSYNC,
+        WAL_FSYNC,
+        LatencyMetric.WAL_SYNC.limitMs(),
+        "syncs",
+        "failed to send out heartbeat on time"),
+    COMMIT(
+        Topic.BACKEND_COMMIT,
+        BACKEND_COMMIT,
+        LatencyMetric.COMMIT.limitMs(),
+        "commits",
+        "apply entries took too long");
 
     private final Topic topic;
     private final String metric;

@@ -6,7 +6,8 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
+import org.etcdbench.core.internal.FileSystemTypes;
 import org.etcdbench.core.observe.MachineProbe;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.member.Check;
@@ -33,7 +34,6 @@ public final class MachineChecks {
   private static final String FAQ = "etcd FAQ: 'failed to send out heartbeat on time'";
   private static final Duration CPU_SPAN = Duration.ofSeconds(1);
   private static final String GENERATOR = "generator";
-  private static final Set<String> MEMORY = Set.of("tmpfs", "ramfs");
 
   private final Time time;
 
@@ -51,11 +51,12 @@ public final class MachineChecks {
   }
 
   static Check fsync(Path directory, FsyncProbe.Finding finding) {
-    boolean inMemory = MEMORY.contains(finding.fileSystem());
+    boolean inMemory = FileSystemTypes.inMemory(finding.fileSystem());
+    Optional<String> remote = FileSystemTypes.networkWarning(finding.fileSystem());
     Verdict slow = finding.p99Ns() < FSYNC_LIMIT_NS ? Verdict.PASS : Verdict.FAIL;
     return fsync(
         directory,
-        inMemory ? Verdict.WARN : slow,
+        inMemory || (remote.isPresent() && slow == Verdict.PASS) ? Verdict.WARN : slow,
         "fdatasync p50 "
             + SortedTimes.text(finding.p50Ns())
             + ", p99 "
@@ -68,7 +69,8 @@ public final class MachineChecks {
             + FsyncProbe.WRITE_BYTES
             + " bytes, "
             + finding.fileSystem()
-            + (inMemory ? ": in memory, so fsync does not reach a disk)" : ")"));
+            + (inMemory ? ": in memory, so fsync does not reach a disk)" : ")")
+            + remote.map(". "::concat).orElse(""));
   }
 
   private static Check fsync(Path directory, Verdict verdict, String found) {

@@ -15,6 +15,8 @@ import org.etcdbench.core.cluster.SharedHosts;
 import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.StatusRules;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
@@ -36,7 +38,31 @@ record StateChecks(ClusterStatusSample sample) {
     checks.add(versions());
     checks.addAll(quotas());
     checks.add(sharedHost());
+    StatusRules.problems(sample.snapshot().answered())
+        .forEach(one -> warning(one).ifPresent(checks::add));
     return checks;
+  }
+
+  /** Converts a problem of {@code diagnose}, unless another check covers it. */
+  private static Optional<Check> warning(Problem problem) {
+    Topic topic =
+        switch (problem.rank()) {
+          case UNEQUAL_SIZES, FRAGMENTED -> Topic.DB_SIZE;
+          case DATA_BUG -> Topic.KNOWN_BUGS;
+          default -> null;
+        };
+    String found = String.join(" ", problem.evidence()) + " " + problem.advice();
+    String subject = String.join(", ", problem.members());
+    return Optional.ofNullable(topic)
+        .map(
+            known ->
+                new Check(
+                    known,
+                    subject,
+                    Verdict.WARN,
+                    found,
+                    "no " + problem.code(),
+                    "etcd-bench diagnose"));
   }
 
   List<Check> health() {

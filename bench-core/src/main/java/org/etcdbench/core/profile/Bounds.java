@@ -2,6 +2,7 @@ package org.etcdbench.core.profile;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.run.EtcdSecurity;
@@ -154,6 +155,7 @@ final class Bounds {
         MemberMachine.SHARED,
         FreshMembers.TEST,
         false,
-        false);
+        false,
+        Map.of());
   }
 }

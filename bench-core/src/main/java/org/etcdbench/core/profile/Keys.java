@@ -97,7 +97,7 @@ final class Keys {
           "key-space",
           "key-order");
 
-  static final List<String> ETCD = List.of("version", "args", "tls", "auth");
+  static final List<String> ETCD = List.of("version", "args", "flags", "env", "tls", "auth");
 
   static final List<String> ACCESS =
       List.of(
@@ -130,7 +130,7 @@ final class Keys {
               WHOLE,
               inside("warmup", WARMUP),
               inside("measurement", LENGTH),
-              inside("etcd", ETCD),
+              inside("etcd", List.of("version", "args", "flags.NAME", "env.NAME", "tls", "auth")),
               inside("access", ACCESS),
               inside("observe", OBSERVE)));
 
@@ -166,6 +166,9 @@ final class Keys {
   }
 
   static String notOverridable(String key) {
+    if (OVERRIDE.contains(key + ".NAME")) {
+      return "'" + key + "' is a map; set one entry with -p " + key + ".NAME=VALUE";
+    }
     return TOP.contains(key)
         ? "'"
             + key

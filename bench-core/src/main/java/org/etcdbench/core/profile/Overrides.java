@@ -7,6 +7,9 @@ import java.util.Set;
 
 /** Applies {@code -p} overrides: removes each key everywhere and sets it at the top level. */
 final class Overrides {
+  /** The number of parts in the longest keys, such as {@code etcd.env.GOGC}. */
+  private static final int MAX_DEPTH = 3;
+
   private final Problems problems;
   private final List<Placed> known = new ArrayList<>();
   private final Set<String> displaced = new HashSet<>();
@@ -34,14 +37,14 @@ final class Overrides {
     }
     MapNode result = self.stripped(root, "");
     for (Placed placed : self.known) {
-      result = insert(result, placed);
+      result = insert(result, List.of(placed.key().split("\\.", MAX_DEPTH)), placed);
     }
     return result;
   }
 
   private void accept(ProfileOverride override, SourceLocation place) {
     String key = override.key();
-    if (!Keys.OVERRIDE.contains(key)) {
+    if (!Keys.OVERRIDE.contains(key) && MemberSettings.of(key).isEmpty()) {
       problems.add(place, Keys.notOverridable(key));
     } else if (known.stream().anyMatch(p -> p.key().equals(key))) {
       problems.add(
@@ -89,14 +92,12 @@ final class Overrides {
     return entry.value();
   }
 
-  private static MapNode insert(MapNode root, Placed placed) {
-    int dot = placed.key().indexOf('.');
-    if (dot < 0) {
-      return root.with(new MapNode.Entry(placed.key(), placed.place(), placed.value()));
+  /** Sets the value at a path below {@code root}, creating any missing maps. */
+  private static MapNode insert(MapNode root, List<String> path, Placed placed) {
+    String outer = path.get(0);
+    if (path.size() == 1) {
+      return root.with(new MapNode.Entry(outer, placed.place(), placed.value()));
     }
-    String outer = placed.key().substring(0, dot);
-    MapNode.Entry inner =
-        new MapNode.Entry(placed.key().substring(dot + 1), placed.place(), placed.value());
     MapNode.Entry entry =
         root.find(outer)
             .orElseGet(
@@ -105,7 +106,9 @@ final class Overrides {
                         outer, placed.place(), new MapNode(placed.place(), List.of())));
     // Keep a value that should be a map but is not, so that validation reports it.
     return entry.value() instanceof MapNode map
-        ? root.with(new MapNode.Entry(outer, entry.place(), map.with(inner)))
+        ? root.with(
+            new MapNode.Entry(
+                outer, entry.place(), insert(map, path.subList(1, path.size()), placed)))
         : root;
   }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -71,17 +72,13 @@ final class PlanReader {
     Axis<CpuShare> cpus = cpus(top);
     PeerDelay delay = delay(top);
     WhatIf whatIf = WhatIfReader.read(top);
-    Axis<Pairing> pairing = top.single("pairing", (key, value) -> Pairing.parse(value));
+    Pairing pairing = pairing(cpus);
     List<Slo> slo = top.list("slo", PlanReader::slo).plain();
     List<String> events = top.list("events", PlanReader::event).plain();
     Section etcd = top.inner("etcd", Keys.ETCD);
-    String version =
-        etcd.single(
-                "version",
-                Values.text(VERSION, "a full or partial version, like 3.5 or 3.5.12, or latest"))
-            .only("")
-            .replaceFirst("^v", "");
-    List<String> args = args(etcd);
+    String version = version(etcd);
+    List<String> args = MemberSettings.withFlags(args(etcd), etcd);
+    Map<String, String> env = MemberSettings.ENV.single(etcd);
     delay.tooLongFor(args).ifPresent(what -> top.report("peer-delay", what));
     EtcdSecurity security = security(etcd);
     // Only validates the access settings, so that all problems are reported together.
@@ -92,7 +89,7 @@ final class PlanReader {
     List<Scenario> scenarios = rows.scenarios(seed, !overrides.isEmpty());
     checkLimit(scenarios, limit);
     WhatIfReader.check(top, whatIf, scenarios, delay, args);
-    checkDrivers(scenarios, security, !version.isEmpty() || !args.isEmpty());
+    checkDrivers(scenarios, security, !version.isEmpty() || !args.isEmpty() || !env.isEmpty());
     problems.throwIfAny();
     // Redact secrets, because the profile text and overrides are saved in the result.
     List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
@@ -108,11 +105,19 @@ final class PlanReader {
         security,
         observed.orElseThrow(),
         stopRules,
-        new MemberMachine(
-            cpus.only(defaultShare(scenarios)), delay, pairing.only(Pairing.SIMULTANEOUS), whatIf),
+        new MemberMachine(cpus.only(defaultShare(scenarios, pairing)), delay, pairing, whatIf),
         fresh,
         warmup.untilSteady(),
-        forks.given());
+        forks.given(),
+        env);
+  }
+
+  private static String version(Section etcd) {
+    return etcd.single(
+            "version",
+            Values.text(VERSION, "a full or partial version, like 3.5 or 3.5.12, or latest"))
+        .only("")
+        .replaceFirst("^v", "");
   }
 
   private Optional<ObserveSettings> observed() {
@@ -129,10 +134,24 @@ final class PlanReader {
     return top.single("forks", Bounds.RUNS);
   }
 
+  private Pairing pairing(Axis<CpuShare> cpus) {
+    Pairing pairing =
+        top.single("pairing", (key, value) -> Pairing.parse(value)).only(Pairing.SIMULTANEOUS);
+    if (pairing == Pairing.SIDE_BY_SIDE
+        && cpus.only(CpuShare.Rule.SHARED) != CpuShare.Rule.SHARED) {
+      top.report(
+          "member-cpus",
+          "pairing: side-by-side assigns the CPUs itself; remove member-cpus, or set pairing: alternating");
+    }
+    return pairing;
+  }
+
   /** Gives members equal CPU shares when comparing sizes, and no CPU limit otherwise. */
-  private static CpuShare defaultShare(List<Scenario> scenarios) {
+  private static CpuShare defaultShare(List<Scenario> scenarios, Pairing pairing) {
     long sizes = scenarios.stream().map(Scenario::members).distinct().count();
-    return sizes > 1 ? CpuShare.Rule.EQUAL : CpuShare.Rule.SHARED;
+    return sizes > 1 && pairing != Pairing.SIDE_BY_SIDE
+        ? CpuShare.Rule.EQUAL
+        : CpuShare.Rule.SHARED;
   }
 
   /** Reads the CPU share of managed members. */
@@ -250,7 +269,7 @@ final class PlanReader {
     if (configuresEtcd) {
       problems.add(
           SourceLocation.of(file),
-          "the loopback driver does not connect to etcd; remove etcd.version and etcd.args");
+          "the loopback driver does not connect to etcd; remove etcd.version, etcd.args, etcd.flags and etcd.env");
     }
   }
 

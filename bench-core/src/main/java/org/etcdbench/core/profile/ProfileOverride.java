@@ -2,6 +2,7 @@ package org.etcdbench.core.profile;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A command-line override of a profile setting: {@code -p name=value,value}.
@@ -21,7 +22,8 @@ public record ProfileOverride(String key, List<String> values, String source) {
   }
 
   /**
-   * Parses {@code name=value,value}, ignoring spaces around names and values.
+   * Parses {@code name=value,value}, ignoring spaces around names and values. In a value of {@code
+   * etcd.flags} or {@code etcd.env}, a backslash escapes a comma.
    *
    * @throws IllegalArgumentException if the argument is malformed
    */
@@ -31,13 +33,21 @@ public record ProfileOverride(String key, List<String> values, String source) {
       throw new IllegalArgumentException(
           "-p must be name=value or name=value,value like conns=1,100, got: '" + argument + "'");
     }
-    List<String> values =
-        List.of(argument.substring(equals + 1).split(",", -1)).stream().map(String::strip).toList();
+    String key = key(argument.substring(0, equals).strip());
+    String text = argument.substring(equals + 1);
+    Stream<String> parts =
+        MemberSettings.of(key).isPresent()
+            ? Stream.of(text.split("(?<!\\\\),", -1)).map(part -> part.replace("\\,", ","))
+            : Stream.of(text.split(",", -1));
+    List<String> values = parts.map(String::strip).toList();
     if (values.contains("")) {
       throw new IllegalArgumentException("-p " + argument + ": a value is empty");
     }
-    // Accept underscores, because tables and result files use names like value_size.
-    String key = argument.substring(0, equals).strip().replace('_', '-');
     return new ProfileOverride(key, values, argument);
+  }
+
+  /** Accepts underscores, because tables and result files use names like value_size. */
+  private static String key(String given) {
+    return given.startsWith(MemberSettings.ENV.prefix()) ? given : given.replace('_', '-');
   }
 }

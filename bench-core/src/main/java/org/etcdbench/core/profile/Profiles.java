@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.run.EtcdSecurity;
@@ -97,6 +99,32 @@ public final class Profiles {
     }
   }
 
+  /**
+   * Returns the flags and variables that have several values, by override key, such as {@code
+   * etcd.env.GOGC}. {@link #read} accepts only one value, so callers pass each as an override.
+   *
+   * @throws ProfileException if a flag or variable is invalid; {@link #parse} checks other keys
+   */
+  public static Map<String, List<String>> settingsInTurn(
+      String fileName, String text, List<ProfileOverride> overrides) throws ProfileException {
+    Problems problems = new Problems();
+    MapNode tree =
+        Overrides.apply(
+            YamlTree.parse(fileName, TextFile.plain(text), new Problems()),
+            overrides.stream().filter(one -> MemberSettings.of(one.key()).isPresent()).toList(),
+            problems);
+    Map<String, List<String>> lists = new LinkedHashMap<>();
+    if (tree.find("etcd").map(MapNode.Entry::value).orElse(null) instanceof MapNode) {
+      Section etcd = Section.withAnyKeys(tree, problems).innerWithAnyKeys("etcd");
+      for (MemberSettings map : MemberSettings.values()) {
+        map.lists(etcd).forEach((name, values) -> lists.put(map.prefix() + name, values));
+      }
+    }
+    problems.throwIfAny();
+    lists.values().removeIf(values -> values.size() == 1);
+    return lists;
+  }
+
   /** Rejects etcd arguments and security settings, which an existing cluster would ignore. */
   private static void rejectEtcdSettings(Section top, String file, Problems problems) {
     Section etcd = top.inner("etcd", Keys.ETCD);
@@ -105,6 +133,10 @@ public final class Profiles {
       problems.add(
           SourceLocation.of(file),
           "etcd.args applies only to managed members, not to an existing cluster; remove it");
+    }
+    for (String key : List.of("flags", "env")) {
+      etcd.report(
+          key, key + " applies only to managed members, not to an existing cluster; remove it");
     }
     if (security.tls()) {
       problems.add(

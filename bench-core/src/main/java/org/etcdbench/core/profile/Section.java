@@ -19,14 +19,23 @@ final class Section {
 
   /** Creates a section and reports any key that is not allowed. */
   static Section of(MapNode map, List<String> allowed, Problems problems) {
-    return new Section("", map, problems).allow(allowed);
+    return withAnyKeys(map, problems).allow(allowed);
+  }
+
+  static Section withAnyKeys(MapNode map, Problems problems) {
+    return new Section("", map, problems);
   }
 
   /** Returns the nested section under a key, or an empty section if the key is absent. */
   Section inner(String key, List<String> allowed) {
+    return innerWithAnyKeys(key).allow(allowed);
+  }
+
+  /** Like {@link #inner}, for a map whose keys the user chooses. */
+  Section innerWithAnyKeys(String key) {
     Node value = node(key).orElseGet(() -> (Node) new MapNode(map.place(), List.of()));
     if (value instanceof MapNode found) {
-      return new Section(prefix + key + ".", found, problems).allow(allowed);
+      return new Section(prefix + key + ".", found, problems);
     }
     problems.add(value.place(), prefix + key + " must be a map, got: " + value.kind());
     return new Section(prefix + key + ".", new MapNode(value.place(), List.of()), problems);
@@ -47,6 +56,10 @@ final class Section {
 
   Optional<Node> node(String key) {
     return map.find(key).map(MapNode.Entry::value);
+  }
+
+  List<String> keys() {
+    return map.entries().stream().map(MapNode.Entry::key).toList();
   }
 
   boolean has(String key) {

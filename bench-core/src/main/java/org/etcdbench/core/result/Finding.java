@@ -154,7 +154,9 @@ public record Finding(Code code, String message) {
      */
     LOAD_PAUSED(Severity.NOTE),
     /** Delays of the load generator distorted some latencies; see {@link Verdict#withheld}. */
-    LATENCY_WITHHELD(Severity.NOTE);
+    LATENCY_WITHHELD(Severity.NOTE),
+    /** Custom code that must be asynchronous blocked, so its calls waited for each other. */
+    CODE_BLOCKED(Severity.INVALID);
 
     private final Severity severity;
 

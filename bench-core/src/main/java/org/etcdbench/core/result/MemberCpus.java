@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param share the CPU limit per member, equal for all cluster sizes; null if unlimited
  * @param how a phrase explaining how the limit was enforced, or why there was none
- * @param method the tests that the share applied to; null without a share, and in older results,
- *     where it applied to every test
+ * @param method the tests that the share applied to; null if members simply shared all CPUs, and in
+ *     older results, where a share applied to every test
  */
 public record MemberCpus(@Nullable Double share, String how, @Nullable Method method) {
 
@@ -43,16 +43,34 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
     /** Throughput tests only, with a quota, one cluster size after the other. */
     ALTERNATING_QUOTA,
     /** Throughput tests only, with a quota, all cluster sizes at the same time. */
-    SIMULTANEOUS_QUOTA
+    SIMULTANEOUS_QUOTA,
+    /**
+     * Throughput tests of one member, on a CPU that it shares with the same member of the other
+     * variants. All throughput tests load the variants at the same time.
+     */
+    SIDE_BY_SIDE
+  }
+
+  /** Whether throughput tests loaded the compared variants at the same time. */
+  public boolean sideBySide() {
+    return method == Method.SIDE_BY_SIDE;
+  }
+
+  /** Whether this test loaded the compared variants at the same time. */
+  public boolean sideBySide(Scenario test) {
+    return sideBySide() && test.saturates();
   }
 
   /** Whether the share is enforced by stopping members, which adds to their latency. */
   public boolean throttles() {
-    return share != null && method != Method.DEDICATED;
+    return share != null && method != Method.DEDICATED && method != Method.SIDE_BY_SIDE;
   }
 
   /** Whether the share applies to this test. In other tests, members share all CPUs. */
   public boolean appliesTo(Scenario test) {
+    if (sideBySide()) {
+      return share != null && test.saturates() && test.members() == 1;
+    }
     return share != null && (!throughputTestsOnly() || test.saturates());
   }
 
@@ -63,6 +81,9 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
 
   /** The {@link #label} and the method, where that makes results incomparable. */
   String fingerprint() {
+    if (sideBySide()) {
+      return label() + " (side by side)";
+    }
     String pairing = method == Method.SIMULTANEOUS_QUOTA ? "simultaneous" : "alternating";
     return label() + (throughputTestsOnly() ? " (" + pairing + " quota)" : "");
   }
@@ -74,6 +95,9 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
 
   /** Describes the allocation in a sentence without a final period. */
   public String sentence() {
+    if (sideBySide()) {
+      return "Throughput tests load all variants at the same time, " + how;
+    }
     return share == null
         ? "Members share all CPUs: " + how
         : "Each member has "

@@ -53,6 +53,12 @@ public record MemberMetrics(
    */
   public static final String CPU_WAITED = "scheduler_cpu_waited_pct";
 
+  /** Counter of a local member's CPU time, which the kernel reports more precisely than etcd. */
+  public static final String CPU_RAN = "scheduler_cpu_seconds_total";
+
+  /** Counter of the bytes that a local member caused to be written to storage. */
+  public static final String DISK_WRITTEN = "process_disk_written_bytes_total";
+
   private static final String CPU_SECONDS = "process_cpu_seconds_total";
   private static final String RESIDENT_BYTES = "process_resident_memory_bytes";
   private static final String IS_LEADER = "etcd_server_is_leader";

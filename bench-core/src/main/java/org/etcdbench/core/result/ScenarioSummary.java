@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param latency response time of successful requests
  * @param service their service time; null in older results
  * @param startDelay their start delay; null if not recorded
+ * @param memberCosts the means over the runs; null if no cost is known
  */
 public record ScenarioSummary(
     Scenario scenario,
@@ -22,7 +23,8 @@ public record ScenarioSummary(
     LatencySummary latency,
     @Nullable LatencySummary service,
     @Nullable LatencySummary startDelay,
-    Verdict verdict) {
+    Verdict verdict,
+    @Nullable MemberCosts memberCosts) {
 
   public ScenarioSummary {
     Objects.requireNonNull(scenario, "scenario is null");
@@ -32,6 +34,20 @@ public record ScenarioSummary(
       throw new IllegalArgumentException(
           "okPerSec is required because " + latency.count() + " requests succeeded");
     }
+    memberCosts = memberCosts != null && memberCosts.any() ? memberCosts : null;
+  }
+
+  /** Creates a summary without members' costs. */
+  public ScenarioSummary(
+      Scenario scenario,
+      @Nullable Double okPerSec,
+      long requests,
+      long errors,
+      LatencySummary latency,
+      @Nullable LatencySummary service,
+      @Nullable LatencySummary startDelay,
+      Verdict verdict) {
+    this(scenario, okPerSec, requests, errors, latency, service, startDelay, verdict, null);
   }
 
   /** Summarizes a measured scenario. */
@@ -45,7 +61,8 @@ public record ScenarioSummary(
         LatencySummary.of(row.ok()),
         LatencySummary.of(row.okService()),
         row.okStartDelay().map(LatencySummary::of).orElse(null),
-        row.verdict());
+        row.verdict(),
+        MemberCosts.of(row));
   }
 
   /** Successful requests per second; NaN if nothing was measured. */
@@ -61,5 +78,10 @@ public record ScenarioSummary(
   /** Start delay of the successful requests; empty where it was not recorded. */
   public Optional<LatencySummary> recordedStartDelay() {
     return Optional.ofNullable(startDelay);
+  }
+
+  /** The members' costs; empty if none is known. */
+  public Optional<MemberCosts> recordedCosts() {
+    return Optional.ofNullable(memberCosts);
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -176,12 +177,18 @@ public final class Benchmark {
     }
 
     private void guard(Part part) {
+      guard(part, failure -> {});
+    }
+
+    private void guard(Part part, Consumer<Exception> closeOwnCluster) {
       try {
         part.run();
       } catch (InterruptedException e) {
+        closeOwnCluster.accept(e);
         pool.closeAfter(e);
         end = new End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(e));
       } catch (ClusterException e) {
+        closeOwnCluster.accept(e);
         end = after(e);
       } catch (RuntimeException e) {
         // for example, a listener threw between two runs
@@ -201,12 +208,42 @@ public final class Benchmark {
               failure.getMessage() + (left == null ? "" : "; " + left));
     }
 
+    /** Whether the next run is measured at the same time as that of the other benchmarks. */
+    boolean nextIsSideBySide() {
+      return upcoming()
+          .map(turn -> turn.entries().get(0).scenario())
+          .flatMap(test -> clusters.memberCpus().filter(cpus -> cpus.sideBySide(test)))
+          .isPresent();
+    }
+
+    /** Prepares the next run, which the caller measures and passes to {@link #finishSideBySide}. */
+    SimultaneousRuns.Slot beginSideBySide() {
+      RunOrder.Turn turn = order.get(done++);
+      return slots(turn, listener).get(0);
+    }
+
+    /** Records a run without replacing it: a slow generator affects all variants equally. */
+    void finishSideBySide(SimultaneousRuns simultaneous, RunTask task) {
+      guard(
+          () -> {
+            simultaneous.report(task);
+            RunResult run = record(task, startedAt);
+            listener.runEnded(task.entry().scenario(), run, result(startedAt, Status.PARTIAL));
+            conclude(order.get(done - 1), List.of(run), upcoming());
+          },
+          task::closeAfter);
+    }
+
+    private Optional<RunOrder.Turn> upcoming() {
+      return order.stream().skip(done).findFirst();
+    }
+
     private void runTurn() throws ClusterException, InterruptedException {
       boolean reusesCluster = true;
-      while (reusesCluster && end == null) {
+      while (reusesCluster && end == null && !nextIsSideBySide()) {
         RunOrder.Turn turn = order.get(done++);
-        Optional<RunOrder.Turn> next = order.stream().skip(done).findFirst();
-        conclude(turn, execute(turn, next), next);
+        Optional<RunOrder.Turn> next = upcoming();
+        conclude(turn, execute(turn), next);
         reusesCluster =
             plan.freshMembers() == FreshMembers.REPETITION
                 && next.filter(then -> !Collections.disjoint(then.clusters(), turn.clusters()))
@@ -214,28 +251,29 @@ public final class Benchmark {
       }
     }
 
-    private List<RunResult> execute(RunOrder.Turn turn, Optional<RunOrder.Turn> next)
+    private List<SimultaneousRuns.Slot> slots(RunOrder.Turn turn, RunListener reportsTo) {
+      List<SimultaneousRuns.Slot> slots = new ArrayList<>();
+      for (RunOrder.Entry entry : turn.entries()) {
+        RunTask task =
+            new RunTask(
+                plan, session, pool, entry, upcoming().flatMap(then -> then.onClusterOf(entry)));
+        slots.add(new SimultaneousRuns.Slot(task, reportsTo, ++position, totalRuns));
+      }
+      return slots;
+    }
+
+    private List<RunResult> execute(RunOrder.Turn turn)
         throws ClusterException, InterruptedException {
-      List<RunTask> tasks =
-          turn.entries().stream()
-              .map(
-                  entry ->
-                      new RunTask(
-                          plan,
-                          session,
-                          pool,
-                          entry,
-                          next.flatMap(then -> then.onClusterOf(entry))))
-              .toList();
       boolean replaceable = replacements.availableFor(turn);
       SeriesBuffer series = new SeriesBuffer(listener);
-      SimultaneousRuns simultaneous = new SimultaneousRuns(tasks, replaceable ? series : listener);
-      simultaneous.measure(position + 1, totalRuns);
-      position += tasks.size();
+      List<SimultaneousRuns.Slot> slots = slots(turn, replaceable ? series : listener);
+      List<RunTask> tasks = slots.stream().map(SimultaneousRuns.Slot::task).toList();
+      SimultaneousRuns simultaneous = new SimultaneousRuns(slots);
+      simultaneous.measure(true);
       List<RunResult> runs = new ArrayList<>();
       try {
         if (replaceable && setAsideIfSpoiled(simultaneous, tasks)) {
-          return execute(turn, next);
+          return execute(turn);
         }
         for (RunTask task : tasks) {
           simultaneous.report(task);

@@ -147,7 +147,7 @@ public final class CapacityBenchmark {
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     warmUp(cluster, test.members());
-    RecoveryProbe probe = new RecoveryProbe(time, held, test, plan);
+    RecoveryProbe probe = new RecoveryProbe(session, held, test, plan);
     List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test));
     double mostPerSec = ((OpenLoad) test.load()).warmupPerSec();
     Search rates = rates(test, cluster, probe, criteria, mostPerSec);

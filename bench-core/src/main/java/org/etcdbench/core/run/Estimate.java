@@ -52,6 +52,12 @@ public final class Estimate {
         .plus(ofDatabases(plan));
   }
 
+  /** Estimates the duration of a comparison in which each variant runs this plan. */
+  public static Duration ofVariants(Plan plan, int variants) {
+    boolean together = plan.machine().pairing() == Pairing.SIDE_BY_SIDE;
+    return together ? of(plan) : of(plan).multipliedBy(variants);
+  }
+
   /** Estimates the time to build each large database, assuming that none is cached. */
   public static Duration ofDatabases(Plan plan) {
     return plan.scenarios().stream()

@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.run.internal.order.SimultaneousRuns;
 
 /**
  * Interleaves benchmarks of the same tests, such as on two etcd versions. The order reverses in
- * each repetition (A B B A), so that drift in machine speed affects all of them equally.
+ * each repetition (A B B A), so that drift in machine speed affects all of them equally. Tests that
+ * run side by side start in that order too.
  */
 public final class InTurn {
   private InTurn() {}
@@ -42,10 +45,30 @@ public final class InTurn {
     if (executions.get(0).repetition() % 2 == 0) {
       Collections.reverse(order);
     }
+    if (order.stream().allMatch(Benchmark.Execution::nextIsSideBySide)) {
+      sideBySide(order);
+      return;
+    }
     for (Benchmark.Execution execution : order) {
       if (early(executions).isEmpty() && execution.ended().isEmpty()) {
         execution.turn();
       }
+    }
+  }
+
+  /** Measures the next run of every benchmark at the same time. */
+  private static void sideBySide(List<Benchmark.Execution> order) {
+    List<SimultaneousRuns.Slot> slots =
+        order.stream().map(Benchmark.Execution::beginSideBySide).toList();
+    SimultaneousRuns simultaneous = new SimultaneousRuns(slots);
+    try {
+      simultaneous.measure(false);
+      for (int i = 0; i < order.size() && early(order).isEmpty(); i++) {
+        order.get(i).finishSideBySide(simultaneous, slots.get(i).task());
+      }
+    } finally {
+      ClusterException reason = new ClusterException("another benchmark ended early");
+      slots.forEach(slot -> slot.task().closeAfter(reason));
     }
   }
 

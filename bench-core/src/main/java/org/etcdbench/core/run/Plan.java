@@ -2,8 +2,11 @@ package org.etcdbench.core.run;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.etcdbench.core.disturb.Action;
+import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.internal.Require;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.run.internal.order.Replacements;
@@ -33,6 +36,7 @@ import org.etcdbench.core.scenario.Scenario;
  * @param warmUntilSteady whether the generator's warm-up ends early once the cost per request stops
  *     falling
  * @param forked whether each repetition runs in a new process, with its own warm-up
+ * @param etcdEnv extra environment variables of managed members
  */
 public record Plan(
     ProfileSource source,
@@ -49,7 +53,8 @@ public record Plan(
     MemberMachine machine,
     FreshMembers freshMembers,
     boolean warmUntilSteady,
-    boolean forked) {
+    boolean forked,
+    Map<String, String> etcdEnv) {
 
   /** The largest number of runs. */
   public static final int MAX_RUNS = 1000;
@@ -71,6 +76,7 @@ public record Plan(
     Objects.requireNonNull(etcdVersion, "etcdVersion is null");
     scenarios = List.copyOf(scenarios);
     etcdArgs = List.copyOf(etcdArgs);
+    etcdEnv = Map.copyOf(etcdEnv);
     if (scenarios.isEmpty()) {
       throw new IllegalArgumentException("scenarios must be >= 1, got: 0");
     }
@@ -113,6 +119,42 @@ public record Plan(
     return iterations.length() instanceof IterationLength.Time time
         ? time.duration().multipliedBy(iterations.count())
         : Duration.ZERO;
+  }
+
+  /** Creates a plan whose managed members get no extra environment variables. */
+  public Plan(
+      ProfileSource source,
+      List<Scenario> scenarios,
+      int runs,
+      String etcdVersion,
+      List<String> etcdArgs,
+      double maxErrorPct,
+      Duration generatorWarmup,
+      Duration iterationLimit,
+      EtcdSecurity security,
+      ObserveSettings observe,
+      StopRules stopRules,
+      MemberMachine machine,
+      FreshMembers freshMembers,
+      boolean warmUntilSteady,
+      boolean forked) {
+    this(
+        source,
+        scenarios,
+        runs,
+        etcdVersion,
+        etcdArgs,
+        maxErrorPct,
+        generatorWarmup,
+        iterationLimit,
+        security,
+        observe,
+        stopRules,
+        machine,
+        freshMembers,
+        warmUntilSteady,
+        forked,
+        Map.of());
   }
 
   /** Creates a plan that runs all repetitions in this process. */
@@ -279,7 +321,8 @@ public record Plan(
         machine,
         freshMembers,
         warmUntilSteady,
-        forked);
+        forked,
+        etcdEnv);
   }
 
   /** How many runs of each test may be measured again because the environment spoiled them. */
@@ -299,7 +342,9 @@ public record Plan(
         machine.cpus(),
         sizes(),
         !saturating.isEmpty(),
-        together ? machine.pairing() : Pairing.ALTERNATING);
+        together && machine.pairing() == Pairing.SIMULTANEOUS
+            ? Pairing.SIMULTANEOUS
+            : Pairing.ALTERNATING);
   }
 
   /**
@@ -311,6 +356,13 @@ public record Plan(
             .allMatch(
                 iterations ->
                     iterations.count() == 0 || iterations.length() instanceof IterationLength.Time);
+  }
+
+  /** Whether members compact their history under load, for simulated API servers or an event. */
+  public boolean compacts() {
+    return scenarios.stream().anyMatch(scenario -> scenario.apiServers().isPresent())
+        || source.script().stream()
+            .anyMatch(event -> DisturbEvent.parse(event).action() == Action.COMPACT);
   }
 
   /** The drivers in use, in the order in which they first occur. */

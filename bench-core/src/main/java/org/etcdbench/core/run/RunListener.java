@@ -41,6 +41,9 @@ public interface RunListener {
    */
   default void runStarted(Scenario scenario, int run, int position, int total) {}
 
+  /** Called when a run has its cluster, before the prefill. */
+  default void clusterReady(Cluster cluster) {}
+
   /** Reports the connection count per member, such as {@code m1=50}, once connected. */
   default void connected(List<String> pinned) {}
 

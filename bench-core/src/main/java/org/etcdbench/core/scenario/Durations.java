@@ -1,5 +1,6 @@
 package org.etcdbench.core.scenario;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,7 +13,7 @@ public final class Durations {
   /** The maximum duration of any setting, far below where nanoseconds overflow a long. */
   public static final Duration LONGEST = Duration.ofDays(365);
 
-  private static final String PART = "\\d{1,9}\\s?";
+  private static final String PART = "\\d{1,9}(?:\\.\\d{1,9})?\\s?";
   private static final Pattern FORM =
       Pattern.compile(
           "(?=\\d)(?:(%1$sh)\\s?)?(?:(%1$sm)\\s?)?(?:(%1$ss)\\s?)?(%1$sms)?".formatted(PART));
@@ -20,27 +21,34 @@ public final class Durations {
   private Durations() {}
 
   /**
-   * Parses whole numbers with the units {@code h}, {@code m}, {@code s} and {@code ms}, largest
-   * unit first.
+   * Parses numbers with the units {@code h}, {@code m}, {@code s} and {@code ms}, largest unit
+   * first.
    *
-   * @throws IllegalArgumentException if the text is malformed
+   * @throws IllegalArgumentException if the text is malformed, or finer than a millisecond
    */
   public static Duration parse(String text) {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "a duration must be a whole number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
+          "a duration must be a number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
               + text
               + "'");
     }
-    return Duration.ofHours(number(matcher.group(1)))
-        .plusMinutes(number(matcher.group(2)))
-        .plusSeconds(number(matcher.group(3)))
-        .plusMillis(number(matcher.group(4)));
+    BigDecimal ms =
+        ms(matcher.group(1), Duration.ofHours(1))
+            .add(ms(matcher.group(2), Duration.ofMinutes(1)))
+            .add(ms(matcher.group(3), Duration.ofSeconds(1)))
+            .add(ms(matcher.group(4), Duration.ofMillis(1)));
+    if (ms.stripTrailingZeros().scale() > 0) {
+      throw new IllegalArgumentException(
+          "a duration must be a whole number of milliseconds, got: '" + text + "'");
+    }
+    return Duration.ofMillis(ms.longValueExact());
   }
 
-  private static long number(@Nullable String part) {
-    return part == null ? 0 : Long.parseLong(part.replaceAll("\\D", ""));
+  private static BigDecimal ms(@Nullable String part, Duration unit) {
+    return new BigDecimal(part == null ? "0" : part.replaceAll("[^\\d.]", ""))
+        .multiply(BigDecimal.valueOf(unit.toMillis()));
   }
 
   /** Formats a duration in the largest exact unit, in a form that {@link #parse} accepts. */

@@ -3,7 +3,7 @@ package org.etcdbench.core.scenario;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** How the throughput tests of different cluster sizes are arranged in time. */
+/** How the throughput tests of different cluster sizes or variants are arranged in time. */
 public enum Pairing {
   /**
    * All sizes are loaded at the same time if CPU quotas keep them apart, so that noise on the
@@ -11,11 +11,16 @@ public enum Pairing {
    */
   SIMULTANEOUS,
   /** One size is loaded after the other. */
-  ALTERNATING;
+  ALTERNATING,
+  /**
+   * The compared variants, such as two etcd builds, are loaded at the same time, and their CPU time
+   * per request is compared. Cluster sizes alternate.
+   */
+  SIDE_BY_SIDE;
 
   /** The value in a profile. */
   public String label() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /**
@@ -30,6 +35,8 @@ public enum Pairing {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "pairing must be simultaneous or alternating, got: '" + text + "'"));
+                    "pairing must be simultaneous, alternating or side-by-side, got: '"
+                        + text
+                        + "'"));
   }
 }

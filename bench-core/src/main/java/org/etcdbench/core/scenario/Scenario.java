@@ -2,6 +2,7 @@ package org.etcdbench.core.scenario;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.ParameterText;
 import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the deadline of every request
  * @param limit number of keys that a list reads; null for other operations
  * @param mix the mix that this scenario sends or is part of; otherwise null
- * @param keys the key set name of a mix call; otherwise null
+ * @param keys the key set name of a mix call, or the name of a custom test; otherwise null
  * @param ttl the TTL, in whole seconds, of leases that are held or expire during the load; null
  *     without leases
  * @param watching the watchers of the scenario's writes; null for none
  * @param database the members' initial database; null if empty
  * @param variant an extra property that distinguishes an imported test, such as {@code 16 puts per
- *     transaction}; otherwise null
+ *     transaction}, or the {@link #parameters} of a custom test; otherwise null
  */
 public record Scenario(
     int members,
@@ -361,6 +363,21 @@ public record Scenario(
   /** Returns whether any request changes data. */
   public boolean writes() {
     return kinds().stream().anyMatch(kind -> kind.operation.writes());
+  }
+
+  /** Returns whether any request changes data, or is custom code, which may do so. */
+  public boolean mayWrite() {
+    return operation == Operation.CALL || writes();
+  }
+
+  /** Returns the name of a custom test, or else that of the operation. */
+  public String name() {
+    return operation == Operation.CALL && keys != null ? keys : operation.label();
+  }
+
+  /** Returns the parameters of a custom test, in the order of their declaration. */
+  public Map<String, String> parameters() {
+    return operation == Operation.CALL && variant != null ? ParameterText.parse(variant) : Map.of();
   }
 
   /** Returns the gRPC methods called, as they appear in etcd's metrics. */

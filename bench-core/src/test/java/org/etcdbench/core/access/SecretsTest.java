@@ -66,6 +66,8 @@ class SecretsTest {
         "-p access.password=hunter2",
         "--endpoints http://root:hunter2@host:2379",
         "--endpoints root:hunter2@host:2379",
+        "--endpoints a:b@h1:2379,root:hunter2@h2:2379",
+        "--endpoints root:hunter2,b@host:2379",
         "--endpoints http://h1:1,http://root:hunter2@h2:1",
         "--endpoints http://root:a,hunter2@host:2379",
         "--endpoints http://root:hunter2,b@host:2379",
@@ -100,7 +102,11 @@ class SecretsTest {
       strings = {
         "run quick --endpoints http://127.0.0.1:2379,http://127.0.0.1:2380 --user root",
         "run quick --password-file quick --key quick",
-        "cluster up --etcd-arg --auth-token=simple"
+        "cluster up --etcd-arg --auth-token=simple",
+        "run quick --hosts root@127.0.0.1:2379,root@simple,quick",
+        "predict results/2379@20,2380,simple/latest",
+        "run quick --image etcd:simple@sha256:abc",
+        "disturb quick --event quick@20s,simple@caught-up"
       })
   void findsNoSecretsInOrdinaryArguments(String line) {
     String text = "quick root simple 2379 2380 http 127.0.0.1";

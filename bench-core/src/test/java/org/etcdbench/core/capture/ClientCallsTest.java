@@ -64,6 +64,22 @@ class ClientCallsTest {
   }
 
   @Test
+  void countsStreamedRangesAsRanges() {
+    MemberMetrics member =
+        member(
+            "m1",
+            Map.of(
+                "etcd_network_client_grpc_sent_bytes_total",
+                1,
+                served("Range"),
+                50,
+                served("RangeStream"),
+                30));
+
+    assertThat(ClientCalls.of(List.of(member), 2).orElseThrow().rangesPerSec()).isEqualTo(8);
+  }
+
+  @Test
   void addsUpWhatMembersCounted() {
     ClientCalls calls = ClientCalls.of(List.of(busy("m1", 0), busy("m2", 0)), 2).orElseThrow();
 

@@ -36,6 +36,12 @@ class MachineChecksTest {
     assertThat(check.found()).contains("in memory");
   }
 
+  @Test
+  void warnsOfANetworkFileSystemUnlessItFailsAnyway() {
+    assertThat(fsync("nfs4", 1_000).verdict()).isEqualTo(Verdict.WARN);
+    assertThat(fsync("nfs4", 10_000_000).verdict()).isEqualTo(Verdict.FAIL);
+  }
+
   private static Check fsync(String fileSystem, long p99Ns) {
     return MachineChecks.fsync(
         DISK, new FsyncProbe.Finding(fileSystem, 10_029, 300_000, p99Ns, 20_000_000));

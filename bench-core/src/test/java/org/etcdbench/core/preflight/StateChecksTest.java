@@ -94,6 +94,17 @@ class StateChecksTest {
   }
 
   @Test
+  void warnsOfADatabaseThatIsMuchLargerThanTheOthers() throws Exception {
+    List<MemberStatus> members =
+        List.of(member(M1, "id-m1", "3.5.16", 20 << 20), member(M2, "id-m2", "3.5.16", 900 << 20));
+
+    assertThat(checks(members, entries("m1", "m2")).all())
+        .filteredOn(check -> check.topic() == Topic.DB_SIZE)
+        .isNotEmpty()
+        .allMatch(check -> check.verdict() == Verdict.WARN && check.subject().contains("m2"));
+  }
+
+  @Test
   void failsTheHealthOfAMemberThatDoesNotAnswerAndOfNoOther() throws Exception {
     MemberStatus silent = MemberStatus.silent("m2", "http://203.0.113.2:2379", "refused");
     StateChecks checks = checks(List.of(member(M1, "3.5.16"), silent), entries("m1", "m2"));

@@ -56,7 +56,7 @@ class AccessProfileTest {
     assertThatThrownBy(() -> TestProfiles.plan(yaml + ROWS, "driver=loopback"))
         .isInstanceOf(ProfileException.class)
         .hasMessageEndingWith(
-            "the loopback driver does not connect to etcd; remove etcd.version and etcd.args");
+            "the loopback driver does not connect to etcd; remove etcd.version, etcd.args, etcd.flags and etcd.env");
     assertThat(TestProfiles.plan(yaml + ROWS)).isNotNull();
   }
 

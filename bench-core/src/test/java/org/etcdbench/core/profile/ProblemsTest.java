@@ -84,14 +84,14 @@ class ProblemsTest {
           etcd: 3.5                     | 7  | etcd must be a map, got: a single value
           etcd: {version: x3.5}         | 17 | etcd.version must be a full or partial version, like 3.5 or 3.5.12, or latest, got: 'x3.5'
           etcd: {args: [""]}            | 15 | etcd.args must be an etcd argument, got: ''
-          etcd: {versoin: 3.5}          | 8  | unknown key 'versoin'; allowed here: version, args, tls, auth (did you mean 'version'?)
+          etcd: {versoin: 3.5}          | 8  | unknown key 'versoin'; allowed here: version, args, flags, env, tls, auth (did you mean 'version'?)
           max-error-pct: 101            | 16 | max-error-pct must be 0..100, got: 101.0
           max-error-pct: NaN            | 16 | max-error-pct must be a plain number like 0.1 or 1000, got: 'NaN'
           peer-delay: 1                 | 13 | peer-delay: a delay must be a number and a unit (us, ms, s) like 1ms or 0.5ms, got: '1'
           peer-delay: [1ms]             | 13 | peer-delay needs a value here, got: a list
           peer-jitter: 1ms              | 1  | peer-jitter needs a peer-delay
           peer-delay: 101ms             | 1  | peer-delay must be <= 100ms (one tenth of the election timeout of 1000ms) to keep the leader stable, got: 101ms; to allow more, raise --election-timeout in etcd.args
-          generator-warmup: 5           | 19 | generator-warmup: a duration must be a whole number and a unit (ms, s, m, h) like 500ms or 2s, got: '5'
+          generator-warmup: 5           | 19 | generator-warmup: a duration must be a number and a unit (ms, s, m, h) like 500ms or 2s, got: '5'
           iteration-limit: 0s           | 18 | iteration-limit must be > 0 and <= 8760h, got: 0ms
           timeout: 0ms                  | 10 | timeout must be > 0 and <= 8760h, got: 0ms
           warmup: {iterations: -1}      | 22 | iterations must be 0..10000, got: -1

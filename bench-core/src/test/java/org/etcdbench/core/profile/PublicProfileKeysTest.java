@@ -90,6 +90,7 @@ class PublicProfileKeysTest {
   }
 
   private static boolean has(String line, String key) {
-    return Pattern.compile("(?<![\\w.-])" + Pattern.quote(key) + "(:|=)").matcher(line).find();
+    String name = key.replace(".", "\\.").replace("NAME", "[\\w-]+");
+    return Pattern.compile("(?<![\\w.-])" + name + "(:|=)").matcher(line).find();
   }
 }

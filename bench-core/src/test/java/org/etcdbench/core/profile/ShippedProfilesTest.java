@@ -16,6 +16,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.text.BuiltInProfiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,15 @@ class ShippedProfilesTest {
   @MethodSource("keys")
   void everyKeyIsInTheReference(String key) throws IOException {
     assertThat(Files.readString(ProfileKeysPageTest.PAGE)).contains("| `" + key + "` |");
+  }
+
+  @Test
+  void onlyKubernetesAndStorageCompact() throws ProfileException {
+    for (String name : BuiltInProfiles.names()) {
+      assertThat(TestProfiles.plan(BuiltInProfiles.text(name).orElseThrow()).compacts())
+          .as(name)
+          .isEqualTo(List.of("kubernetes", "storage").contains(name));
+    }
   }
 
   @Test
@@ -171,6 +181,9 @@ class ShippedProfilesTest {
   }
 
   private static Stream<String> keys() {
-    return Stream.of(Keys.TOP, Keys.SCENARIO, Keys.OVERRIDE).flatMap(List::stream).distinct();
+    return Stream.of(Keys.TOP, Keys.SCENARIO, Keys.OVERRIDE)
+        .flatMap(List::stream)
+        .map(key -> key.replace(".NAME", ""))
+        .distinct();
   }
 }

@@ -22,6 +22,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
+import org.jspecify.annotations.Nullable;
 
 /** Builds deterministic results with real histograms of synthetic latencies. Not thread-safe. */
 public final class ResultSamples {
@@ -201,7 +202,17 @@ public final class ResultSamples {
     return environment(etcdVersion, "grpc-java 1.84.0, netty 4.2.17");
   }
 
+  /** Returns the sample environment with these CPUs for its members. */
+  public static Environment withMemberCpus(MemberCpus cpus) {
+    return environment("3.6.4", "", cpus);
+  }
+
   private static Environment environment(String etcdVersion, String driverDetail) {
+    return environment(etcdVersion, driverDetail, null);
+  }
+
+  private static Environment environment(
+      String etcdVersion, String driverDetail, @Nullable MemberCpus cpus) {
     return new Environment(
         "0.1.0",
         "lean",
@@ -217,7 +228,14 @@ public final class ResultSamples {
         16L << 30,
         "OpenJDK 64-Bit Server VM 17.0.15+6-Debian-1deb12u1",
         List.of("-Xmx1g"),
-        "ext4");
+        "ext4",
+        null,
+        cpus,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static OutcomeResult outcome(Outcome outcome, Latency latency) {

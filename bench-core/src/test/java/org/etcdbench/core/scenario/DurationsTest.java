@@ -35,18 +35,26 @@ class DurationsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"10 s, 10s", "1m30s, 90s", "1h 30m, 90m", "1s500ms, 1500ms", "' 2s ', 2s"})
+  @CsvSource({
+    "10 s, 10s",
+    "1m30s, 90s",
+    "1h 30m, 90m",
+    "1s500ms, 1500ms",
+    "2.5s, 2500ms",
+    "0.5m, 30s",
+    "' 2s ', 2s"
+  })
   void readsThemAsTheyAreTyped(String text, String same) {
     assertThat(Durations.parse(text)).isEqualTo(Durations.parse(same));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "5", "s", "1.5s", "-1s", "1S", "1d", "1us", "1s2m", "1s1s"})
+  @ValueSource(strings = {"", "5", "s", "1.s", "-1s", "1S", "1d", "1us", "1s2m", "1s1s"})
   void refusesAnyOtherForm(String text) {
     assertThatThrownBy(() -> Durations.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "a duration must be a whole number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
+            "a duration must be a number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
                 + text
                 + "'");
   }

@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cause.Causes;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -65,7 +67,9 @@ public final class ScaleOutTable {
               Map.of(7, Cause.Kind.DISTANT_MEMBERS),
               new SlowMembers(Set.of(), NEW)),
           new Case("link", NewMembers.EQUAL, always(Cause.Kind.LEADER_LINK), NONE_SLOW),
-          new Case("cpu", NewMembers.EQUAL, always(Cause.Kind.LEADER_CPU), NONE_SLOW));
+          new Case("cpu", NewMembers.EQUAL, always(Cause.Kind.LEADER_CPU), NONE_SLOW),
+          new Case("cpu-1KiB", NewMembers.EQUAL, always(Cause.Kind.LEADER_CPU), NONE_SLOW),
+          new Case("cpu-3.4", NewMembers.EQUAL, always(Cause.Kind.LEADER_CPU), NONE_SLOW));
 
   private ScaleOutTable() {}
 
@@ -76,7 +80,7 @@ public final class ScaleOutTable {
   /** Reads the results in the directory that is given. */
   public static void main(String[] args) throws IOException {
     System.out.println(
-        "case\tclients\tmembers\tright\tmeasured_ms\tpredicted_ms\terror_pct\tmeasured_per_sec\tpredicted_per_sec\terror_pct");
+        "case\tclients\tmembers\tright\tmeasured_ms\tpredicted_ms\terror_pct\tmeasured_per_sec\tpredicted_per_sec\terror_pct\tfollower_cost");
     for (Case known : CASES) {
       Path directory = Path.of(args[0], known.name(), "latest");
       if (Files.exists(directory)) {
@@ -110,7 +114,34 @@ public final class ScaleOutTable {
         size.isPresent()
             ? figures(measuredMs, size.flatMap(Forecast.Size::latencyMs).map(Forecast.Range::value))
             : figures(measuredMs, test.map(Forecast.Test::modelMs)),
-        figures(row.okPerSec(), size.flatMap(Forecast.Size::perSec).map(Forecast.Range::value)));
+        figures(row.okPerSec(), size.flatMap(Forecast.Size::perSec).map(Forecast.Range::value)),
+        test.filter(any -> size.isPresent())
+            .map(small -> followerCost(small.row(), row))
+            .orElse("-"));
+  }
+
+  /**
+   * The growth of the leader's CPU time per write, in multiples of a follower's. It is per further
+   * member with one client, and per logarithm of the growth in size with several.
+   */
+  private static String followerCost(ScenarioResult small, ScenarioResult large) {
+    double from = small.scenario().members();
+    double to = large.scenario().members();
+    double growth = small.clients().orElseThrow() == 1 ? to - from : Math.log(to / from);
+    double addedMs =
+        cpuMs(large, run -> List.of(run.leader())) - cpuMs(small, run -> List.of(run.leader()));
+    return String.format(
+        Locale.ROOT, "%.2f", addedMs / growth / cpuMs(small, QuorumRun::followers));
+  }
+
+  private static double cpuMs(
+      ScenarioResult row, Function<QuorumRun, List<MemberMetrics>> members) {
+    return QuorumRun.of(row).stream()
+        .flatMapToDouble(
+            run ->
+                members.apply(run).stream().flatMapToDouble(one -> run.cpuMsPerWrite(one).stream()))
+        .average()
+        .orElseThrow();
   }
 
   private static String figures(double measured, Optional<Double> predicted) {

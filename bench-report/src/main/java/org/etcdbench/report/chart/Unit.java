@@ -20,7 +20,9 @@ public enum Unit {
   PER_SEC(new Step(1, "/s"), new Step(1e5, 1e4, 1e3, "k/s"), new Step(1e6, "M/s")),
   PERCENT(new Step(1, "%")),
   /** Mebibytes, never rescaled. */
-  MIB(new Step(1, "\u202fMiB"));
+  MIB(new Step(1, "\u202fMiB")),
+  /** Bytes, never rescaled. */
+  BYTES(new Step(1, "\u202fB"));
 
   private static final MathContext TICK = new MathContext(8);
   private static final double SLACK = 1e-9;

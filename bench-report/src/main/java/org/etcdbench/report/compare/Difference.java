@@ -1,9 +1,10 @@
 package org.etcdbench.report.compare;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -36,6 +37,8 @@ public record Difference(
   /** Histograms have a precision of 0.1%, so differences below twice that are ignored. */
   static final double RESOLUTION = 0.002;
 
+  private static final String UNEQUAL_WORK = "the members stored different amounts of data";
+
   public Difference {
     Objects.requireNonNull(metric, "metric is null");
     Objects.requireNonNull(whyNot, "whyNot is null");
@@ -67,23 +70,28 @@ public record Difference(
    */
   public static Difference of(
       Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
-    return estimated(metric, base, other, () -> quotient(metric, base, other, sameResult));
+    return estimated(metric, base, other, scored -> quotient(scored, base, other, sameResult));
   }
 
   /** Like {@link #of}, with the Hodges-Lehmann ratio and rank test that {@code gate} uses. */
   public static Difference byRanks(
       Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
-    return estimated(metric, base, other, () -> ranks(metric, base, other, sameResult));
+    return estimated(metric, base, other, scored -> ranks(scored, base, other, sameResult));
   }
 
   private static Difference estimated(
-      Metric metric, ScenarioResult base, ScenarioResult other, Supplier<RatioEstimate> ratio) {
-    double baseValue = metric.ifSupported(Measured.of(base));
-    double otherValue = metric.ifSupported(Measured.of(other));
+      Metric metric,
+      ScenarioResult base,
+      ScenarioResult other,
+      Function<Metric, RatioEstimate> ratio) {
+    Metric scored = metric.atEqualWork(List.of(base, other));
+    double baseValue = scored.ifSupported(Measured.of(base));
+    double otherValue = scored.ifSupported(Measured.of(other));
     return missing(metric, base)
         .or(() -> missing(metric, other))
+        .or(() -> missing(scored, base).or(() -> missing(scored, other)).map(any -> UNEQUAL_WORK))
         .map(whyNot -> new Difference(metric, baseValue, otherValue, null, whyNot))
-        .orElseGet(() -> new Difference(metric, baseValue, otherValue, ratio.get(), ""));
+        .orElseGet(() -> new Difference(metric, baseValue, otherValue, ratio.apply(scored), ""));
   }
 
   /** The estimated ratio; empty if it cannot be estimated. */
@@ -144,6 +152,9 @@ public record Difference(
       return Optional.of("withheld because of load generator delays");
     }
     if (Arrays.stream(scores).anyMatch(Double::isNaN)) {
+      if (metric.cost().isPresent()) {
+        return Optional.of("not measured in every run");
+      }
       return Optional.of(
           row.importedRow().isPresent()
               ? "not in the imported data"

@@ -29,13 +29,25 @@ public final class Differences {
   private Differences() {}
 
   public static Differences of(Comparison comparison) {
+    return among(comparison, COMPARED);
+  }
+
+  /**
+   * The differences in members' costs. They are adjusted as a family of their own, so that they do
+   * not affect the verdicts on throughput and latency.
+   */
+  public static Differences ofCosts(Comparison comparison) {
+    return among(comparison, Metrics.COSTS);
+  }
+
+  private static Differences among(Comparison comparison, List<Metric> metrics) {
     List<Comparison.Row> rows = new ArrayList<>();
     List<List<Difference>> all = new ArrayList<>();
     for (Comparison.Group group : comparison.groups()) {
       Comparison.Row base = group.rows().get(0);
       for (Comparison.Row row : group.rows().subList(1, group.rows().size())) {
         rows.add(row);
-        all.add(COMPARED.stream().map(metric -> row.differenceTo(base, metric)).toList());
+        all.add(metrics.stream().map(metric -> row.differenceTo(base, metric)).toList());
       }
     }
     List<List<Difference>> judged = together(all);

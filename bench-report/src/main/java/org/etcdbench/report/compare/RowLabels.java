@@ -12,6 +12,7 @@ import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 
@@ -98,14 +99,23 @@ public final class RowLabels {
   }
 
   private String of(Named row) {
+    Scenario scenario = row.scenario();
     List<String> words = new ArrayList<>();
     for (ScenarioKey key : ALWAYS) {
       if (named.contains(key)) {
-        row.key(key).ifPresent(words::add);
+        row.key(key)
+            .ifPresent(value -> words.add(key == ScenarioKey.OPERATION ? scenario.name() : value));
       }
     }
     addLoad(words, row);
-    IF_VARYING.forEach(key -> addWithName(words, key, row));
+    boolean custom = scenario.operation() == Operation.CALL;
+    for (ScenarioKey key : IF_VARYING) {
+      if (key == ScenarioKey.VARIANT && named.contains(key) && !scenario.parameters().isEmpty()) {
+        scenario.parameters().forEach((name, value) -> words.add(name + "=" + value));
+      } else if (!custom || (key != ScenarioKey.KEY_SET && key != ScenarioKey.DRIVER)) {
+        addWithName(words, key, row);
+      }
+    }
     return String.join(" ", words);
   }
 

@@ -122,6 +122,11 @@ public final class RowWords {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
+  /** Converts the first letter to lower case. Units and the names of custom tests keep theirs. */
+  public static String uncapitalized(String text) {
+    return text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
+  }
+
   /** A finding's message as a sentence. The name etcd keeps its case. */
   public static String sentence(String message) {
     return (message.startsWith("etcd ") ? message : capitalized(message)) + ".";
@@ -222,11 +227,14 @@ public final class RowWords {
 
   /** The operation in words: {@code writes}, {@code linearizable reads}. */
   public static String operation(ScenarioResult row) {
+    boolean custom = row.scenario().operation() == Operation.CALL;
     String noun =
         row.scenario().operation().noun()
             + extent(row)
             + row.key(ScenarioKey.WATCHER).map(one -> " at the " + one + " watcher").orElse("")
-            + row.key(ScenarioKey.KEY_SET).map(keys -> " (" + keys + ")").orElse("")
+            + row.key(ScenarioKey.KEY_SET)
+                .map(keys -> custom ? " of " + keys : " (" + keys + ")")
+                .orElse("")
             + (row.scenario().whileLeasesEnd() ? " while leases expire" : "");
     return row.key(ScenarioKey.CONSISTENCY)
         .map(consistency -> consistency + " " + noun)

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.internal.export.JsonFormat;
+import org.etcdbench.report.internal.scaleout.PredictionCheck;
 
 /** Writes a comparison as JSON, with the same row fields as {@code comparison.json}. */
 public final class ComparisonJson {
@@ -15,9 +17,29 @@ public final class ComparisonJson {
 
   public static void write(Comparison comparison, List<BenchResult> results, Appendable out)
       throws IOException {
+    write(comparison, results, List.of(), out);
+  }
+
+  /** Also writes the earlier predictions for the later result, if there are any. */
+  public static void write(
+      Comparison comparison,
+      List<BenchResult> results,
+      List<PredictionCheck> checks,
+      Appendable out)
+      throws IOException {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", JsonFormat.VERSION);
     results.stream().map(BenchResult::id).forEach(object.putArray("results")::add);
+    for (PredictionCheck check : checks) {
+      ForecastJson.put(
+          object
+              .withArrayProperty("predictions")
+              .addObject()
+              .put("load", check.load())
+              .put("change", check.change()),
+          check.predicted(),
+          Optional.of(check.measured()));
+    }
     JsonFormat.write(object, comparison, out);
   }
 

@@ -6,8 +6,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.etcdbench.report.text.JsonText;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a forecast as JSON. Field names distinguish measured from predicted figures. */
 public final class ForecastJson {
@@ -16,11 +25,21 @@ public final class ForecastJson {
   private ForecastJson() {}
 
   public static void write(Forecast forecast, Appendable out) throws IOException {
+    write(forecast, List.of(), out);
+  }
+
+  /** Also writes whether each prediction meets these targets. */
+  public static void write(Forecast forecast, List<Slo> slos, Appendable out) throws IOException {
+    JsonText.write(tree(forecast, slos), out);
+  }
+
+  static ObjectNode tree(Forecast forecast, List<Slo> slos) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     root.put("format_version", FORMAT_VERSION)
         .put("kind", "prediction")
         .put("result", forecast.resultId())
-        .put("measured_members", forecast.members());
+        .put("measured_members", forecast.members())
+        .put("change", forecast.change());
     ArrayNode tests = root.putArray("tests");
     for (Forecast.Test test : forecast.tests()) {
       ArrayNode sizes =
@@ -30,18 +49,45 @@ public final class ForecastJson {
               .put("load", test.load())
               .put("measured_latency_mean_ms", test.measuredMs())
               .put("measured_qps", test.measuredPerSec())
+              .put("measured_latency_p99_ms", p99Ms(test.row()))
               .put("model_latency_mean_ms", test.modelMs())
               .putArray("predictions");
       for (Forecast.Size size : test.sizes()) {
-        ObjectNode node = sizes.addObject().put("members", size.members());
-        objectOrNull(node, "predicted_latency_mean_ms", size.latencyMs(), ForecastJson::put);
-        objectOrNull(node, "predicted_qps", size.perSec(), ForecastJson::put);
-        node.put("predicted_bottleneck", size.limit().orElse(null))
-            .put("withheld", size.withheld().orElse(null));
+        ObjectNode node = put(sizes.addObject(), size, size.measured());
+        ArrayNode targets = node.putArray("targets");
+        for (Slo slo : slos) {
+          targets
+              .addObject()
+              .put("target", slo.text())
+              .put("verdict", TargetCheck.of(slo, size).verdict().name().toLowerCase(Locale.ROOT));
+        }
       }
     }
     forecast.remarks().forEach(root.putArray("remarks")::add);
-    JsonText.write(root, out);
+    return root;
+  }
+
+  static ObjectNode put(ObjectNode node, Forecast.Size size, Optional<ScenarioResult> measured) {
+    node.put("members", size.members())
+        .put("tolerated_failures", FaultTolerance.tolerated(size.members()))
+        .put("new_members", size.newMembers().isEmpty() ? null : size.newMembers());
+    objectOrNull(node, "predicted_latency_mean_ms", size.latencyMs(), ForecastJson::put);
+    objectOrNull(node, "predicted_latency_p99_ms", size.p99Ms(), ForecastJson::put);
+    objectOrNull(node, "predicted_qps", size.perSec(), ForecastJson::put);
+    return node.put("predicted_bottleneck", size.limit().orElse(null))
+        .put("withheld", size.withheld().orElse(null))
+        .put(
+            "measured_latency_mean_ms",
+            measured
+                .filter(row -> !row.verdict().withholds(Slo.Figure.MEAN))
+                .map(row -> row.ok().meanNs() / Units.NS_PER_MS)
+                .orElse(null))
+        .put("measured_latency_p99_ms", measured.map(ForecastJson::p99Ms).orElse(null))
+        .put("measured_qps", measured.map(ScenarioResult::okPerSec).orElse(null));
+  }
+
+  private static @Nullable Double p99Ms(ScenarioResult row) {
+    return Forecast.p99Ms(row).stream().boxed().findFirst().orElse(null);
   }
 
   private static void put(ObjectNode node, Forecast.Range range) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.etcdbench.report.format.internal.export.JUnitFormat;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
@@ -14,6 +15,7 @@ import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.internal.view.gate.ExplanationText;
 import org.etcdbench.report.internal.view.gate.GateCells;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.text.JUnitXml;
@@ -45,7 +47,8 @@ public final class GateJUnit {
               + " "
               + figure.candidate().difference().metric().name();
       cases.add(
-          testCase(className, name, cells, GateCells.throttled(figure), outcome(figure, cells)));
+          testCase(
+              className, name, cells, GateCells.throttled(figure), outcome(report, figure, cells)));
     }
     for (GatedErrors errors : report.errors()) {
       String name = errors.row().lasting() + " errors";
@@ -114,9 +117,18 @@ public final class GateJUnit {
     return new JUnitXml.Case(className, name, Duration.ZERO, outcome, figures);
   }
 
-  private static JUnitXml.Outcome outcome(GatedFigure figure, List<String> cells) {
-    String advice = figure.runsNeeded().map(GateJUnit::advice).orElse("");
-    return outcome(cells, figure.verdict(), "REGRESSION", advice);
+  private static JUnitXml.Outcome outcome(
+      GateReport report, GatedFigure figure, List<String> cells) {
+    Optional<String> explanation =
+        report.explanations().stream()
+            .filter(one -> one.row().equals(figure.candidate().row()) && !one.changes().isEmpty())
+            .map(one -> "; " + ExplanationText.of(one))
+            .findFirst();
+    Optional<String> addition =
+        figure.verdict() == GateVerdict.REGRESSION
+            ? explanation
+            : figure.runsNeeded().map(GateJUnit::advice);
+    return outcome(cells, figure.verdict(), "REGRESSION", addition.orElse(""));
   }
 
   private static JUnitXml.Outcome outcome(GatedErrors errors) {
@@ -124,14 +136,14 @@ public final class GateJUnit {
   }
 
   private static JUnitXml.Outcome outcome(
-      List<String> cells, GateVerdict verdict, String failure, String advice) {
+      List<String> cells, GateVerdict verdict, String failure, String addition) {
     String message = cells.get(cells.size() - 1);
     String text =
         cells.get(1) + " before, " + cells.get(2) + " now " + cells.get(3) + " " + cells.get(4);
     return switch (verdict) {
       case PASS, IMPROVEMENT -> new JUnitXml.Outcome.Passed();
-      case INCONCLUSIVE -> new JUnitXml.Outcome.Skipped(message + ": " + text.strip() + advice);
-      case REGRESSION -> new JUnitXml.Outcome.Failed(failure, message, text.strip());
+      case INCONCLUSIVE -> new JUnitXml.Outcome.Skipped(message + ": " + text.strip() + addition);
+      case REGRESSION -> new JUnitXml.Outcome.Failed(failure, message, text.strip() + addition);
     };
   }
 

@@ -9,11 +9,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.report.gate.GateExplanation;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
-import org.etcdbench.report.gate.Tolerances;
 import org.etcdbench.report.internal.view.gate.GateCells;
 import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.metric.Metric;
@@ -42,16 +42,16 @@ public final class GateJson {
     object.put("profile", report.profile());
     object.put("advice", report.advice().orElse(null));
     ArrayNode figures = object.putArray("figures");
-    Tolerances tolerances = report.rules().tolerances();
-    report.figures().forEach(figure -> put(figures.addObject(), figure, tolerances));
+    report.figures().forEach(figure -> put(figures.addObject(), figure));
     array(object, "errors", report.errors(), GateJson::put);
     report.notGated().forEach(object.putArray("not_gated")::add);
     report.baselines().forEach(object.putArray("baselines")::add);
     object.put("draws", GateSentences.samplesAreResults(report) ? "results" : "runs");
+    array(object, "explanations", report.explanations(), GateJson::put);
     return object;
   }
 
-  private static void put(ObjectNode node, GatedFigure figure, Tolerances tolerances) {
+  private static void put(ObjectNode node, GatedFigure figure) {
     RatioEstimate estimate = figure.candidate().estimate();
     Optional<Interval> interval = estimate.interval95();
     Optional<Double> effect = figure.candidate().effect();
@@ -72,7 +72,7 @@ public final class GateJson {
     node.put("baseline_runs", figure.candidate().baseRuns());
     node.put("runs", figure.candidate().runs());
     node.put("tolerance", figure.candidate().tolerance());
-    node.put("ratio_limit", tolerances.ratioLimit(metric));
+    node.put("ratio_limit", figure.candidate().ratioLimit());
     Optional<RunsAdvice> needed = figure.runsNeeded();
     node.put("runs_needed", needed.map(RunsAdvice::perSide).orElse(null));
     node.put("runs_needed_at_least", needed.map(RunsAdvice::leastOnly).orElse(null));
@@ -89,6 +89,21 @@ public final class GateJson {
     ArrayNode skipped = node.putArray("skipped_metrics");
     errors.row().skipped().forEach(metric -> skipped.add(metric.name()));
     errors.row().withheld().forEach(metric -> skipped.add(metric.name()));
+  }
+
+  private static void put(ObjectNode node, GateExplanation explanation) {
+    node.put("row", explanation.row().label());
+    node.put("cause", lower(explanation.cause()));
+    array(
+        node,
+        "changes",
+        explanation.changes(),
+        (object, change) -> {
+          object.put("name", change.name());
+          object.put("unit", change.unit());
+          object.put("baseline", change.baseline());
+          object.put("value", change.value());
+        });
   }
 
   private static void put(ObjectNode node, String name, OptionalDouble value) {

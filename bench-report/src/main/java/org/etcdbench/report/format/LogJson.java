@@ -10,25 +10,36 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.Severity;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCount;
+import org.etcdbench.core.result.log.LogFault;
 import org.etcdbench.core.result.log.LogSource;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.core.result.log.RequestGroup;
 import org.etcdbench.core.result.log.SlowRequest;
+import org.etcdbench.report.internal.view.logs.LogProblems;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.text.JsonText;
 
-/** An analysis of logs as JSON. The fields are listed in {@code docs/guides/logs.md}. */
+/** An analysis of logs as JSON. The fields are listed in {@code docs/reference/diagnosis.md}. */
 public final class LogJson {
   private LogJson() {}
 
   public static void write(LogAnalysis logs, Appendable out) throws IOException {
     LogAnswer answer = LogAnswer.of(logs);
     ObjectNode root = JsonNodeFactory.instance.objectNode();
-    root.put("headline", answer.headline());
-    root.put("likelyCause", logs.causes().isEmpty() ? null : logs.causes().get(0).kind().label());
+    root.put("headline", LogProblems.headline(logs));
+    root.put(
+        "likelyCause",
+        LogProblems.of(logs).stream()
+            .filter(one -> one.severity() != Severity.NOTE)
+            .findFirst()
+            .map(Problem::code)
+            .orElse(null));
+    array(root, "faults", logs.faults(), LogJson::fault);
     counts(root, logs::count);
     root.put("lostLeaders", logs.lostLeaders());
     root.put("slowRequests", logs.requests().count());
@@ -56,7 +67,10 @@ public final class LogJson {
         "otherWarnings",
         logs.otherWarnings(),
         (node, one) ->
-            node.put("message", one.message()).put("error", one.error()).put("count", one.count()));
+            node.put("message", one.message())
+                .put("error", one.error())
+                .put("count", one.count())
+                .put("example", one.example()));
     array(root, "inputs", logs.sources(), LogJson::source);
     root.put(
         "intervalSeconds", timeline == null ? null : Long.valueOf(timeline.step().toSeconds()));
@@ -83,6 +97,14 @@ public final class LogJson {
         .put("lateHeartbeats", cause.lateHeartbeats())
         .put("evidence", diagnosis.evidence())
         .put("advice", diagnosis.advice());
+  }
+
+  private static void fault(ObjectNode node, LogFault fault) {
+    node.put("code", fault.code())
+        .put("lines", fault.lines())
+        .put("summary", fault.summary())
+        .put("example", fault.example());
+    fault.members().forEach(node.putArray("members")::add);
   }
 
   private static void group(ObjectNode node, RequestGroup group) {

@@ -25,8 +25,9 @@ import org.etcdbench.report.trend.TrendSettings;
  * Exports a trend for Apache Otava: a CSV file with one line per result and one column per series,
  * and a configuration with each metric's direction.
  *
- * <p>Otava requires a number in every cell, so results with a missing value are omitted. Only the
- * most recently used test bed is exported.
+ * <p>Otava requires a number in every cell, so results with a missing value are omitted. A cost
+ * that was not requested is exported only if that omits no result. Only the most recently used test
+ * bed is exported.
  */
 public final class OtavaFiles {
   private static final List<String> ATTRIBUTES = List.of("id", "etcd_version", "tool_version");
@@ -40,7 +41,11 @@ public final class OtavaFiles {
   public OtavaFiles(Trend trend) {
     List<TrendSeries> current = trend.series().stream().filter(TrendSeries::current).toList();
     Optional<TestBed> newest = newestBed(current);
-    this.columns = current.stream().filter(s -> newest.equals(Optional.of(s.bed()))).toList();
+    this.columns =
+        current.stream()
+            .filter(s -> newest.equals(Optional.of(s.bed())))
+            .filter(s -> s.unsupported() == 0 || !trend.settings().optional(s.metric()))
+            .toList();
     this.quotas =
         trend.results().stream()
             .filter(
@@ -56,13 +61,19 @@ public final class OtavaFiles {
     }
   }
 
-  /** Exports one result. An incomplete one gets no line, which Otava would take for a change. */
+  /**
+   * Exports one result. An incomplete one gets no line, which Otava would take for a change.
+   * Members' costs are left out, so that the lines of separate exports have the same columns.
+   */
   static void write(BenchResult result, Appendable out) throws IOException {
     List<ResultSummary> complete =
         result.status() == Status.COMPLETE && !result.scenarios().isEmpty()
             ? List.of(ResultSummary.of(result))
             : List.of();
-    new OtavaFiles(Trend.of(complete, TrendSettings.defaults())).writeCsv(out);
+    Trend trend = Trend.of(complete, TrendSettings.defaults());
+    List<TrendSeries> timed =
+        trend.series().stream().filter(series -> series.metric().cost().isEmpty()).toList();
+    new OtavaFiles(new Trend(trend.results(), trend.settings(), timed)).writeCsv(out);
   }
 
   /** The test bed of the series with the most recent point. */
@@ -93,8 +104,7 @@ public final class OtavaFiles {
     for (int i = 0; i < columns.size(); i++) {
       Double value = values.get(i).get(result.id());
       if (value != null) {
-        boolean time = columns.get(i).metric().unit() == Metric.Unit.NS;
-        line.add(Units.fixed(time ? value / Units.NS_PER_MS : value, DIGITS));
+        line.add(Units.fixed(value / ColumnUnit.of(columns.get(i)).divisor(), DIGITS));
       }
     }
     if (line.size() == 1 + ATTRIBUTES.size() + columns.size()) {
@@ -138,8 +148,18 @@ public final class OtavaFiles {
   }
 
   private static String name(TrendSeries series) {
-    String unit = series.metric().unit() == Metric.Unit.NS ? "_ms" : "";
     String metric = series.metric().name().replace(".", "_").replace("p99_9", "p999");
-    return series.scenario().id() + "_" + metric + unit;
+    return series.scenario().id() + "_" + metric + ColumnUnit.of(series).suffix();
+  }
+
+  private record ColumnUnit(String suffix, double divisor) {
+    static ColumnUnit of(TrendSeries series) {
+      return switch (series.metric().unit()) {
+        case NS -> new ColumnUnit("_ms", Units.NS_PER_MS);
+        case CPU_NS -> new ColumnUnit("_us", Units.NS_PER_US);
+        case BYTES -> new ColumnUnit("_bytes", 1);
+        default -> new ColumnUnit("", 1);
+      };
+    }
   }
 }

@@ -86,7 +86,8 @@ public final class TrendJson {
   private static String unit(Metric metric) {
     return switch (metric.unit()) {
       case OPS_PER_SEC -> "1/s";
-      case NS -> "ns";
+      case NS, CPU_NS -> "ns";
+      case BYTES, BYTES_PER_WRITE -> "B";
       case PERCENT -> "%";
       case COUNT -> "1";
     };

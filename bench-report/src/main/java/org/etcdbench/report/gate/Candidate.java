@@ -40,6 +40,15 @@ public record Candidate(
         : GateRules.ALPHA;
   }
 
+  /** The worst tolerated ratio to the baseline; below 1 if higher is better. */
+  public double ratioLimit() {
+    return inverted() ? 1 / (1 + tolerance) : 1 + tolerance;
+  }
+
+  boolean paired() {
+    return estimate.design() == RatioEstimate.Design.PAIRED;
+  }
+
   /** The ratio to the baseline, oriented so that above 1 is worse for every metric. */
   double degradation() {
     return inverted() ? 1 / estimate.ratio() : estimate.ratio();

@@ -14,18 +14,25 @@ import org.jspecify.annotations.Nullable;
  * docs/reference/method.md}.
  */
 public final class Family {
+  private final List<Candidate> all;
+
+  /** The candidates that are tested by ranks. */
   private final List<Candidate> candidates;
 
   public Family(List<Candidate> candidates) {
-    this.candidates = List.copyOf(candidates);
+    this.all = List.copyOf(candidates);
+    this.candidates = all.stream().filter(candidate -> !candidate.paired()).toList();
   }
 
   /** Returns a verdict for each candidate, in order. */
   public List<GatedFigure> judge() {
     double[] adjusted = StepDown.adjusted(candidates.stream().map(Candidate::scores).toList());
+    PairedFamily pairs = new PairedFamily(all.stream().filter(Candidate::paired).toList());
     List<GatedFigure> figures = new ArrayList<>();
-    for (int i = 0; i < adjusted.length; i++) {
-      figures.add(judge(candidates.get(i), adjusted[i]));
+    int ranked = 0;
+    for (Candidate candidate : all) {
+      figures.add(
+          candidate.paired() ? pairs.judge(candidate) : judge(candidate, adjusted[ranked++]));
     }
     return figures;
   }

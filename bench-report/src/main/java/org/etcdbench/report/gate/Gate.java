@@ -14,6 +14,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.Sample;
 
@@ -55,8 +56,7 @@ public final class Gate {
         comparison.shared().groups().stream()
             .filter(
                 group ->
-                    group.rows().stream()
-                        .allMatch(row -> problems(group.label(), row.result()).isEmpty()))
+                    group.rows().stream().allMatch(row -> problems(group.label(), row).isEmpty()))
             .toList();
     return usable.isEmpty()
         ? Optional.empty()
@@ -85,7 +85,7 @@ public final class Gate {
       if (own.isEmpty()) {
         reasons.add(group.label() + ": in the baseline but not in this result");
       }
-      own.forEach(row -> reasons.addAll(problems(group.label(), row.result())));
+      own.forEach(row -> reasons.addAll(problems(group.label(), row)));
     }
     if (comparison.groups().isEmpty()) {
       reasons.add("nothing was measured");
@@ -104,7 +104,7 @@ public final class Gate {
       of(group, 0)
           .forEach(
               row ->
-                  problems(group.label(), row.result())
+                  problems(group.label(), row)
                       .forEach(problem -> reasons.add("baseline test " + problem)));
     }
     if (shared.groups().isEmpty()) {
@@ -130,7 +130,9 @@ public final class Gate {
     return group.rows().stream().filter(row -> row.source() == source).toList();
   }
 
-  private List<String> problems(String label, ScenarioResult row) {
+  private List<String> problems(String label, Comparison.Row side) {
+    ScenarioResult row = side.result();
+    Checks checks = new Checks(rules, side.source() == 0 ? baseline : result);
     if (!row.verdict().valid()) {
       return List.of(label + ": " + row.verdict().label());
     }
@@ -140,11 +142,16 @@ public final class Gate {
     List<String> problems = new ArrayList<>();
     // a test that lacks a percentile can still be judged by its other metrics
     List<Metric> supported =
-        rules.metrics().stream()
+        checks.metrics(row).stream()
             .filter(metric -> !GatedRow.tooFewRequests(metric, row))
+            .filter(
+                metric ->
+                    metric.cost().isEmpty()
+                        || GatedRow.inEveryRun(metric, row)
+                        || checks.requires(row, metric))
             .filter(metric -> !metric.withheldBy(row.verdict()))
             .toList();
-    for (Metric metric : supported.isEmpty() ? rules.metrics() : supported) {
+    for (Metric metric : supported.isEmpty() ? checks.metrics(row) : supported) {
       boolean known =
           metric.supportedOverRuns(row).stream()
               .allMatch(score -> score > 0 && Double.isFinite(score));
@@ -163,39 +170,52 @@ public final class Gate {
   public GateReport judge() {
     List<Candidate> candidates = new ArrayList<>();
     List<GatedErrors> errors = new ArrayList<>();
+    List<Explainer> explainers = new ArrayList<>();
+    Checks checks = new Checks(rules, result);
     for (Comparison.Group group : comparison.shared().groups()) {
-      Comparison.Row base = of(group, 0).get(0);
-      Comparison.Row other = of(group, 1).get(0);
-      GatedRow row =
-          GatedRow.of(group.label(), List.of(base.result()), other.result(), rules.metrics());
-      row.checked(rules.metrics())
-          .forEach(metric -> candidates.add(candidate(row, base, other, metric)));
-      errors.add(GatedErrors.of(row, base.result(), other.result(), rules.maxErrorRate()));
+      ScenarioResult base = of(group, 0).get(0).result();
+      ScenarioResult other = of(group, 1).get(0).result();
+      List<Metric> metrics = checks.metrics(other, List.of(base));
+      GatedRow row = GatedRow.of(group.label(), List.of(base), other, metrics);
+      row.checked(metrics)
+          .forEach(metric -> candidates.add(candidate(checks, row, base, other, metric)));
+      errors.add(GatedErrors.of(row, base, other, rules.maxErrorRate()));
+      explainers.add(new Explainer(row, List.of(base), other, true));
     }
     Family family = new Family(candidates);
+    List<GatedFigure> figures = family.judge();
     return new GateReport(
         baseline.id(),
         result.id(),
         result.profile().name(),
         rules,
-        family.judge(),
+        figures,
         errors,
         family.hopeless().orElse(null),
         labels(comparison.alone()),
-        List.of(baseline.id()));
+        List.of(baseline.id()),
+        Explainer.explain(explainers, figures));
   }
 
-  private Candidate candidate(
-      GatedRow row, Comparison.Row base, Comparison.Row other, Metric metric) {
-    Difference difference =
-        Difference.byRanks(metric, base.result(), other.result(), base.source() == other.source());
+  private static Candidate candidate(
+      Checks checks, GatedRow row, ScenarioResult base, ScenarioResult other, Metric metric) {
+    Difference difference = Difference.byRanks(metric, base, other, false);
+    Metric scored = metric.atEqualWork(List.of(base, other));
+    RunScores scores = scores(scored, base, other);
+    double tolerance = checks.tolerance(other, metric);
+    List<Integer> runs = numbers(base);
+    if (checks.paired(metric)
+        && runs.size() >= LogEstimate.MIN_RUNS
+        && runs.equals(numbers(other))) {
+      return PairedFamily.candidate(row, difference, scores, tolerance);
+    }
     return new Candidate(
         row,
         difference,
         difference.estimate().orElseThrow(),
-        scores(metric, base.result(), other.result()),
-        cv(metric, base.result(), other.result()),
-        rules.tolerances().of(metric));
+        scores,
+        cv(scored, base, other),
+        tolerance);
   }
 
   /** Keys the scores by run number, so that metrics from the same runs form one group. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param hint advice if there is too little data to detect any difference; otherwise null
  * @param notGated the labels of rows that the baseline lacks
  * @param baselines the IDs of all baseline results, oldest first
+ * @param explanations what else changed in each test with a regression, the worst test first
  */
 public record GateReport(
     String baseline,
@@ -26,7 +27,8 @@ public record GateReport(
     List<GatedErrors> errors,
     @Nullable String hint,
     List<String> notGated,
-    List<String> baselines) {
+    List<String> baselines,
+    List<GateExplanation> explanations) {
 
   public GateReport {
     Objects.requireNonNull(baseline, "baseline is null");
@@ -37,6 +39,21 @@ public record GateReport(
     errors = List.copyOf(errors);
     notGated = List.copyOf(notGated);
     baselines = List.copyOf(baselines);
+    explanations = List.copyOf(explanations);
+  }
+
+  /** Creates a report without explanations. */
+  public GateReport(
+      String baseline,
+      String result,
+      String profile,
+      GateRules rules,
+      List<GatedFigure> figures,
+      List<GatedErrors> errors,
+      @Nullable String hint,
+      List<String> notGated,
+      List<String> baselines) {
+    this(baseline, result, profile, rules, figures, errors, hint, notGated, baselines, List.of());
   }
 
   /** Creates a report with a single baseline result. */
@@ -62,9 +79,15 @@ public record GateReport(
         return verdict;
       }
     }
-    return errors.stream().allMatch(of -> of.row().withheld().isEmpty())
+    return errors.stream().allMatch(of -> of.row().withheld().isEmpty() && !unchecked(of.row()))
         ? GateVerdict.PASS
         : GateVerdict.INCONCLUSIVE;
+  }
+
+  /** A test without a single checked metric must not pass. */
+  private boolean unchecked(GatedRow row) {
+    return !row.skipped().isEmpty()
+        && figures.stream().noneMatch(figure -> figure.candidate().row().equals(row));
   }
 
   /** The number of rows whose error rate has this verdict. */

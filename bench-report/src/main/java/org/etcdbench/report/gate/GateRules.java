@@ -13,7 +13,8 @@ import org.etcdbench.report.metric.Metrics;
  * @param maxErrorRate the fraction of requests that may fail: 0.001 is 0.1%
  */
 public record GateRules(List<Metric> metrics, Tolerances tolerances, double maxErrorRate) {
-  public static final List<Metric> DEFAULT_METRICS = List.of(Metrics.QPS, Metrics.LATENCY_P99);
+  public static final List<Metric> DEFAULT_METRICS =
+      List.of(Metrics.QPS, Metrics.LATENCY_P99, Metrics.CPU, Metrics.MEMORY_RESIDENT);
 
   public static final double DEFAULT_MAX_ERROR_RATE = 0.001;
 

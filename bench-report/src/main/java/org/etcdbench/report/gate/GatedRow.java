@@ -17,7 +17,7 @@ import org.etcdbench.report.metric.Metric;
  * @param lasting a name with every scenario key, stable across results, for tools that track
  *     history by name
  * @param throttled whether the latency includes pauses imposed by a CPU quota
- * @param skipped metrics not checked because a run had too few requests
+ * @param skipped metrics not checked because a run had too few requests, or lacks a member cost
  * @param withheld metrics not checked because load generator delays distorted them
  */
 public record GatedRow(
@@ -47,13 +47,29 @@ public record GatedRow(
     for (Metric metric : metrics) {
       Predicate<ScenarioResult> tooShort = row -> tooFewRequests(metric, row);
       Predicate<ScenarioResult> distorted = row -> metric.withheldBy(row.verdict());
-      if (tooShort.test(now) || tooShort.test(baselines.get(baselines.size() - 1))) {
+      if (metric.cost().isPresent()) {
+        if (!comparable(metric, baselines, now)) {
+          skipped.add(metric);
+        }
+      } else if (tooShort.test(now) || tooShort.test(baselines.get(baselines.size() - 1))) {
         skipped.add(metric);
       } else if (distorted.test(now) || baselines.stream().allMatch(tooShort.or(distorted))) {
         withheld.add(metric);
       }
     }
     return new GatedRow(label, RowLabels.ofAllKeys().of(now), now.throttled(), skipped, withheld);
+  }
+
+  /** Whether the row and at least one baseline have a cost, for the same amount of work. */
+  private static boolean comparable(
+      Metric cost, List<ScenarioResult> baselines, ScenarioResult now) {
+    Metric scored = cost.atEqualWork(Stream.concat(baselines.stream(), Stream.of(now)).toList());
+    return inEveryRun(scored, now) && baselines.stream().anyMatch(row -> inEveryRun(scored, row));
+  }
+
+  static boolean inEveryRun(Metric metric, ScenarioResult row) {
+    return row.measuredAnything()
+        && metric.supportedOverRuns(row).stream().allMatch(score -> score > 0);
   }
 
   /** Whether the row has the metric, but from too few requests to rely on. */

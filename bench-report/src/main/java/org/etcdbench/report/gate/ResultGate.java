@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
@@ -121,8 +122,14 @@ public final class ResultGate {
     return pairs.get(pairs.size() - 1);
   }
 
-  /** One metric of one test, with the results that form its baseline. */
-  private record Figure(GatedRow row, ScenarioResult now, Metric metric, List<BenchResult> before) {
+  /**
+   * One metric of one test, with the results that form its baseline.
+   *
+   * @param asked the metric as the rules list it
+   * @param metric the same metric at equal work
+   */
+  private record Figure(
+      GatedRow row, ScenarioResult now, Metric asked, Metric metric, List<BenchResult> before) {
     List<List<Double>> scores() {
       return ResultGate.scores(before, now, metric);
     }
@@ -145,34 +152,40 @@ public final class ResultGate {
     }
     List<Figure> figures = new ArrayList<>();
     List<GatedErrors> errors = new ArrayList<>();
+    List<Explainer> explainers = new ArrayList<>();
     Comparison comparison = newest().comparison();
     for (Comparison.Group group : comparison.shared().groups()) {
       ScenarioResult before = Gate.of(group, 0).get(0).result();
       ScenarioResult now = Gate.of(group, 1).get(0).result();
       List<ScenarioResult> earlier =
           usable().stream().flatMap(of -> row(of, now).stream()).toList();
-      GatedRow row =
-          GatedRow.of(
-              group.label(), earlier.isEmpty() ? List.of(before) : earlier, now, rules.metrics());
-      row.checked(rules.metrics()).forEach(metric -> figures.add(figure(row, now, metric)));
+      List<ScenarioResult> bases = earlier.isEmpty() ? List.of(before) : earlier;
+      List<Metric> metrics = new Checks(rules, result).metrics(now, bases);
+      GatedRow row = GatedRow.of(group.label(), bases, now, metrics);
+      row.checked(metrics).forEach(metric -> figures.add(figure(row, now, metric)));
+      explainers.add(new Explainer(row, bases, now, false));
       errors.add(GatedErrors.of(row, before, now, rules.maxErrorRate()));
     }
     List<Prediction> predictions = figures.stream().map(this::prediction).toList();
     List<String> baselines = usable().stream().map(BenchResult::id).toList();
+    List<GatedFigure> judged = judge(figures, predictions);
     return new GateReport(
         baselines.get(baselines.size() - 1),
         result.id(),
         result.profile().name(),
         rules,
-        judge(figures, predictions),
+        judged,
         errors,
         hint(predictions).orElse(null),
         Gate.labels(comparison.alone()),
-        baselines);
+        baselines,
+        Explainer.explain(explainers, judged));
   }
 
   /** Limits the baseline to the results since the metric's latest confirmed change. */
-  private Figure figure(GatedRow row, ScenarioResult now, Metric metric) {
+  private Figure figure(GatedRow row, ScenarioResult now, Metric asked) {
+    Stream<ScenarioResult> earlier = usable().stream().flatMap(of -> row(of, now).stream());
+    Metric metric = asked.atEqualWork(Stream.concat(earlier, Stream.of(now)).toList());
     Instant since = levels.since(now.scenario(), metric);
     List<BenchResult> usable = with(now, metric, usable());
     List<BenchResult> before =
@@ -180,6 +193,7 @@ public final class ResultGate {
     return new Figure(
         row,
         now,
+        asked,
         metric,
         before.isEmpty() ? usable.subList(usable.size() - 1, usable.size()) : before);
   }
@@ -209,14 +223,14 @@ public final class ResultGate {
     double now = figure.metric().of(Measured.of(figure.now()));
     return new Candidate(
         figure.row(),
-        new Difference(figure.metric(), figure.base(), now, estimate, ""),
+        new Difference(figure.asked(), figure.base(), now, estimate, ""),
         estimate,
         new RunScores(
             figure.before().stream().map(BenchResult::id).toList(),
             figure.scores().stream().map(Prediction::level).map(Math::exp).toList(),
             List.of(Math.exp(Prediction.level(figure.metric().supportedOverRuns(figure.now()))))),
         prediction.spread().deviation().orElse(Double.NaN),
-        rules.tolerances().of(figure.metric()));
+        new Checks(rules, result).tolerance(figure.now(), figure.asked()));
   }
 
   private Prediction prediction(Figure figure) {

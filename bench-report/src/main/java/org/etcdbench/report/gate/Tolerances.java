@@ -9,9 +9,14 @@ import org.etcdbench.report.metric.Metric;
  *
  * @param usual the default, above 0 and at most 10: 0.05 allows latency × 1.05 or throughput ÷ 1.05
  * @param byMetric overrides by metric name
+ * @param given whether the user set {@code usual}, which then replaces the defaults of particular
+ *     metrics and tests too
  */
-public record Tolerances(double usual, Map<String, Double> byMetric) {
+public record Tolerances(double usual, Map<String, Double> byMetric, boolean given) {
   public static final double DEFAULT = 0.05;
+
+  /** Peak memory depends on when the garbage collector happens to run. */
+  private static final double DEFAULT_FOR_MEMORY = 0.10;
 
   private static final double MAX = 10;
   private static final double PERCENT = 100;
@@ -20,6 +25,11 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
     byMetric = Map.copyOf(byMetric);
     check(usual);
     byMetric.values().forEach(Tolerances::check);
+  }
+
+  /** Creates tolerances in which {@code usual} applies to every metric without an override. */
+  public Tolerances(double usual, Map<String, Double> byMetric) {
+    this(usual, byMetric, true);
   }
 
   private static void check(double share) {
@@ -36,7 +46,8 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
    */
   public static Tolerances parse(List<String> texts) {
     MetricPercentages shares = MetricPercentages.parse(texts, "tolerances");
-    return new Tolerances(shares.usual().orElse(DEFAULT), shares.byMetric());
+    return new Tolerances(
+        shares.usual().orElse(DEFAULT), shares.byMetric(), shares.usual().isPresent());
   }
 
   /**
@@ -62,7 +73,11 @@ public record Tolerances(double usual, Map<String, Double> byMetric) {
 
   /** The fraction by which this metric may degrade. */
   public double of(Metric metric) {
-    return byMetric.getOrDefault(metric.name(), usual);
+    return of(metric, metric.unit() == Metric.Unit.BYTES ? DEFAULT_FOR_MEMORY : usual);
+  }
+
+  double of(Metric metric, double byDefault) {
+    return byMetric.getOrDefault(metric.name(), given ? usual : byDefault);
   }
 
   /** The worst tolerated ratio to the baseline; below 1 if higher is better. */

@@ -27,6 +27,12 @@ final class FormatDetector {
     if (CheckPerfText.in(text)) {
       found.add(ImportFormat.CHECK_PERF);
     }
+    if (YcsbText.in(text)) {
+      found.add(ImportFormat.GO_YCSB);
+    }
+    if (HeatmapCsv.in(lines)) {
+      found.add(ImportFormat.RW_HEATMAPS);
+    }
     if (DbtesterText.in(text)) {
       found.add(ImportFormat.DBTESTER);
     } else if (MarkdownTables.in(lines)) {

@@ -17,7 +17,11 @@ public enum ImportFormat {
   /** The summary table of dbtester. */
   DBTESTER("dbtester"),
   /** The text that {@code etcdctl check perf} prints. */
-  CHECK_PERF("etcdctl check perf");
+  CHECK_PERF("etcdctl check perf"),
+  /** The text that go-ycsb prints. */
+  GO_YCSB("go-ycsb"),
+  /** The CSV of etcd's {@code tools/rw-heatmaps/rw-benchmark.sh}. */
+  RW_HEATMAPS("rw-heatmaps");
 
   private final String origin;
 

@@ -137,6 +137,8 @@ public final class Importer {
       case MARKDOWN -> tables(name, MarkdownTables.of(name, lines, notes), notes);
       case DBTESTER -> DbtesterText.rows(name, lines, notes);
       case CHECK_PERF -> CheckPerfText.rows(name, lines, notes);
+      case GO_YCSB -> YcsbText.rows(name, lines, notes);
+      case RW_HEATMAPS -> HeatmapCsv.rows(name, lines);
       case CSV -> tables(name, CsvTables.of(name, lines), notes);
     };
   }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.GeneratorResult;
@@ -36,6 +37,7 @@ public final class Measured {
   private static final Map<Object, Measured> CACHE = new MapMaker().weakKeys().makeMap();
 
   private final List<IterationResult> iterations;
+  private final List<RunCosts> costs;
   private final @Nullable ImportedFigures importedFigures;
   private final Verdict verdict;
 
@@ -44,11 +46,12 @@ public final class Measured {
   private @Nullable TimeDistribution service;
   private @Nullable TimeDistribution startDelay;
 
-  private Measured(List<IterationResult> iterations) {
-    this(iterations, UNJUDGED);
+  private Measured(List<RunResult> runs, Verdict verdict) {
+    this(runs.stream().flatMap(run -> run.measured().stream()).toList(), runs, verdict);
   }
 
-  private Measured(List<IterationResult> iterations, Verdict verdict) {
+  private Measured(List<IterationResult> iterations, List<RunResult> wholeRuns, Verdict verdict) {
+    this.costs = wholeRuns.stream().map(RunCosts::of).toList();
     this.verdict = verdict;
     this.iterations = List.copyOf(iterations);
     this.importedFigures = null;
@@ -56,17 +59,18 @@ public final class Measured {
 
   private Measured(ImportedFigures importedFigures) {
     this.iterations = List.of();
+    this.costs = List.of();
     this.importedFigures = importedFigures;
     this.verdict = UNJUDGED;
   }
 
   public static Measured of(IterationResult iteration) {
-    return new Measured(List.of(iteration));
+    return new Measured(List.of(iteration), List.of(), UNJUDGED);
   }
 
   /** Combines the measured iterations of a run. */
   public static Measured of(RunResult run) {
-    return CACHE.computeIfAbsent(run, unknown -> new Measured(run.measured()));
+    return CACHE.computeIfAbsent(run, unknown -> ofRuns(List.of(run)));
   }
 
   /** Combines all runs of a scenario, or wraps its imported figures. */
@@ -76,12 +80,12 @@ public final class Measured {
         unknown ->
             row.importedRow()
                 .map(imported -> new Measured(imported.figures()))
-                .orElseGet(() -> new Measured(measured(row).toList(), row.verdict())));
+                .orElseGet(() -> new Measured(row.measuredRuns(), row.verdict())));
   }
 
   /** Combines the measured iterations of several runs. */
   static Measured ofRuns(List<RunResult> runs) {
-    return new Measured(runs.stream().flatMap(run -> run.measured().stream()).toList());
+    return new Measured(runs, UNJUDGED);
   }
 
   /** One entry for each run with measurements. An imported row counts as one run. */
@@ -97,7 +101,8 @@ public final class Measured {
    * @param phase the one-based phase number, which equals its iteration index
    */
   public static Measured ofPhase(ScenarioResult row, int phase) {
-    return new Measured(measured(row).filter(i -> i.index() == phase).toList(), row.verdict());
+    return new Measured(
+        measured(row).filter(i -> i.index() == phase).toList(), List.of(), row.verdict());
   }
 
   Verdict verdict() {
@@ -115,6 +120,15 @@ public final class Measured {
             .filter(outcome -> outcome.outcome() == Outcome.OK)
             .flatMap(time)
             .toList());
+  }
+
+  List<RunCosts> costs() {
+    return costs;
+  }
+
+  /** The mean of a figure that exists only for whole runs; NaN for an iteration or a phase. */
+  double meanOfRuns(ToDoubleFunction<RunCosts> figure) {
+    return costs.stream().mapToDouble(figure).average().orElse(Double.NaN);
   }
 
   /** Successful requests per second within the measurement windows. */

@@ -1,9 +1,14 @@
 package org.etcdbench.report.metric;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -41,7 +46,13 @@ public record Metric(
     /** A share, in percent. */
     PERCENT,
     /** A number of requests. */
-    COUNT
+    COUNT,
+    /** Nanoseconds of members' CPU time for each request. */
+    CPU_NS,
+    /** Bytes of memory. */
+    BYTES,
+    /** Bytes for each write. */
+    BYTES_PER_WRITE
   }
 
   /** The direction in which a metric improves. */
@@ -52,6 +63,36 @@ public record Metric(
     LOWER,
     /** The value is an input, so neither direction is better. */
     NEITHER
+  }
+
+  /** The cost of the members that this metric stands for; empty for other metrics. */
+  public Optional<MemberCost> cost() {
+    return Arrays.stream(MemberCost.values()).filter(cost -> cost.label().equals(name)).findFirst();
+  }
+
+  /**
+   * Returns this metric for comparing the given tests. A faster build stores more in the same time,
+   * so memory is estimated at the lowest revision that a run with the same number reached. Other
+   * metrics are returned unchanged.
+   */
+  public Metric atEqualWork(List<ScenarioResult> compared) {
+    Optional<MemberCost> memory = cost().filter(MemberCost::memory);
+    if (memory.isEmpty()) {
+      return this;
+    }
+    Map<Integer, Double> revisions =
+        compared.stream()
+            .flatMap(row -> Measured.of(row).costs().stream())
+            .filter(run -> run.lastRevision() > 0)
+            .collect(Collectors.toMap(RunCosts::run, RunCosts::lastRevision, Math::min));
+    return new Metric(
+        name,
+        unit,
+        better,
+        leastOk,
+        measured ->
+            measured.meanOfRuns(
+                run -> run.memoryAt(memory.get(), revisions.getOrDefault(run.run(), Double.NaN))));
   }
 
   /** The value, regardless of the number of requests; NaN without data. */

@@ -3,6 +3,7 @@ package org.etcdbench.report.metric;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.report.metric.Metric.Better;
 import org.etcdbench.report.metric.Metric.Unit;
 
@@ -69,6 +70,28 @@ public final class Metrics {
   public static final Metric ERRORS =
       new Metric("errors", Unit.COUNT, Better.LOWER, 0, Measured::errors);
 
+  /** CPU time of all members for each request. */
+  public static final Metric CPU = cost(MemberCost.CPU, Unit.CPU_NS);
+
+  /** Peak memory of the Go runtime in the largest member. */
+  public static final Metric MEMORY_HEAP = cost(MemberCost.HEAP, Unit.BYTES);
+
+  /** Peak resident memory of the largest member. */
+  public static final Metric MEMORY_RESIDENT = cost(MemberCost.RESIDENT, Unit.BYTES);
+
+  /** Bytes that all members wrote to their disks for each write. */
+  public static final Metric BYTES_DISK = cost(MemberCost.DISK_BYTES, Unit.BYTES_PER_WRITE);
+
+  /** Bytes that all members appended to their write-ahead logs for each write. */
+  public static final Metric BYTES_WAL = cost(MemberCost.WAL_BYTES, Unit.BYTES_PER_WRITE);
+
+  /** Bytes that all members sent to their peers for each write. */
+  public static final Metric BYTES_PEER = cost(MemberCost.PEER_BYTES, Unit.BYTES_PER_WRITE);
+
+  /** The resources that managed members use. */
+  public static final List<Metric> COSTS =
+      List.of(CPU, MEMORY_HEAP, MEMORY_RESIDENT, BYTES_DISK, BYTES_WAL, BYTES_PEER);
+
   private static final List<Metric> ALL =
       List.of(
           QPS,
@@ -86,7 +109,13 @@ public final class Metrics {
           START_DELAY_MAX,
           GENERATOR_CPU,
           GENERATOR_BUSIEST_THREAD,
-          ERRORS);
+          ERRORS,
+          CPU,
+          MEMORY_HEAP,
+          MEMORY_RESIDENT,
+          BYTES_DISK,
+          BYTES_WAL,
+          BYTES_PEER);
 
   private Metrics() {}
 
@@ -111,6 +140,10 @@ public final class Metrics {
                         + name
                         + "'; available metrics: "
                         + ALL.stream().map(Metric::name).collect(Collectors.joining(", "))));
+  }
+
+  private static Metric cost(MemberCost cost, Unit unit) {
+    return new Metric(cost.label(), unit, Better.LOWER, 0, m -> m.meanOfRuns(run -> run.get(cost)));
   }
 
   private static Metric mean(String name, Function<Measured, TimeDistribution> time) {

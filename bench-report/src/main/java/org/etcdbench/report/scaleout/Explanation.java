@@ -3,7 +3,6 @@ package org.etcdbench.report.scaleout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -64,7 +63,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
                               + " of "
                               + test.runs().size()
                               + " runs, "
-                              + uncapitalized(text)
+                              + RowWords.uncapitalized(text)
                           : text)
                       + " With "
                       + equal
@@ -165,7 +164,8 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
       leaders.add(test.typicalRun().quorum().leader().name());
       new Size(test, Optional.empty())
           .cause()
-          .ifPresent(cause -> sentences.add("In " + row.value() + ", " + uncapitalized(cause)));
+          .ifPresent(
+              cause -> sentences.add("In " + row.value() + ", " + RowWords.uncapitalized(cause)));
     }
     if (!sentences.isEmpty() && Set.copyOf(leaders).size() > 1) {
       sentences.add(0, "The leader differs: " + String.join(", then ", leaders) + ".");
@@ -261,12 +261,8 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
 
   private String at(Size size, String text) {
     return sizes.size() > 1
-        ? "With " + Units.count(size.members(), "member") + ", " + uncapitalized(text)
+        ? "With " + Units.count(size.members(), "member") + ", " + RowWords.uncapitalized(text)
         : text;
-  }
-
-  private static String uncapitalized(String text) {
-    return text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
   }
 
   /** For each size, the members of a typical run in the order in which they acknowledge a write. */

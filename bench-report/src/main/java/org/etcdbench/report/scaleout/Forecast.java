@@ -2,19 +2,29 @@ package org.etcdbench.report.scaleout;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.report.metric.Metrics;
 
 /**
- * Predicted write figures for larger clusters. Only {@link Test#measuredMs} and {@link
- * Test#measuredPerSec} were measured.
+ * Predicted write figures after a change of membership, beside the measured ones.
  *
  * @param resultId the result that the prediction is based on
  * @param members the measured cluster size
  * @param tests at least one
  * @param remarks causes, risks and assumptions, as sentences
+ * @param change the changes to particular members, such as {@code without m4}; empty if none
  */
 public record Forecast(
-    String resultId, String etcdVersion, int members, List<Test> tests, List<String> remarks) {
+    String resultId,
+    String etcdVersion,
+    int members,
+    List<Test> tests,
+    List<String> remarks,
+    String change) {
   /** The {@link Size#limit} of a cluster in which no resource is saturated. */
   public static final String NO_LIMIT = "disks and round trips";
 
@@ -23,12 +33,26 @@ public record Forecast(
     remarks = List.copyOf(remarks);
   }
 
+  /** Creates a forecast for other sizes only. */
+  public Forecast(
+      String resultId, String etcdVersion, int members, List<Test> tests, List<String> remarks) {
+    this(resultId, etcdVersion, members, tests, remarks, "");
+  }
+
+  /** The measured p99 of a test; empty if it has too few requests, or the figure was withheld. */
+  public static OptionalDouble p99Ms(ScenarioResult row) {
+    double ns = Metrics.LATENCY_P99.ifSupported(Measured.of(row));
+    return Double.isNaN(ns) || row.verdict().withholds(Slo.Figure.P99)
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(ns / Units.NS_PER_MS);
+  }
+
   /**
    * One test of writes to the leader.
    *
    * @param load a unique label, such as {@code 100 clients}
    * @param modelMs the mean latency that the model gives for the measured size
-   * @param sizes the predictions, in ascending order of size
+   * @param sizes the predictions, in ascending order of size; a size can have two
    */
   public record Test(
       ScenarioResult row,
@@ -49,13 +73,30 @@ public record Forecast(
    * @param perSec empty if it is withheld
    * @param withheld why a figure is missing, as a sentence; empty if none is
    * @param limit what determines the figures; empty if they are withheld
+   * @param newMembers {@code fast} or {@code slow} if the size has a prediction for each; otherwise
+   *     empty
+   * @param p99Ms empty if it is withheld, and for concurrent clients
+   * @param measured the same test at this size, if the result has it
    */
   public record Size(
       int members,
       Optional<Range> latencyMs,
       Optional<Range> perSec,
       Optional<String> withheld,
-      Optional<String> limit) {}
+      Optional<String> limit,
+      String newMembers,
+      Optional<Range> p99Ms,
+      Optional<ScenarioResult> measured) {
+    /** Creates a prediction of the mean and the throughput only. */
+    public Size(
+        int members,
+        Optional<Range> latencyMs,
+        Optional<Range> perSec,
+        Optional<String> withheld,
+        Optional<String> limit) {
+      this(members, latencyMs, perSec, withheld, limit, "", Optional.empty(), Optional.empty());
+    }
+  }
 
   /**
    * A predicted value with its interval, which covers the model's error and the runs' variation.

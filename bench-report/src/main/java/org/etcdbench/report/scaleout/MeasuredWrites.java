@@ -22,8 +22,8 @@ import org.etcdbench.core.scenario.Target;
  */
 public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembers slow) {
   /**
-   * The leader's CPU time for each follower, as a share of that follower's own for the same write.
-   * It was between 0.15 and 0.39 in the reference results.
+   * The leader's CPU time for each follower, as a share of that follower's own for the same write,
+   * under a light load. Measured; see docs/design/scale-out.md.
    */
   static final double LEADER_SHARE_PER_FOLLOWER = 0.25;
 
@@ -56,6 +56,10 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
 
   static boolean isPlainWrite(ScenarioResult row) {
     return row.scenario().operation() == Operation.PUT && !row.scenario().partOfAnother();
+  }
+
+  static boolean writesToLeader(ScenarioResult row) {
+    return isPlainWrite(row) && row.scenario().target().equals(Target.LEADER);
   }
 
   /** Orders writes to the leader first, then by ascending load, since light loads queue least. */
@@ -91,8 +95,9 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
 
   /** The run with the median latency, among those that slow members delayed if there are any. */
   public QuorumRun typicalRun() {
+    List<QuorumRun> delayed = delayedRuns();
     List<QuorumRun> sorted =
-        (delayedRuns().isEmpty() ? runs : delayedRuns())
+        (delayed.isEmpty() ? runs : delayed)
             .stream().sorted(Comparator.comparingDouble(QuorumRun::latencyMs)).toList();
     return sorted.get(sorted.size() / 2);
   }

@@ -4,12 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.MemberTiming;
-import org.etcdbench.core.result.member.Quorum;
 
 /**
  * The members that would join.
@@ -65,43 +61,26 @@ public record NewMembers(List<Candidate> candidates, OptionalDouble cpus) {
         : OptionalDouble.of(values.get(Math.min(index, values.size() - 1)));
   }
 
-  /** The cluster at a larger size. */
-  Quorum join(Quorum current, int members) {
-    MemberTiming typical = current.typical();
+  /** The name of the new member at this position, from 0. */
+  public String name(int index) {
+    return (index < candidates.size() ? candidates.get(index).name() : Optional.<String>empty())
+        .orElse("new-" + (index + 1));
+  }
+
+  /** The first new members, with the template's timings where none were given. */
+  List<MemberTiming> first(int count, MemberTiming template) {
     List<MemberTiming> joining = new ArrayList<>();
-    for (int i = 0; i < members - current.voters(); i++) {
+    for (int i = 0; i < count; i++) {
       Candidate candidate =
           candidates.isEmpty()
               ? new Candidate(Optional.empty(), OptionalDouble.empty(), OptionalDouble.empty())
               : candidates.get(Math.min(i, candidates.size() - 1));
-      String number = "new-" + (i + 1);
       joining.add(
-          typical
-              .named(i < candidates.size() ? candidate.name().orElse(number) : number)
-              .withSync(candidate.syncMs().orElse(typical.syncMs()))
-              .withRoundTrip(candidate.roundTripMs().orElse(typical.roundTripMs())));
+          template
+              .named(name(i))
+              .withSync(candidate.syncMs().orElse(template.syncMs()))
+              .withRoundTrip(candidate.roundTripMs().orElse(template.roundTripMs())));
     }
-    return current.plus(joining);
-  }
-
-  /** A sentence that states the assumed timings of the new members. */
-  String assumption(Quorum current, int largest) {
-    List<MemberTiming> joining =
-        join(current, largest).followers().subList(current.followers().size(), largest - 1);
-    return candidates.isEmpty()
-        ? "New members are assumed to be like the current ones (" + times(joining) + ")."
-        : "New members are assumed to have " + times(joining) + ".";
-  }
-
-  private static String times(List<MemberTiming> members) {
-    return "sync "
-        + list(members, MemberTiming::syncMs)
-        + ", round trip "
-        + list(members, MemberTiming::roundTripMs);
-  }
-
-  private static String list(List<MemberTiming> members, ToDoubleFunction<MemberTiming> ms) {
-    List<String> each = members.stream().map(member -> Units.ms(ms.applyAsDouble(member))).toList();
-    return String.join("/", Set.copyOf(each).size() == 1 ? each.subList(0, 1) : each) + " ms";
+    return joining;
   }
 }

@@ -5,7 +5,6 @@ import static org.etcdbench.core.internal.Units.MS_PER_S;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -21,18 +20,23 @@ import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.scenario.Data;
 
 /**
- * The model of one run of writes to the leader, at its own size and at larger ones.
+ * The model of one run of writes to the leader, in its own cluster and in changed ones.
  *
  * @param timings the members' disks and distances; under a CPU quota, those of another test
  * @param cpus that the leader can use; empty if unknown
+ * @param givenLinkBytesPerSec the nominal speed of the leader's link, if the user gave it
  */
 record RunModel(
-    ScenarioResult row, QuorumRun run, Quorum timings, OptionalDouble cpus, NewMembers joining) {
-  /** Framing takes 6% of an Ethernet link. */
-  private static final double USABLE_LINK_SHARE = 0.94;
-
-  /** The size of a raft entry and its message, excluding the key and value. */
-  private static final int ENTRY_OVERHEAD_BYTES = 60;
+    ScenarioResult row,
+    QuorumRun run,
+    Quorum timings,
+    OptionalDouble cpus,
+    OptionalDouble givenLinkBytesPerSec) {
+  /**
+   * Under concurrent load, the leader's CPU time per write grows by this multiple of a follower's,
+   * times the logarithm of the growth in size. Measured; see docs/design/scale-out.md.
+   */
+  private static final double BATCHED_FOLLOWER_COST = 1;
 
   private static final double PERCENT = 100;
 
@@ -41,36 +45,67 @@ record RunModel(
   }
 
   /** The mean latency that the model gives without looking at the measured one. */
-  double modelMs(int members) {
+  double modelMs(Quorum cluster) {
+    int members = cluster.voters();
     // etcd's apply time includes waiting for the database, which the commit time has already
     double applyMs = Math.max(0, run.applyMs() - timings.blockedMs());
-    double waitMs = run.clientRoundTripMs() + joining.join(timings, members).commitMs() + applyMs;
-    OptionalInt clients = row.clients();
-    if (clients.orElse(1) == 1) {
-      return waitMs
-          + linkMs(members)
-          + (members - current()) * MeasuredWrites.cpuDelayPerMemberMs(run);
+    double waitMs = run.clientRoundTripMs() + cluster.commitMs() + applyMs;
+    if (!concurrent()) {
+      return waitMs + linkMs(current()) + addedWorkMs(members);
     }
     return ClosedQueue.responseMs(
-        clients.getAsInt(),
+        row.clients().orElseThrow(),
         waitMs,
         cpus.isPresent() ? leaderCpuMs(members) / cpus.getAsDouble() : 0,
         linkMs(members),
         machineMs(members));
   }
 
-  /** The model's change applied to the measured latency. */
-  double predictedMs(int members) {
-    return row.clients().orElse(1) == 1
-        ? run.latencyMs() + modelMs(members) - modelMs(current())
-        : run.latencyMs() * modelMs(members) / modelMs(current());
+  /** The time that a single write needs for further members, apart from waiting for them. */
+  double addedWorkMs(int members) {
+    return linkMs(members)
+        - linkMs(current())
+        + (members - current()) * MeasuredWrites.cpuDelayPerMemberMs(run);
   }
 
-  /** The resource that is nearly always busy at this size; empty if none is. */
-  Optional<Resource> limit(int members) {
+  /** The model's change applied to the measured latency. */
+  double predictedMs(Quorum cluster) {
+    double beforeMs = modelMs(timings);
+    double afterMs = modelMs(cluster);
+    // subtracting a modeled delay that is longer than the measured one would leave too little
+    boolean overshoots = beforeMs > Math.max(run.latencyMs(), afterMs);
+    return concurrent() || overshoots
+        ? run.latencyMs() * afterMs / beforeMs
+        : afterMs + omittedShare(afterMs / beforeMs) * (run.latencyMs() - beforeMs);
+  }
+
+  /**
+   * The share of the time that the model omits which remains in this cluster. Some of that time is
+   * constant and some comes with long waits, so this is midway between the two on a log scale.
+   */
+  double omittedShare(Quorum cluster) {
+    return omittedShare(modelMs(cluster) / modelMs(timings));
+  }
+
+  private static double omittedShare(double modeledRatio) {
+    return Math.sqrt(Math.min(1, modeledRatio));
+  }
+
+  /** The measured latency, if the part that the model omits changed in proportion to the rest. */
+  double scaledMs(Quorum cluster) {
+    return run.latencyMs() * modelMs(cluster) / modelMs(timings);
+  }
+
+  boolean concurrent() {
+    return row.clients().orElse(1) > 1;
+  }
+
+  /** The resource that is nearly always busy in this cluster; empty if none is. */
+  Optional<Resource> limit(Quorum cluster) {
+    int members = cluster.voters();
     double perMs =
         row.clients().isPresent()
-            ? row.clients().getAsInt() / predictedMs(members)
+            ? row.clients().getAsInt() / predictedMs(cluster)
             : run.run().okPerSec() / MS_PER_S;
     return Stream.of(
             Map.entry(
@@ -93,10 +128,13 @@ record RunModel(
   }
 
   private double leaderCpuMs(int members) {
-    return run.cpuMsPerWrite(run.leader()).orElse(0)
-        + (members - current())
-            * MeasuredWrites.LEADER_SHARE_PER_FOLLOWER
-            * MeasuredWrites.followerCpuMs(run);
+    double followers =
+        concurrent()
+            ? BATCHED_FOLLOWER_COST * Math.log((double) members / current())
+            : MeasuredWrites.LEADER_SHARE_PER_FOLLOWER * (members - current());
+    double measuredMs = run.cpuMsPerWrite(run.leader()).orElse(0);
+    // fewer followers do not spare the leader its work for the clients
+    return Math.max(measuredMs / 2, measuredMs + followers * MeasuredWrites.followerCpuMs(run));
   }
 
   /** The time per write on the CPUs of a shared machine; 0 if the members do not share one. */
@@ -120,18 +158,21 @@ record RunModel(
   /** The time to send a write to all followers; 0 if the link's speed is unknown. */
   private double linkMs(int members) {
     return linkBytesPerSec().stream()
-        .map(speed -> MS_PER_S * bytesPerWrite(members) / speed)
+        .map(speed -> MS_PER_S * LeaderLink.bytesPerWrite(members, keyAndValueBytes()) / speed)
         .findFirst()
         .orElse(0);
   }
 
-  double bytesPerWrite(int members) {
+  double keyAndValueBytes() {
     Data data = row.scenario().data();
-    return (members - 1.0) * (data.keySizeBytes() + data.meanValueBytes() + ENTRY_OVERHEAD_BYTES);
+    return data.keySizeBytes() + data.meanValueBytes();
   }
 
-  /** The measured throughput of a saturated link, or else the usable interface speed. */
-  OptionalDouble linkBytesPerSec() {
+  /** The usable part of the given speed, else a saturated link's throughput, else of the host's. */
+  private OptionalDouble linkBytesPerSec() {
+    if (givenLinkBytesPerSec.isPresent()) {
+      return OptionalDouble.of(LeaderLink.USABLE_SHARE * givenLinkBytesPerSec.getAsDouble());
+    }
     boolean full =
         row.foundCause().filter(cause -> cause.kind() == Cause.Kind.LEADER_LINK).isPresent();
     return run.run().placement().stream()
@@ -142,7 +183,7 @@ record RunModel(
                 full
                     ? Stream.of(link.sentBytesPerSec())
                     : Stream.ofNullable(link.speedBytesPerSec())
-                        .map(speed -> speed * USABLE_LINK_SHARE))
+                        .map(speed -> speed * LeaderLink.USABLE_SHARE))
         .mapToDouble(Double::doubleValue)
         .findFirst();
   }

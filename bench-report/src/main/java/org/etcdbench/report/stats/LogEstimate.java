@@ -1,5 +1,6 @@
 package org.etcdbench.report.stats;
 
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.TDistribution;
@@ -15,6 +16,9 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
   /** A single run does not show how runs vary. */
   public static final int MIN_RUNS = 2;
 
+  /** With fewer pairs, trimming would leave too few degrees of freedom. */
+  private static final int MIN_TRIMMED_PAIRS = 8;
+
   /** Estimates one value; empty with fewer than {@link #MIN_RUNS} scores. */
   public static Optional<LogEstimate> of(double... scores) {
     return ofLogs(RatioEstimate.logarithms(scores));
@@ -23,6 +27,26 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
   /** Estimates other / base from the same number of runs on each side, paired by index. */
   public static Optional<LogEstimate> paired(double[] base, double[] other) {
     return of(IntStream.range(0, base.length).mapToDouble(i -> other[i] / base[i]).toArray());
+  }
+
+  /**
+   * Like {@link #paired}, but robust against outliers: the mean without the lowest and the highest
+   * fifth of the ratios, with the winsorized standard error (Tukey and McLaughlin 1963).
+   */
+  public static Optional<LogEstimate> trimmed(double[] base, double[] other) {
+    int n = base.length;
+    if (n < MIN_TRIMMED_PAIRS) {
+      return paired(base, other);
+    }
+    double[] logs =
+        IntStream.range(0, n).mapToDouble(i -> Math.log(other[i] / base[i])).sorted().toArray();
+    int cut = n / 5;
+    int kept = n - 2 * cut;
+    Arrays.fill(logs, 0, cut, logs[cut]);
+    Arrays.fill(logs, n - cut, n, logs[n - cut - 1]);
+    double squares = Math.pow(Sample.of(logs).standardDeviation(), 2) * (n - 1);
+    double mean = Arrays.stream(logs, cut, n - cut).sum() / kept;
+    return Optional.of(new LogEstimate(mean, Math.sqrt(squares / (kept * (kept - 1.0))), kept - 1));
   }
 
   /** Estimates other / base from independent runs, whose variances may differ (Welch 1947). */
@@ -75,6 +99,18 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
     return standardError == 0
         ? 0
         : 2 * distribution().cumulativeProbability(-excess / standardError);
+  }
+
+  /**
+   * The smallest true ratio whose estimate, with probability {@code power}, is both significant at
+   * the two-sided level {@code alpha} and above {@code limit}.
+   */
+  public double detectable(double alpha, double power, double limit) {
+    TDistribution t = distribution();
+    double significant = t.inverseCumulativeProbability(1 - alpha / 2) * standardError;
+    return Math.exp(
+        Math.max(significant, Math.log(limit))
+            + t.inverseCumulativeProbability(power) * standardError);
   }
 
   private TDistribution distribution() {

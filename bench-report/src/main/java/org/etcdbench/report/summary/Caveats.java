@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.FileSystemTypes;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
@@ -128,6 +129,12 @@ final class Caveats {
     if (codes.contains(Finding.Code.DATA_IN_MEMORY)) {
       caveats.add("Data was stored in memory; writes to a disk would be slower.");
     }
+    results.stream()
+        .flatMap(
+            result ->
+                FileSystemTypes.networkWarning(result.environment().dataFileSystem()).stream())
+        .distinct()
+        .forEach(warning -> caveats.add(warning + "."));
     return caveats;
   }
 
@@ -226,6 +233,9 @@ final class Caveats {
         results.stream()
             .flatMap(result -> result.environment().sharesOfMembers().stream())
             .toList();
+    if (shares.stream().anyMatch(MemberCpus::sideBySide)) {
+      return "The variants competed for CPUs in throughput tests, so compare their CPU time per request, not their throughput or latency.";
+    }
     boolean equal =
         shares.stream().map(MemberCpus::label).distinct().count() == 1
             && tests().anyMatch(shares.get(0)::appliesTo);

@@ -3,7 +3,6 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -19,7 +18,7 @@ final class DurationSentence {
   static String sentence(List<TestRow> tests) {
     Map<String, TreeSet<Double>> medians = new LinkedHashMap<>();
     for (TestRow test : tests) {
-      String what = test.operation().toLowerCase(Locale.ROOT) + " " + test.times();
+      String what = RowWords.uncapitalized(test.operation()) + " " + test.times();
       test.figures().stream()
           .filter(one -> one.usable() && Double.isFinite(one.medianMs()))
           .forEach(

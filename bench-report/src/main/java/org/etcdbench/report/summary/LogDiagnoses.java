@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
@@ -13,7 +14,7 @@ import org.etcdbench.report.summary.LogAnswer.Diagnosis;
 /** Describes the evidence and the advice for each cause found in etcd's logs. */
 final class LogDiagnoses {
   private static final String METRICS =
-      " To see the members' sync times and round trips, run: etcd-bench preflight --endpoints URLS";
+      " To see the members' sync times and round trips, run: etcd-bench diagnose --endpoints URLS";
 
   private LogDiagnoses() {}
 
@@ -32,13 +33,15 @@ final class LogDiagnoses {
 
   private static String title(LogCause cause) {
     return switch (cause.kind()) {
-      case QUOTA -> "the database reached its quota";
-      case SLOW_DISK -> "slow disk";
+      case QUOTA -> Fault.QUOTA.title();
+      case SLOW_DISK -> Fault.SLOW_DISK.title();
       case DEFRAGMENTATION -> "defragmentation";
-      case NO_LEADER -> "a member had no leader";
-      case ELECTIONS -> "leader elections";
+      case NO_LEADER -> Fault.NO_LEADER.title();
+      case ELECTIONS -> Fault.ELECTIONS.title();
       case LARGE_LISTS -> "large lists";
       case LARGE_WRITES -> "large writes";
+      case AUTHENTICATION -> "authentication of many clients";
+      case LEASE_REVOCATIONS -> "revocation of leases with many keys";
       case COMPACTION -> "compaction";
       case LATE_HEARTBEATS -> "the leader stalled and sent heartbeats late";
       case PEERS -> "an unreachable or overloaded peer";
@@ -68,18 +71,11 @@ final class LogDiagnoses {
               + held;
       case DEFRAGMENTATION, COMPACTION ->
           count(cause.events(), title(cause)) + longest + "." + held;
+      case AUTHENTICATION -> count(cause.events(), "login") + longest + "." + held;
+      case LEASE_REVOCATIONS -> count(cause.events(), "revocation") + longest + "." + held;
       case NO_LEADER -> noLeader(cause);
       case ELECTIONS -> elections(cause) + (cause.held().equals(cause.longest()) ? "" : held);
-      case LARGE_LISTS, LARGE_WRITES ->
-          (cause.events() == 0
-                  ? "Large requests were running, but spent most of their own time waiting."
-                  : count(
-                          cause.events(),
-                          cause.kind() == Kind.LARGE_LISTS ? "expensive read" : "expensive write")
-                      + longest
-                      + ".")
-              + worst(cause, logs).map(one -> describe(one, cause.events() == 1)).orElse("")
-              + (cause.events() + cause.waitingRequests() > 1 ? held : "");
+      case LARGE_LISTS, LARGE_WRITES -> largeRequests(cause, logs, longest, held);
       case LATE_HEARTBEATS ->
           "The leader's heartbeats were late "
               + times(cause.events())
@@ -102,6 +98,19 @@ final class LogDiagnoses {
                   + " coincided with no large request, slow sync, election or compaction on the same member, and no stall of the leader."
                   + held;
     };
+  }
+
+  private static String largeRequests(
+      LogCause cause, LogAnalysis logs, String longest, String held) {
+    return (cause.events() == 0
+            ? "Large requests were running, but spent most of their own time waiting."
+            : count(
+                    cause.events(),
+                    cause.kind() == Kind.LARGE_LISTS ? "expensive read" : "expensive write")
+                + longest
+                + ".")
+        + worst(cause, logs).map(one -> describe(one, cause.events() == 1)).orElse("")
+        + (cause.events() + cause.waitingRequests() > 1 ? held : "");
   }
 
   private static String noLeader(LogCause cause) {
@@ -129,6 +138,7 @@ final class LogDiagnoses {
   private static Optional<SlowRequest> worst(LogCause cause, LogAnalysis logs) {
     return logs.requests().worst().stream()
         .filter(one -> one.cost() == SlowRequest.Cost.EXPENSIVE)
+        .filter(one -> one.request().type() != LoggedRequest.Type.OTHER)
         .filter(
             one ->
                 (one.request().type().scans() || one.request().type() == LoggedRequest.Type.GET)
@@ -174,24 +184,22 @@ final class LogDiagnoses {
 
   private static String advice(LogCause cause, LogAnalysis logs) {
     return switch (cause.kind()) {
-      case QUOTA ->
-          "Compact the history, defragment each member, and then run etcdctl alarm disarm. If the live data fills the quota, delete keys or raise --quota-backend-bytes.";
-      case SLOW_DISK ->
-          "Give the data directory its own SSD, and check for other writers and for IOPS limits."
-              + METRICS;
+      case QUOTA -> Fault.QUOTA.advice();
+      case SLOW_DISK -> Fault.SLOW_DISK.advice() + METRICS;
       case DEFRAGMENTATION ->
           "A member serves nothing while it is defragmented. Defragment one member at a time, the leader last, and move its clients away first.";
-      case NO_LEADER ->
-          "Either a majority of the members was down, or this member could not reach the leader. Pass the logs of all members, and check them and their network: etcd-bench cluster health --endpoints URLS";
-      case ELECTIONS ->
-          "Look at the former leader just before each election: a restart, a slow disk, CPU starvation or packet loss. Pass the logs of all members."
-              + METRICS;
+      case NO_LEADER -> Fault.NO_LEADER.advice();
+      case ELECTIONS -> Fault.ELECTIONS.advice() + METRICS;
       case LARGE_LISTS ->
           worst(cause, logs)
               .map(LogDiagnoses::listAdvice)
               .orElse("Page large reads with a limit, or replace repeated lists with a watch.");
       case LARGE_WRITES ->
           "Members apply writes one at a time, so all later requests wait. Split large transactions and range deletions, and store large values elsewhere.";
+      case AUTHENTICATION ->
+          "Each login hashes a password, which takes much CPU time. Have clients reuse their connections and tokens, or use client certificates.";
+      case LEASE_REVOCATIONS ->
+          "A lease deletes all its keys at once. Attach fewer keys to each; in Kubernetes, lower --lease-reuse-duration-seconds or store events in their own cluster.";
       case COMPACTION ->
           "Compact more often, so that each compaction has less to delete, and use the latest patch release: earlier ones block longer between batches (etcd#19406).";
       case LATE_HEARTBEATS ->

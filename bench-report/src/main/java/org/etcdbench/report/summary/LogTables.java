@@ -37,7 +37,7 @@ public final class LogTables {
                 .map(
                     one ->
                         List.of(
-                            one.message(),
+                            one.example(),
                             one.error() ? "error" : "warn",
                             Units.number(one.count())))
                 .toList()));

@@ -74,7 +74,7 @@ final class MachineEffects {
   boolean hadShare(Comparison.Row row) {
     return environment(row)
         .sharesOfMembers()
-        .filter(cpus -> cpus.appliesTo(row.result().scenario()))
+        .filter(cpus -> !cpus.sideBySide() && cpus.appliesTo(row.result().scenario()))
         .isPresent();
   }
 
@@ -93,7 +93,11 @@ final class MachineEffects {
   boolean limitsUnavailable(Comparison.Row row) {
     return environment(row)
         .sharesOfMembers()
-        .filter(cpus -> cpus.share() == null && !cpus.equals(MemberCpus.SHARED_ON_REQUEST))
+        .filter(
+            cpus ->
+                cpus.share() == null
+                    && !cpus.sideBySide()
+                    && !cpus.equals(MemberCpus.SHARED_ON_REQUEST))
         .isPresent();
   }
 

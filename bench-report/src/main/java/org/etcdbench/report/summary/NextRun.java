@@ -106,19 +106,25 @@ final class NextRun {
             || (BuiltInProfiles.names().contains(result.profile().name())
                 && result.kind() == ResultKind.RUN
                 && result.variant().isEmpty());
-    return known && knowsCluster(result) && !result.imported() && !hadWorkers(result)
+    return known && canBeRun(result) && !result.imported() && !hadWorkers(result)
         ? Optional.of(ResultCommand.of(result))
         : Optional.empty();
   }
 
   private static Optional<ResultCommand> resume(BenchResult result) {
-    return ResumeLimits.obstacle(result).isEmpty() && knowsCluster(result) && !hadWorkers(result)
+    return ResumeLimits.obstacle(result).isEmpty() && canBeRun(result) && !hadWorkers(result)
         ? Optional.of(ResumeCommand.command(result))
         : Optional.empty();
   }
 
-  /** Only a recorded command line names the certificates of an existing cluster. */
-  private static boolean knowsCluster(BenchResult result) {
+  /**
+   * No command runs custom code, and only a recorded one names the certificates of an existing
+   * cluster.
+   */
+  private static boolean canBeRun(BenchResult result) {
+    if (ResultCommand.hasCustomCode(result)) {
+      return false;
+    }
     return result.profile().invocation() != null
         || !result.environment().existingCluster()
         || (!ResultCommand.endpoints(result).isEmpty()

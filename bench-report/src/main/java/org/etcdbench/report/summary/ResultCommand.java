@@ -15,6 +15,7 @@ import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.status.GentleRun;
@@ -66,6 +67,13 @@ public final class ResultCommand {
     return GentleRun.is(result) ? all.withoutOverrides("rate") : all;
   }
 
+  /** Whether the result measured a library user's code, which no command can repeat. */
+  public static boolean hasCustomCode(BenchResult result) {
+    return !result.imported()
+        && result.scenarios().stream()
+            .anyMatch(row -> row.scenario().operation() == Operation.CALL);
+  }
+
   /** Whether the result records a command line that names its profile or files. */
   public static boolean isRecorded(BenchResult result) {
     Invocation invocation = result.profile().invocation();
@@ -83,7 +91,7 @@ public final class ResultCommand {
       return stored(invocation)
           .withOperands(List.of())
           .without(OVERRIDING)
-          .without("--resume", "--precision", "--max-time");
+          .without("--resume", "--precision", "--max-time", "--pprof");
     }
     String name =
         switch (result.kind()) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -97,7 +96,7 @@ final class RunSentences {
         tests.stream().filter(other -> other.operation().equals(test.operation())).toList();
     boolean byTarget = alike.stream().map(TestRow::target).distinct().count() > 1;
     String requests =
-        RowWords.perSecond((byTarget ? test.name() : test.operation()).toLowerCase(Locale.ROOT));
+        RowWords.perSecond(RowWords.uncapitalized(byTarget ? test.name() : test.operation()));
     boolean byLoad = byRate() && alike.stream().map(TestRow::load).distinct().count() > 1;
     return requests + (byLoad && !test.load().isEmpty() ? " with " + test.load() : "");
   }
@@ -231,7 +230,7 @@ final class RunSentences {
             rate ->
                 Units.number(rate.figures().perSec())
                     + " "
-                    + RowWords.perSecond(rate.test().operation().toLowerCase(Locale.ROOT))
+                    + RowWords.perSecond(RowWords.uncapitalized(rate.test().operation()))
                     + latency(rate.test(), rate.figures()))
         .toList();
   }

@@ -1,9 +1,9 @@
 package org.etcdbench.report.summary;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.summary.internal.run.CpuBoundRate;
 
 /** Estimates the effect of cluster size if each member had its own machine. */
@@ -31,7 +31,7 @@ final class SeparateMachines {
             .flatMap(figure -> keyFigures.modeled(figure).stream())
             .map(
                 figure ->
-                    (oneStep ? figure.source().operation() : figure.name()).toLowerCase(Locale.ROOT)
+                    RowWords.uncapitalized(oneStep ? figure.source().operation() : figure.name())
                         + " "
                         + Units.change(figure.estimate()))
             .toList();

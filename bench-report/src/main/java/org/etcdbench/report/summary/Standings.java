@@ -23,7 +23,6 @@ import org.etcdbench.report.summary.internal.status.RequestErrors;
 /** Determines the {@link Standing} of results. */
 final class Standings {
   private static final int MAX_REASONS = 2;
-  private static final String LOWER_RATE = "Set a lower rate with -p rate=N.";
 
   private Standings() {}
 
@@ -87,6 +86,19 @@ final class Standings {
                     + "% steal time, so other virtual machines may be the cause.");
   }
 
+  private static String lowerRate(BenchResult result) {
+    return ResultCommand.hasCustomCode(result)
+        ? "Set a lower rate."
+        : "Set a lower rate with -p rate=N.";
+  }
+
+  private static Optional<String> blocked(List<BenchResult> results) {
+    return Results.rows(results)
+        .filter(row -> Results.has(row.verdict().findings(), Finding.Code.CODE_BLOCKED))
+        .findFirst()
+        .map(row -> "Use measureBlocking for " + row.scenario().name() + ".");
+  }
+
   /** Empty unless one command repeats all of the results. */
   private static String common(List<BenchResult> results, Function<BenchResult, String> command) {
     return Texts.common(results.stream().map(command));
@@ -105,7 +117,8 @@ final class Standings {
         Stream.of(
                 errors.sentences().stream(),
                 Stream.of(invalid(tests)),
-                Stream.of(LOWER_RATE).filter(advice -> overloaded && !kubernetes),
+                Stream.of(lowerRate(last)).filter(advice -> overloaded && !kubernetes),
+                blocked(results).stream(),
                 new EarlyStop(last).limitAdvice().stream(),
                 steal(results).stream())
             .flatMap(sentences -> sentences)
@@ -132,7 +145,7 @@ final class Standings {
           "Nothing was measured, because the cluster was overloaded ("
               + cause.get().message()
               + "). "
-              + LOWER_RATE,
+              + lowerRate(results.get(0)),
           "");
     }
     return new Standing(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
@@ -17,6 +18,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -122,8 +124,31 @@ final class Summarizer {
           .flatMap(Explanation.Size::change)
           .ifPresent(sentences::add);
     }
+    // the explanation of results with equal sizes names the leaders if slow members mattered
+    if (!(comparison.key() instanceof ComparedKey.OfResult) || explanation.doubts().isEmpty()) {
+      leaderChange().ifPresent(sentences::add);
+    }
     explanation.risk().ifPresent(sentences::add);
     return sentences;
+  }
+
+  /** Managed members elect a new leader in every run, so only existing clusters are compared. */
+  private Optional<String> leaderChange() {
+    List<String> leaders =
+        results.stream()
+            .filter(result -> result.environment().existingCluster())
+            .flatMap(
+                result ->
+                    result.scenarios().stream()
+                        .flatMap(row -> row.measuredRuns().stream())
+                        .flatMap(run -> run.before().answered().stream())
+                        .filter(MemberStatus::leader)
+                        .map(MemberStatus::name)
+                        .limit(1))
+            .toList();
+    return leaders.size() == results.size() && Set.copyOf(leaders).size() > 1
+        ? Optional.of("The leader differs: " + String.join(", then ", leaders) + ".")
+        : Optional.empty();
   }
 
   private Set<Figures> singleClient(Function<Comparison.Group, TestRow> test) {
@@ -255,7 +280,7 @@ final class Summarizer {
       case NOT_STEADY -> "no steady state";
       case NO_ANSWER -> "no response";
       case ALARM -> "alarm raised";
-      case RUN_FAILED -> "run failed";
+      case CODE_BLOCKED -> "asynchronous code blocked";
       default -> code.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     };
   }

@@ -212,7 +212,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     if (metric.unit() == Metric.Unit.NS) {
       return metric.name().replace("latency.", "").replace('.', ' ');
     }
-    return isCapacity(metric) ? metric.name() : "requests/s";
+    return isCapacity(metric) || metric.cost().isPresent() ? metric.name() : "requests/s";
   }
 
   private static String events(List<Part> parts, Step step) {

@@ -133,7 +133,7 @@ public final class HostTables {
     }
     return new PlainTable(
         "Use of the hosts",
-        "Means over the runs in which a host led, and in which each host followed. They include all processes of the host. queue: how long sent data waited for its acknowledgement.",
+        "Means over the runs in which a host led, and in which each host followed. They include all processes of the host. disk: an upper limit of its busy time. queue: how long sent data waited for its acknowledgement.",
         List.of(
             "test",
             "host",

@@ -2,6 +2,7 @@ package org.etcdbench.report.table;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.metric.Metric;
@@ -12,13 +13,21 @@ import org.etcdbench.report.summary.Change;
  * A row and the baseline that it is compared with.
  *
  * @param differences one for each compared metric
+ * @param costs one for each of the members' costs that either row has
  */
-public record Pair(Row base, Row other, List<Difference> differences) {
+public record Pair(Row base, Row other, List<Difference> differences, List<Difference> costs) {
   private static final List<Metric> PRINTED =
       List.of(Metrics.QPS, Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.LATENCY_P99);
 
   public Pair {
     differences = List.copyOf(differences);
+    costs =
+        costs.stream().filter(one -> base.has(one.metric()) || other.has(one.metric())).toList();
+  }
+
+  /** Creates a pair without members' costs. */
+  public Pair(Row base, Row other, List<Difference> differences) {
+    this(base, other, differences, List.of());
   }
 
   /** Compares each row with one baseline, adjusting for multiple comparisons. */
@@ -34,7 +43,7 @@ public record Pair(Row base, Row other, List<Difference> differences) {
                 .toList());
     List<Pair> pairs = new ArrayList<>();
     for (int i = 0; i < judged.size(); i++) {
-      pairs.add(new Pair(base, others.get(i), judged.get(i)));
+      pairs.add(new Pair(base, others.get(i), judged.get(i), List.of()));
     }
     return pairs;
   }
@@ -59,7 +68,7 @@ public record Pair(Row base, Row other, List<Difference> differences) {
    * @throws IllegalArgumentException if the metric is not compared
    */
   public Difference by(Metric metric) {
-    return differences.stream()
+    return Stream.concat(differences.stream(), costs.stream())
         .filter(difference -> difference.metric().equals(metric))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(metric.name() + " is not compared"));

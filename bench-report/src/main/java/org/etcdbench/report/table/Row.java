@@ -56,6 +56,11 @@ public record Row(String value, ScenarioResult result, Measured measured) {
     return metric.ifSupported(measured);
   }
 
+  /** Whether the metric has a value. */
+  public boolean has(Metric metric) {
+    return !Double.isNaN(value(metric));
+  }
+
   /** The value of a time metric, in milliseconds. */
   public double ms(Metric metric) {
     return value(metric) / Units.NS_PER_MS;

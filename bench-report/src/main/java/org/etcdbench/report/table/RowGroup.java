@@ -21,14 +21,16 @@ public record RowGroup(String label, List<Row> rows, List<Pair> pairs) {
   /** The groups of a comparison, with differences adjusted for multiple comparisons. */
   public static List<RowGroup> of(Comparison comparison) {
     Differences differences = Differences.of(comparison);
-    return comparison.groups().stream().map(group -> of(group, differences)).toList();
+    Differences costs = Differences.ofCosts(comparison);
+    return comparison.groups().stream().map(group -> of(group, differences, costs)).toList();
   }
 
-  private static RowGroup of(Comparison.Group group, Differences differences) {
+  private static RowGroup of(Comparison.Group group, Differences differences, Differences costs) {
     List<Row> rows = group.rows().stream().map(Row::of).toList();
     List<Pair> pairs = new ArrayList<>();
     for (int i = 1; i < rows.size(); i++) {
-      pairs.add(new Pair(rows.get(0), rows.get(i), differences.of(group.rows().get(i))));
+      Comparison.Row row = group.rows().get(i);
+      pairs.add(new Pair(rows.get(0), rows.get(i), differences.of(row), costs.of(row)));
     }
     return new RowGroup(group.label(), rows, pairs);
   }

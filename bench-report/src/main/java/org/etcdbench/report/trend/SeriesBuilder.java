@@ -29,12 +29,14 @@ final class SeriesBuilder {
   /**
    * One row as measured in one result.
    *
+   * @param summary empty for a capacity search
    * @param value returns a metric's value; empty if it is missing or based on too few requests
    */
   private record Measured(
       ResultSummary result,
       Scenario scenario,
       boolean valid,
+      Optional<ScenarioSummary> summary,
       Function<TrendMetric, OptionalDouble> value) {
     List<String> changesTo(Measured next) {
       boolean same =
@@ -85,13 +87,23 @@ final class SeriesBuilder {
           .computeIfAbsent(row.scenario(), first -> row(new RowKey(bed, keys(first, Set.of()), "")))
           .add(
               new Measured(
-                  result, row.scenario(), row.verdict().valid(), metric -> metric.of(row)));
+                  result,
+                  row.scenario(),
+                  row.verdict().valid(),
+                  Optional.of(row),
+                  metric -> metric.of(row)));
     }
   }
 
   private void add(TestBed bed, ResultSummary result, SearchedCapacity test) {
     row(new RowKey(bed, keys(test.scenario(), Set.of(ScenarioKey.RATE)), test.targets()))
-        .add(new Measured(result, test.scenario(), test.ended(), metric -> test.holdsPerSec()));
+        .add(
+            new Measured(
+                result,
+                test.scenario(),
+                test.ended(),
+                Optional.empty(),
+                metric -> test.holdsPerSec()));
   }
 
   private List<Measured> row(RowKey key) {
@@ -117,6 +129,7 @@ final class SeriesBuilder {
     return labelled.stream()
         .filter(row -> RowPattern.chooses(settings.rows(), row.label()))
         .flatMap(row -> metrics(row).map(metric -> series(row, metric)))
+        .filter(series -> !series.points().isEmpty() || !settings.optional(series.metric()))
         .toList();
   }
 
@@ -153,6 +166,9 @@ final class SeriesBuilder {
     List<Measured> row = labelled.row();
     TestBed bed = labelled.bed();
     Measured last = row.get(row.size() - 1);
+    TrendMetric scored =
+        metric.atEqualWork(
+            row.stream().filter(Measured::valid).flatMap(measured -> measured.summary().stream()));
     List<ResultSummary> results = new ArrayList<>();
     double[] values = new double[row.size()];
     List<TrendEvent> events = new ArrayList<>();
@@ -161,7 +177,7 @@ final class SeriesBuilder {
     Measured before = null;
     for (Measured measured : row) {
 
-      OptionalDouble value = measured.value().apply(metric);
+      OptionalDouble value = measured.value().apply(scored);
       if (!measured.valid()) {
         invalid++;
       } else if (value.isEmpty()) {

@@ -2,6 +2,7 @@ package org.etcdbench.report.trend;
 
 import java.util.List;
 import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.metric.Metric;
 
 /**
  * Selects the series to analyze and the thresholds for reporting a change.
@@ -40,6 +41,11 @@ public record TrendSettings(
   public static TrendSettings defaults() {
     return new TrendSettings(
         TrendMetric.defaults(), List.of(), DEFAULT_P_VALUE, DEFAULT_MIN_CHANGE_PCT);
+  }
+
+  /** Whether a metric may be left out where results lack it: a cost among the default metrics. */
+  public boolean optional(Metric metric) {
+    return metric.cost().isPresent() && metrics.equals(TrendMetric.defaults());
   }
 
   /** The number of points that are analyzed together. */

@@ -43,6 +43,17 @@ class GateTest {
   }
 
   @Test
+  void skipsAMemberCostThatTheResultsLack() {
+    GateRules rules =
+        new GateRules(List.of(Metrics.QPS, Metrics.BYTES_DISK), RULES.tolerances(), 0.001);
+    Gate gate = new Gate(result(7, 1.6, 4.8), result(7, 1.6, 4.8), rules, List.of());
+
+    assertThat(gate.invalid()).isEmpty();
+    assertThat(gate.judge().verdict()).isEqualTo(GateVerdict.PASS);
+    assertThat(gate.judge().errors().get(0).row().skipped()).containsExactly(Metrics.BYTES_DISK);
+  }
+
+  @Test
   void passesAnUnchangedResult() {
     GateReport report = gate(result(7, 1.6, 4.8), result(7, 1.6, 4.8)).judge();
 

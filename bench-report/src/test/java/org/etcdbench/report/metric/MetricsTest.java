@@ -60,6 +60,10 @@ class MetricsTest {
 
     for (Metric metric : Metrics.all()) {
       double value = metric.of(Measured.of(iteration));
+      if (Metrics.COSTS.contains(metric)) {
+        assertThat(value).as("members' costs exist only for whole runs").isNaN();
+        continue;
+      }
       assertThat(value).as(metric.name()).isPositive();
       assertThat(metric.of(Measured.of(run))).as(metric.name()).isEqualTo(value);
       assertThat(metric.of(Measured.of(row))).as(metric.name()).isEqualTo(value);

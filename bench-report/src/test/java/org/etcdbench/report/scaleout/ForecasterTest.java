@@ -70,11 +70,22 @@ class ForecasterTest {
 
   @Test
   void lowersTheThroughputOfABusyLeaderByItsWorkForEachFollower() {
-    // one CPU and 0.2 ms for each write give 5,000/s; four more followers add 4 x 0.025 ms
+    // one CPU and 0.2 ms for each write give 5,000/s; seven members add ln(7/3) x 0.1 ms
     Forecast.Size seven = predict(new WriteSamples().row(MANY, 20, 1, 1, 1), withCpus(1)).get(1);
 
-    assertThat(ms(seven)).isCloseTo(30, withinPercentage(3));
+    assertThat(ms(seven)).isCloseTo(28.5, withinPercentage(3));
     assertThat(seven.limit()).contains("leader CPU");
+  }
+
+  @Test
+  void predictsALargeSlowdownEvenIfTheModelMissesAFewMilliseconds() {
+    List<Forecast.Size> sizes =
+        predict(
+            new WriteSamples().row(ONE, 7, 3, 3, 3),
+            NewMembers.of(List.of(28.0), List.of(), OptionalDouble.empty()));
+
+    assertThat(sizes.get(0).latencyMs()).isEmpty();
+    assertThat(sizes.get(1).latencyMs().orElseThrow().value()).isCloseTo(32, withinPercentage(5));
   }
 
   @Test
@@ -121,15 +132,17 @@ class ForecasterTest {
   }
 
   @Test
-  void refusesAResultWithoutMetricsAndSizesThatAreNotLarger() {
+  void refusesAResultWithoutMetricsAndTheCurrentSize() {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () -> Forecaster.predict(ResultSamples.twoSizes(), List.of(5), NewMembers.EQUAL))
         .withMessageContaining("lacks the metrics");
     assertThatIllegalArgumentException()
         .isThrownBy(
-            () -> Forecaster.predict(ResultSamples.twoSizes(), List.of(3), NewMembers.EQUAL))
-        .withMessageStartingWith("only larger clusters can be predicted");
+            () ->
+                Forecaster.predict(
+                    new WriteSamples().row(ONE, 4, 3, 3, 3).build(), List.of(3), NewMembers.EQUAL))
+        .withMessageContaining("already has 3 members");
   }
 
   @Test

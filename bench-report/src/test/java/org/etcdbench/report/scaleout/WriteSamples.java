@@ -30,10 +30,17 @@ final class WriteSamples {
   private static final double FOLLOWER_CPU_MS = 0.1;
 
   private Optional<MachineUse> machine = Optional.empty();
+  private List<MetricReading.Bucket> followerBuckets = List.of();
 
   /** The members of later rows share two CPUs. */
   WriteSamples onOneMachine(double busyPct) {
     machine = Optional.of(new MachineUse(2, busyPct, 0, null));
+    return this;
+  }
+
+  /** The followers of later rows have this distribution of 100 syncs. */
+  WriteSamples followerSyncs(MetricReading.Bucket... buckets) {
+    followerBuckets = List.of(buckets);
     return this;
   }
 
@@ -103,7 +110,8 @@ final class WriteSamples {
                 new MetricReading.Counter(
                     perSec * SECONDS * (index == 0 ? LEADER_CPU_MS : FOLLOWER_CPU_MS) / 1e3),
             "etcd_disk_wal_fsync_duration_seconds",
-                new MetricReading.Histogram(100, 100 * syncMs / 1e3, List.of())));
+                new MetricReading.Histogram(
+                    100, 100 * syncMs / 1e3, index == 0 ? List.of() : followerBuckets)));
   }
 
   BenchResult build() {

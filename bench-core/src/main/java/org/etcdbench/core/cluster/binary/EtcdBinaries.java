@@ -19,6 +19,12 @@ public final class EtcdBinaries {
   /** The default etcd version, pinned so that results are comparable across days and machines. */
   public static final String DEFAULT_VERSION = "3.5.16";
 
+  /**
+   * The default for tests that compact, because compaction delays requests in 3.5.16 to 3.5.18
+   * (etcd#19406). It has the same flags as {@link #DEFAULT_VERSION}, and Debian packages it.
+   */
+  public static final String COMPACTING_VERSION = "3.5.30";
+
   private static final String OPTION = "--etcd";
 
   /** The environment variable that names a binary. */
@@ -117,6 +123,17 @@ public final class EtcdBinaries {
    */
   public EtcdBinary resolve(BinaryRequest request)
       throws EtcdNotFoundException, InterruptedException {
+    return resolve(request, DEFAULT_VERSION, VersionPrefix.MAINTAINED);
+  }
+
+  /** Like {@link #resolve}, with {@link #COMPACTING_VERSION} as the default. */
+  public EtcdBinary resolveForCompaction(BinaryRequest request)
+      throws EtcdNotFoundException, InterruptedException {
+    return resolve(request, COMPACTING_VERSION, VersionPrefix.COMPACTION_FIXED);
+  }
+
+  private EtcdBinary resolve(BinaryRequest request, String byDefault, VersionPrefix fallback)
+      throws EtcdNotFoundException, InterruptedException {
     VersionPrefix wanted = request.wanted();
     EtcdSource option = new ExplicitSource(OPTION, request.explicitPath(), probe);
     List<String> reasons = new ArrayList<>();
@@ -126,9 +143,12 @@ public final class EtcdBinaries {
     if (found.isEmpty() && newest) {
       found = latest.find(reasons);
     } else if (found.isEmpty()) {
-      found = wanted.isAny() ? defaultSearch().find(reasons) : search(wanted, reasons);
+      found =
+          wanted.isAny()
+              ? defaultSearch(byDefault, fallback).find(reasons)
+              : search(wanted, reasons);
     }
-    return found.orElseThrow(() -> notFound(wanted, reasons));
+    return found.orElseThrow(() -> notFound(wanted, byDefault, reasons));
   }
 
   /**
@@ -144,12 +164,14 @@ public final class EtcdBinaries {
     try {
       return variable.find(wanted);
     } catch (UnavailableException | EtcdNotFoundException e) {
-      return search(wanted, reasons).orElseThrow(() -> notFound(wanted, reasons));
+      return search(wanted, reasons).orElseThrow(() -> notFound(wanted, DEFAULT_VERSION, reasons));
     }
   }
 
-  private EtcdNotFoundException notFound(VersionPrefix wanted, List<String> reasons) {
-    return new EtcdNotFoundException(NotFoundMessage.text(wanted, reasons, cache.root()));
+  private EtcdNotFoundException notFound(
+      VersionPrefix wanted, String byDefault, List<String> reasons) {
+    return new EtcdNotFoundException(
+        NotFoundMessage.text(wanted, byDefault, reasons, cache.root()));
   }
 
   /** Why a binary does not accept these command-line arguments; empty if it does. */
@@ -164,7 +186,12 @@ public final class EtcdBinaries {
     return found.isPresent() ? found : remote.first(wanted, reasons);
   }
 
-  private DefaultSearch defaultSearch() {
-    return new DefaultSearch(here, remote, new FailedFetch(cache.root(), DEFAULT_VERSION, time));
+  private DefaultSearch defaultSearch(String version, VersionPrefix fallback) {
+    return new DefaultSearch(
+        new VersionPrefix(version),
+        fallback,
+        here,
+        remote,
+        new FailedFetch(cache.root(), version, time));
   }
 }

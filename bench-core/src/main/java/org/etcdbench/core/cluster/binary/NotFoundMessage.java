@@ -10,15 +10,16 @@ final class NotFoundMessage {
   /**
    * Returns the message.
    *
+   * @param byDefault the version to suggest if any version is accepted
    * @param reasons a line for each source that was asked
    * @param cacheRoot the directory of the cached versions
    */
-  static String text(VersionPrefix wanted, List<String> reasons, Path cacheRoot) {
+  static String text(VersionPrefix wanted, String byDefault, List<String> reasons, Path cacheRoot) {
     StringBuilder text = new StringBuilder("no etcd binary found");
     text.append(wanted.isAny() ? "" : " for version " + wanted.text()).append("; searched:");
     reasons.forEach(reason -> text.append("\n  ").append(reason));
     boolean known = wanted.isAny() || wanted.isFull();
-    String asked = wanted.isAny() ? EtcdBinaries.DEFAULT_VERSION : wanted.text();
+    String asked = wanted.isAny() ? byDefault : wanted.text();
     String version = known ? asked : "<x.y.z>";
     text.append("\nto fix this, do one of the following:");
     line(

@@ -22,6 +22,9 @@ final class ReleaseSource implements EtcdSource {
   /** The base URL of upstream releases, followed by {@code v<version>/<file>}. */
   static final URI UPSTREAM = URI.create("https://github.com/etcd-io/etcd/releases/download/");
 
+  /** Upstream's release script marks only 3.5 patches as latest, so that mark can be older. */
+  private static final EtcdVersion NEWEST_KNOWN = new EtcdVersion(3, 7, 1, "");
+
   private static final Pattern RELEASE_FILE = Pattern.compile("etcd-v(\\d+\\.\\d+\\.\\d+)-linux-");
   private static final Duration SUMS_LIMIT = Duration.ofMinutes(1);
   private static final Duration FILE_LIMIT = Duration.ofMinutes(15);
@@ -75,7 +78,7 @@ final class ReleaseSource implements EtcdSource {
         directory -> unpack(tar, here, version, directory));
   }
 
-  /** The version that upstream marks as its latest release. */
+  /** The version that upstream marks as its latest release, or a newer known release. */
   EtcdVersion latest() throws UnavailableException, InterruptedException {
     URI sums = base.resolve("../latest/download/SHA256SUMS");
     progress.accept("looking for the latest release at " + sums);
@@ -84,6 +87,7 @@ final class ReleaseSource implements EtcdSource {
         .results()
         .flatMap(name -> EtcdVersion.parse(name.group(1)).stream())
         .findFirst()
+        .map(marked -> marked.compareTo(NEWEST_KNOWN) > 0 ? marked : NEWEST_KNOWN)
         .orElseThrow(() -> new UnavailableException(sums + " does not list a release"));
   }
 

@@ -13,10 +13,14 @@ public record VersionPrefix(String text) {
   /** Matches versions that still receive fixes, the preferred fallback for the default. */
   static final VersionPrefix MAINTAINED = new VersionPrefix("3.5 or newer");
 
+  /** Matches the maintained versions from the one that fixed the compaction bug (etcd#19406). */
+  static final VersionPrefix COMPACTION_FIXED = new VersionPrefix("3.5.19 or newer");
+
   /** Matches any final release; the search then picks the newest. */
   static final VersionPrefix LATEST = new VersionPrefix("latest");
 
   private static final EtcdVersion OLDEST_MAINTAINED = new EtcdVersion(3, 5, 0, "");
+  private static final EtcdVersion OLDEST_FIXED = new EtcdVersion(3, 5, 19, "");
 
   private static final Pattern PARTIAL =
       Pattern.compile("(0|[1-9]\\d{0,5})(\\.(0|[1-9]\\d{0,5}))?");
@@ -56,6 +60,9 @@ public record VersionPrefix(String text) {
     }
     if (equals(MAINTAINED)) {
       return version.compareTo(OLDEST_MAINTAINED) >= 0;
+    }
+    if (equals(COMPACTION_FIXED)) {
+      return version.compareTo(OLDEST_FIXED) >= 0;
     }
     if (isAny() || isFull()) {
       return isAny() || version.toString().equals(text);

@@ -5,6 +5,7 @@ import java.util.List;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.time.Time;
 
 /** Limits each managed member to its CPU share. Thread-safe. */
@@ -53,6 +54,9 @@ public interface CpuLimits extends AutoCloseable {
 
   /** Selects a limiting mechanism for a whole plan's demand. */
   static CpuLimits prepare(CpuDemand demand, Time time) throws InterruptedException {
+    if (demand.pairing() == Pairing.SIDE_BY_SIDE) {
+      return CommonCpu.open(CpuList.HERE);
+    }
     return demand.asked() == CpuShare.Rule.SHARED
         ? NONE
         : new CpuLimiterSelector(CpuQuotas.here(), time).best(ShareOfMachine.here(), demand);

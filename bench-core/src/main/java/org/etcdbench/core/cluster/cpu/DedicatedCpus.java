@@ -72,7 +72,7 @@ final class DedicatedCpus implements CpuLimits {
     }
   }
 
-  private static List<Integer> allowed(CpuList cpus, long process) {
+  static List<Integer> allowed(CpuList cpus, long process) {
     try {
       return cpus.allowed(Long.toString(process));
     } catch (IOException e) {

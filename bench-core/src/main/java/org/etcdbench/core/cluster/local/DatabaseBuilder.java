@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.DatabaseImages;
@@ -42,7 +43,14 @@ public record DatabaseBuilder(EtcdBinary etcd, Path failedLogs, Time time) {
     }
     LocalSettings settings =
         new LocalSettings(
-            etcd.path(), etcd.origin(), args, scratch, failedLogs, null, MemberMachine.SHARED);
+            etcd.path(),
+            etcd.origin(),
+            args,
+            scratch,
+            failedLogs,
+            null,
+            MemberMachine.SHARED,
+            Map.of());
     try (LocalClusters clusters = LocalClusters.prepare(settings, time);
         LocalCluster cluster = clusters.startAlone("database")) {
       filler.fill(cluster.control());

@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.local;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param failedLogs where to save the logs of members that fail to start
  * @param security null for no TLS or authentication
  * @param machine each member's share of this machine
+ * @param env extra environment variables of every member
  */
 public record LocalSettings(
     Path etcd,
@@ -28,7 +30,8 @@ public record LocalSettings(
     Path workRoot,
     Path failedLogs,
     @Nullable LocalSecurity security,
-    MemberMachine machine) {
+    MemberMachine machine,
+    Map<String, String> env) {
   static final String QUOTA_OPTION = "--quota-backend-bytes=";
 
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,17}");
@@ -42,6 +45,19 @@ public record LocalSettings(
     Objects.requireNonNull(failedLogs, "failedLogs is null");
     Objects.requireNonNull(machine, "machine is null");
     args = List.copyOf(args);
+    env = Map.copyOf(env);
+  }
+
+  /** Creates settings without extra environment variables. */
+  public LocalSettings(
+      Path etcd,
+      String origin,
+      List<String> args,
+      Path workRoot,
+      Path failedLogs,
+      @Nullable LocalSecurity security,
+      MemberMachine machine) {
+    this(etcd, origin, args, workRoot, failedLogs, security, machine, Map.of());
   }
 
   /** Creates settings without resource limits or simulated delays. */
@@ -70,7 +86,7 @@ public record LocalSettings(
   LocalSettings securedIn(Path directory) {
     LocalSecurity moved =
         security == null ? null : new LocalSecurity(security.tls(), security.auth(), directory);
-    return new LocalSettings(etcd, origin, args, workRoot, failedLogs, moved, machine);
+    return new LocalSettings(etcd, origin, args, workRoot, failedLogs, moved, machine, env);
   }
 
   /** Returns the members' quota; empty if its argument has an unsupported format. */

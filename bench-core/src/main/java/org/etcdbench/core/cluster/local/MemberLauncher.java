@@ -80,7 +80,13 @@ record MemberLauncher(ClusterStarter common, Path directory, List<String> bootst
             new MemberArguments.Urls(url(place.peerPort()), peerUrl(place)),
             peerUrls,
             directory.toString());
-    List<String> command = new ArrayList<>(List.of(etcd.toString()));
+    List<String> command = new ArrayList<>();
+    if (!common.settings().env().isEmpty()) {
+      // Set last, so that the variables do not affect the wrappers and override their GOMAXPROCS.
+      command.add("env");
+      common.settings().env().forEach((name, value) -> command.add(name + "=" + value));
+    }
+    command.add(etcd.toString());
     command.addAll(joins ? arguments.joining() : arguments.list());
     command.addAll(common.access().memberArgs());
     command.addAll(common.settings().args());

@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster.local;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import org.etcdbench.core.cluster.ClusterException;
 public record Restore(Path database, long bytes, boolean grows) {
   /** Assumes a slow disk and a busy CPU. A member reads its whole database to rebuild its index. */
   private static final long SLOWEST_BYTES_PER_SEC = 5_000_000;
+
+  private static final int BUFFER_BYTES = 1 << 20;
 
   /** Reads the size of the file. */
   public static Restore of(Path database, boolean grows) throws ClusterException {
@@ -54,12 +57,13 @@ public record Restore(Path database, long bytes, boolean grows) {
         FileChannel to =
             FileChannel.open(
                 snap.resolve("db"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      for (long done = 0; done < bytes; ) {
-        long sent = from.transferTo(done, bytes - done, to);
-        if (sent == 0) {
+      // transferTo may clone the file on XFS and btrfs, where each first write to a page costs more
+      ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+      while (to.position() < bytes) {
+        if (from.read(buffer.clear(), to.position()) < 0) {
           throw new IOException(database + " is shorter than " + bytes + " bytes");
         }
-        done += sent;
+        to.write(buffer.flip());
       }
     }
   }

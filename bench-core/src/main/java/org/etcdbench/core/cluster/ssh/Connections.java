@@ -10,6 +10,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.local.WorkDirectory;
@@ -29,12 +31,20 @@ final class Connections implements AutoCloseable {
 
   private static final int RUN_ID_BYTES = 6;
 
+  /** From ten pending logins on, sshd drops new ones at random (MaxStartups), as on a jump host. */
+  private static final int MAX_PENDING_LOGINS = 8;
+
+  private static final int LOGIN_ATTEMPTS = 3;
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
   private final SshClient client;
   private final Time time;
   private final WorkDirectory work;
   private final Path sockets;
   private final String id;
   private final List<SshConnection> open = new CopyOnWriteArrayList<>();
+  private final Semaphore logins = new Semaphore(MAX_PENDING_LOGINS, true);
+  private final AtomicInteger runs = new AtomicInteger();
   private final Thread renewer = new Thread(this::renew, "ssh-leases");
 
   private Connections(SshClient client, Time time, WorkDirectory work, Path sockets) {
@@ -82,13 +92,30 @@ final class Connections implements AutoCloseable {
     return work.path();
   }
 
-  /** Starts to connect, with a new directory on the host. Hosts may share a file system. */
-  synchronized SshConnection connect(SshHost host) throws HostException {
-    return connect(host, "run-" + id + "-" + (open.size() + 1));
+  /** Logs in, with a new directory on the host. Hosts may share a file system. */
+  SshConnection logIn(SshHost host) throws HostException, InterruptedException {
+    return logIn(host, "run-" + id + "-" + runs.incrementAndGet());
   }
 
-  /** Starts to connect, with the directory of this name. */
-  synchronized SshConnection connect(SshHost host, String run) throws HostException {
+  /** Logs in, with the directory of this name. A dropped connection is retried alone. */
+  SshConnection logIn(SshHost host, String run) throws HostException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      int permits = attempt == 1 ? 1 : MAX_PENDING_LOGINS;
+      logins.acquire(permits);
+      try {
+        SshConnection connection = connect(host, run);
+        if (attempt == LOGIN_ATTEMPTS || !connection.dropped()) {
+          connection.await();
+          return connection;
+        }
+      } finally {
+        logins.release(permits);
+      }
+      time.sleep(RETRY_DELAY);
+    }
+  }
+
+  private synchronized SshConnection connect(SshHost host, String run) throws HostException {
     SshConnection connection =
         new SshConnection(client, host, run, sockets.resolve("s" + (open.size() + 1)));
     open.add(connection);

@@ -36,7 +36,7 @@ final class HostDatabases {
     Parallel.each(
         lacking,
         host -> {
-          host.ssh().upload("copy the database", restore.database(), host.path(name));
+          host.ssh().uploadUncompressed("copy the database", restore.database(), host.path(name));
           sent.add(List.of(host.name(), name));
         });
     Parallel.each(

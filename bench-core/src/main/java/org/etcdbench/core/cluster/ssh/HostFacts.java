@@ -75,6 +75,11 @@ final class HostFacts {
     return BYTES_PER_KIB * number("available").orElse(number("memory").orElse(0));
   }
 
+  /** The size of a memory page; empty if unknown. */
+  OptionalLong pageBytes() {
+    return number("page").stream().map(kib -> kib * BYTES_PER_KIB).findFirst();
+  }
+
   /** The host's clock. */
   Optional<Instant> now() {
     return number("now").stream().mapToObj(Instant::ofEpochSecond).findFirst();

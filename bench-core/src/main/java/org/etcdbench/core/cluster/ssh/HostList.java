@@ -107,7 +107,7 @@ public record HostList(List<SshHost> hosts, List<String> warnings) {
           throw line.error("unknown setting " + HostLine.shown(key) + "; use address, dir or zone");
         }
       }
-      Inventory.expand(line).forEach(name -> entries.add(new HostEntry(line, name, settings)));
+      HostRange.expand(line).forEach(name -> entries.add(new HostEntry(line, name, settings)));
       requireFew(source, entries.size(), "");
     }
     return new HostList(hosts(source, entries), List.of());

@@ -29,7 +29,18 @@ record HostSample(
   private static final int HEX = 16;
   private static final int SECTOR_BYTES = 512;
 
-  record Disk(long writtenBytes, long busyMs) {}
+  /**
+   * The counters of a block device.
+   *
+   * @param tickMs from Linux 5.0, counts every whole clock tick in which a request starts or ends
+   * @param requestMs the sum of the requests' durations, which counts concurrent ones repeatedly
+   */
+  record Disk(long writtenBytes, long tickMs, long requestMs) {
+    /** Both counters overstate the busy time, so the smaller increase is the closer one. */
+    long busyMsSince(Disk before) {
+      return Math.min(tickMs - before.tickMs, requestMs - before.requestMs);
+    }
+  }
 
   record Traffic(long receivedBytes, long sentBytes) {}
 
@@ -58,7 +69,10 @@ record HostSample(
           case "disk" ->
               disk =
                   Optional.of(
-                      new Disk(SECTOR_BYTES * Long.parseLong(words[1]), Long.parseLong(words[2])));
+                      new Disk(
+                          SECTOR_BYTES * Long.parseLong(words[1]),
+                          Long.parseLong(words[2]),
+                          Long.parseLong(words[3])));
           case "net" ->
               interfaces.put(
                   words[1], new Traffic(Long.parseLong(words[2]), Long.parseLong(words[3])));

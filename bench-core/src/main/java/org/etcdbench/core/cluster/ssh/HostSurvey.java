@@ -30,13 +30,10 @@ record HostSurvey(SshSettings settings, HostNeeds needs, Time time, HostProblems
 
   /** Returns the hosts without a problem, in order. */
   List<Host> run(Connections connections) throws ClusterException, InterruptedException {
-    List<SshConnection> all = new ArrayList<>();
-    for (SshHost host : settings.hosts()) {
-      all.add(connections.connect(host));
-    }
     List<Host> usable = new ArrayList<>();
     Map<InetAddress, Integer> earlier = new HashMap<>();
-    for (Login login : Parallel.collect(all, this::logIn, problems::add)) {
+    for (Login login :
+        Parallel.collect(settings.hosts(), host -> read(connections.logIn(host)), problems::add)) {
       List<String> found = new ArrayList<>();
       Optional<InetAddress> address = address(login, found);
       checkDisk(login.facts(), found);
@@ -63,8 +60,7 @@ record HostSurvey(SshSettings settings, HostNeeds needs, Time time, HostProblems
     return usable;
   }
 
-  private Login logIn(SshConnection ssh) throws HostException, InterruptedException {
-    ssh.await();
+  private Login read(SshConnection ssh) throws HostException, InterruptedException {
     Instant askedAt = time.now();
     return new Login(
         ssh, new HostFacts(ssh.run("read the host's properties", List.of("facts"))), askedAt);

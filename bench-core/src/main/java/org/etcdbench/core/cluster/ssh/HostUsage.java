@@ -71,16 +71,13 @@ record HostUsage(
             before ->
                 last.disk()
                     // the kernel's 32-bit counter of milliseconds can wrap
-                    .filter(after -> after.busyMs() >= before.busyMs())
+                    .filter(after -> after.busyMsSince(before) >= 0)
                     .map(
                         after ->
                             new HostUse.Disk(
                                 Math.min(
                                     PERCENT,
-                                    PERCENT
-                                        * (after.busyMs() - before.busyMs())
-                                        / MS_PER_S
-                                        / seconds),
+                                    PERCENT * after.busyMsSince(before) / MS_PER_S / seconds),
                                 (after.writtenBytes() - before.writtenBytes()) / seconds)));
   }
 

@@ -1,5 +1,9 @@
 package org.etcdbench.core.cluster.ssh;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
+import com.google.common.primitives.Ints;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,21 +19,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
- * An Ansible inventory in INI format: groups, {@code :children}, {@code :vars} and numeric ranges.
- * As in Ansible, a host's variables override those of its groups, and a group's override those of
- * its parents.
+ * An Ansible inventory in INI format: groups, {@code :children}, {@code :vars} and ranges. As in
+ * Ansible, a host's variables override those of its groups. Among groups, the deepest wins, then
+ * the one with the highest {@code ansible_group_priority}, then the last by name.
  */
 final class Inventory {
   private static final String ALL = "all";
+  private static final String PRIORITY = "ansible_group_priority";
   private static final int MAX_HOSTS = 10_000;
   private static final int MAX_GROUPS = 1_000;
   private static final Pattern SECTION =
       Pattern.compile("\\s*\\[([\\w.-]+)(?::(vars|children))?\\]\\s*(?:[#;].*)?");
   private static final Pattern QUOTED = Pattern.compile("([\"'])(.*?)\\1\\s*(?:#.*)?");
-  private static final Pattern RANGE = Pattern.compile("\\[(\\d{1,6}):(\\d{1,6})\\]");
 
   private record Group(Set<String> hosts, Set<String> children, Map<String, String> variables) {}
 
@@ -92,7 +95,7 @@ final class Inventory {
   }
 
   private void set(String key, String value, Map<String, String> variables) {
-    if (HostEntry.isRead(key)) {
+    if (HostEntry.isRead(key) || key.equals(PRIORITY)) {
       variables.put(key, value);
     } else if (key.matches("ansible_(ssh_(common_|extra_)?args|ssh_pass|password)")) {
       ignored.add(key);
@@ -112,35 +115,12 @@ final class Inventory {
   }
 
   private List<String> expanded(HostLine line) {
-    List<String> names = expand(line);
+    List<String> names = HostRange.expand(line);
     listed += names.size();
     if (listed > MAX_HOSTS) {
       throw line.error("an inventory can list at most " + MAX_HOSTS + " hosts");
     }
     return names;
-  }
-
-  /** The hosts of a pattern such as {@code etcd[01:07]}; leading zeros are kept. */
-  static List<String> expand(HostLine line) {
-    String pattern = line.first();
-    Matcher range = RANGE.matcher(pattern);
-    if (!range.find()) {
-      return List.of(pattern);
-    }
-    int first = Integer.parseInt(range.group(1));
-    int last = Integer.parseInt(range.group(2));
-    if (last < first || last - first >= MAX_HOSTS) {
-      throw line.error(
-          "a range must ascend and have at most " + MAX_HOSTS + " hosts, got: " + range.group());
-    }
-    String form = "%0" + range.group(1).length() + "d";
-    return IntStream.rangeClosed(first, last)
-        .mapToObj(
-            n ->
-                pattern.substring(0, range.start())
-                    + String.format(Locale.ROOT, form, n)
-                    + pattern.substring(range.end()))
-        .toList();
   }
 
   /** Variables that would change how Ansible connects, and have no effect here. */
@@ -175,6 +155,31 @@ final class Inventory {
     return seen;
   }
 
+  private int priority(String group) {
+    return Objects.requireNonNullElse(
+        Ints.tryParse(group(group).variables().getOrDefault(PRIORITY, "")), 1);
+  }
+
+  /** The length of each group's longest path from {@code all}. A cycle ends the search. */
+  private Map<String, Integer> depths() {
+    Multiset<String> parents = HashMultiset.create();
+    groups.values().forEach(group -> parents.addAll(group.children()));
+    Deque<String> waiting =
+        new ArrayDeque<>(Sets.difference(groups.keySet(), parents.elementSet()));
+    Map<String, Integer> depths = new HashMap<>(Map.of(ALL, 0));
+    while (!waiting.isEmpty()) {
+      String name = waiting.remove();
+      int depth = depths.computeIfAbsent(name, root -> 1);
+      for (String child : group(name).children()) {
+        depths.merge(child, depth + 1, Math::max);
+        if (parents.remove(child, 1) == 1 && groups.containsKey(child)) {
+          waiting.add(child);
+        }
+      }
+    }
+    return depths;
+  }
+
   /** These hosts, with the variables of their groups. */
   List<HostEntry> entries(Set<String> names) {
     Map<String, Set<String>> families = new HashMap<>();
@@ -184,9 +189,11 @@ final class Inventory {
             families.put(name, family(name));
           }
         });
-    // a parent's family is larger than that of its child, so its variables are set first
+    Map<String, Integer> depths = depths();
     List<String> order = new ArrayList<>(new TreeSet<>(families.keySet()));
-    order.sort(Comparator.comparing(name -> -families.getOrDefault(name, Set.of()).size()));
+    order.sort(
+        Comparator.<String>comparingInt(name -> depths.getOrDefault(name, 1))
+            .thenComparingInt(this::priority));
     List<HostEntry> entries = new ArrayList<>();
     for (String name : names) {
       Map<String, String> variables = new HashMap<>(group(ALL).variables());
@@ -196,6 +203,7 @@ final class Inventory {
                   families.getOrDefault(group, Set.of()).stream()
                       .anyMatch(one -> group(one).hosts().contains(name)))
           .forEach(group -> variables.putAll(group(group).variables()));
+      variables.remove(PRIORITY);
       HostEntry own = Objects.requireNonNull(hosts.get(name));
       boolean inherits = !own.settings().keySet().containsAll(variables.keySet());
       String place = own.line().place() + (inherits ? " or the :vars of its groups" : "");

@@ -96,6 +96,7 @@ record Preflight(
             "preflight",
             scratch.resolve(host.ssh().runName()),
             List.of("--heartbeat-interval=10", "--election-timeout=100"),
+            Map.of(),
             false,
             List.of());
     RemoteLauncher.Place place = new RemoteLauncher.Place(0, host);

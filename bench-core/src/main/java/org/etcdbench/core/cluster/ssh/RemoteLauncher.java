@@ -17,6 +17,7 @@ import org.etcdbench.core.driver.Endpoint;
  * @param directory the cluster's directory, relative to each connection's directory
  * @param logs the local directory for the members' logs
  * @param args extra arguments for every member
+ * @param env extra environment variables of every member
  * @param outlives whether members log to a file on their host, to outlive this process
  * @param bootstrapArgs extra arguments for the initial start only
  */
@@ -25,6 +26,7 @@ record RemoteLauncher(
     String directory,
     Path logs,
     List<String> args,
+    Map<String, String> env,
     boolean outlives,
     List<String> bootstrapArgs) {
   /**
@@ -86,6 +88,8 @@ record RemoteLauncher(
                 deployment.copiesOf(etcd).checksumOn(host),
                 data,
                 outlives ? "file" : "stream"));
+    env.forEach((name, value) -> call.add(name + "=" + value));
+    call.add("--");
     call.addAll(joins ? arguments.joining() : arguments.list());
     call.addAll(deployment.securityArgs(host));
     if (host.ports().http() != null) {

@@ -27,7 +27,6 @@ final class SshClient {
           "ConnectTimeout=10",
           "ServerAliveInterval=5",
           "ServerAliveCountMax=3",
-          "Compression=yes",
           "LogLevel=ERROR",
           "ControlPersist=no",
           "RequestTTY=no",
@@ -82,10 +81,28 @@ final class SshClient {
    * @param master whether this process opens that connection
    */
   ProcessBuilder command(SshHost host, Path socket, boolean master, String remoteCommand) {
+    // logs and counters share the host's link with the load
+    return command(
+        host,
+        List.of(
+            "-o",
+            "Compression=yes",
+            "-o",
+            "ControlMaster=" + (master ? "yes" : "no"),
+            "-S",
+            socket.toString().replace("%", "%%")),
+        remoteCommand);
+  }
+
+  /** A process that runs a command over its own connection, without compression. */
+  ProcessBuilder uncompressed(SshHost host, String remoteCommand) {
+    return command(host, List.of("-o", "Compression=no", "-S", "none"), remoteCommand);
+  }
+
+  private ProcessBuilder command(SshHost host, List<String> connection, String remoteCommand) {
     List<String> words = new ArrayList<>(program);
     OPTIONS.forEach(option -> words.addAll(List.of("-o", option)));
-    words.addAll(List.of("-o", "ControlMaster=" + (master ? "yes" : "no")));
-    words.addAll(List.of("-S", socket.toString().replace("%", "%%")));
+    words.addAll(connection);
     words.addAll(options(host));
     words.addAll(List.of("--", host.host(), remoteCommand));
     ProcessBuilder builder = new ProcessBuilder(words);

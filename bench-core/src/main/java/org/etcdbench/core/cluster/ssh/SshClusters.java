@@ -16,6 +16,7 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.cluster.binary.LinuxBinaries;
 import org.etcdbench.core.cluster.local.Restore;
+import org.etcdbench.core.internal.FileSystemTypes;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.HostInfo;
@@ -56,6 +57,10 @@ public final class SshClusters implements ClusterProvider {
           .sharing()
           .ifPresent(text -> warnings.accept("The results will not measure capacity: " + text));
       setup.differences().forEach(text -> warnings.accept("The hosts differ in " + text));
+      setup.hosts().stream()
+          .flatMap(host -> FileSystemTypes.networkWarning(host.fileSystem()).stream())
+          .distinct()
+          .forEach(warnings);
     }
 
     Deployment deployment(SshMembers members, List<Host> hosts, String directory)
@@ -206,6 +211,25 @@ public final class SshClusters implements ClusterProvider {
   }
 
   @Override
+  public boolean canRestore(Path database) throws ClusterException {
+    PageLayout layout = PageLayout.of(database);
+    for (Host host : pool.hosts()) {
+      Optional<String> difference = layout.differenceOn(host.facts());
+      if (difference.isPresent()) {
+        context
+            .progress()
+            .accept(
+                "Writing the initial data through the API, because "
+                    + host.name()
+                    + " uses "
+                    + difference.get());
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
   public Cluster restore(ClusterRequest request, Path database)
       throws ClusterException, InterruptedException {
     return start(
@@ -234,6 +258,7 @@ public final class SshClusters implements ClusterProvider {
             directory,
             pool.connections().scratch().resolve(directory),
             deployment.members().args(),
+            deployment.members().env(),
             outlives,
             restore.map(Restore::bootstrapArgs).orElse(List.of()));
     if (restore.isPresent()) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,10 @@ final class SshConnection {
 
   private static final String RECEIVE_FILE = "sh -c 'IFS= read -r file && cat >\"$file\"'";
 
+  /** ssh has one exit code for all its failures. A refused login begins with another message. */
+  private static final Pattern DROPPED =
+      Pattern.compile("(kex|ssh)_exchange_identification|Connection (closed|reset) by");
+
   private final SshClient client;
   private final SshHost host;
   private final String run;
@@ -48,6 +53,7 @@ final class SshConnection {
   private final AtomicInteger commands = new AtomicInteger();
   private final Set<SshSession> sessions = ConcurrentHashMap.newKeySet();
   private final SshSession lease;
+  private volatile boolean awaited;
   private volatile boolean leased;
 
   /**
@@ -89,10 +95,22 @@ final class SshConnection {
             .toList());
   }
 
+  /** Waits for the login, and returns whether the server closed the connection before it began. */
+  boolean dropped() throws InterruptedException {
+    return !loggedIn() && lease.await(EXIT) && DROPPED.matcher(lease.errorText()).lookingAt();
+  }
+
+  private boolean loggedIn() throws InterruptedException {
+    if (!awaited) {
+      awaited = true;
+      leased = lease.line(TIMEOUT).isPresent();
+    }
+    return leased;
+  }
+
   /** Waits for the login. */
   void await() throws HostException, InterruptedException {
-    if (lease.line(TIMEOUT).isPresent()) {
-      leased = true;
+    if (loggedIn()) {
       return;
     }
     boolean ended = lease.await(EXIT);
@@ -158,13 +176,17 @@ final class SshConnection {
   }
 
   private SshSession open(String command, Path errors) throws HostException {
+    return open(client.command(host, socket, false, command), errors);
+  }
+
+  private SshSession open(ProcessBuilder ssh, Path errors) throws HostException {
     // otherwise ssh would open a second connection, without a lease
     Optional<String> lost = lost();
     if (lost.isPresent()) {
       throw new HostException(host, lost.get());
     }
     try {
-      SshSession session = SshSession.start(client.command(host, socket, false, command), errors);
+      SshSession session = SshSession.start(ssh, errors);
       sessions.removeIf(earlier -> earlier.exitCode().isPresent());
       sessions.add(session);
       return session;
@@ -192,7 +214,26 @@ final class SshConnection {
   /** Copies a file to an absolute path on the host. */
   void upload(String purpose, Path file, String target) throws HostException, InterruptedException {
     Path errors = errorFile();
-    SshSession session = open(RECEIVE_FILE, errors);
+    upload(purpose, file, target, open(RECEIVE_FILE, errors), errors);
+  }
+
+  /**
+   * Copies incompressible data. Compression is a property of the connection, so this needs a second
+   * login. If that fails, it uses the first connection.
+   */
+  void uploadUncompressed(String purpose, Path file, String target)
+      throws HostException, InterruptedException {
+    Path errors = errorFile();
+    try {
+      upload(purpose, file, target, open(client.uncompressed(host, RECEIVE_FILE), errors), errors);
+    } catch (HostException e) {
+      log.debug("cannot copy {} over a second connection", file, e);
+      upload(purpose, file, target);
+    }
+  }
+
+  private void upload(String purpose, Path file, String target, SshSession session, Path errors)
+      throws HostException, InterruptedException {
     session.send(target + "\n");
     session.send(file);
     finish(

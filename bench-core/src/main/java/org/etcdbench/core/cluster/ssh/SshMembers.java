@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.ssh;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param args further arguments for every member
  * @param security null for members without TLS and authentication
  * @param failedLogs where to save the logs of members that do not start
+ * @param env extra environment variables of every member
  */
 public record SshMembers(
     EtcdBinary etcd,
@@ -22,9 +24,22 @@ public record SshMembers(
     List<EtcdBinary> upgrades,
     List<String> args,
     @Nullable LocalSecurity security,
-    Path failedLogs) {
+    Path failedLogs,
+    Map<String, String> env) {
   public SshMembers {
     upgrades = List.copyOf(upgrades);
     args = List.copyOf(args);
+    env = Map.copyOf(env);
+  }
+
+  /** Creates a configuration without extra environment variables. */
+  public SshMembers(
+      EtcdBinary etcd,
+      boolean chosenByPath,
+      List<EtcdBinary> upgrades,
+      List<String> args,
+      @Nullable LocalSecurity security,
+      Path failedLogs) {
+    this(etcd, chosenByPath, upgrades, args, security, failedLogs, Map.of());
   }
 }

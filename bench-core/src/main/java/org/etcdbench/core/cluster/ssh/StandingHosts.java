@@ -63,7 +63,13 @@ public final class StandingHosts implements StandingClusters.Elsewhere, AutoClos
     int size = settings.hosts().size();
     SshMembers members =
         new SshMembers(
-            etcd, chosenByPath, List.of(), local.args(), local.security(), local.failedLogs());
+            etcd,
+            chosenByPath,
+            List.of(),
+            local.args(),
+            local.security(),
+            local.failedLogs(),
+            local.env());
     SshClusters connected = SshClusters.connect(settings, members, HostNeeds.NONE, size, context);
     clusters = connected;
     boolean outlives = life == StandingClusters.Life.OUTLIVES_US;
@@ -127,11 +133,10 @@ public final class StandingHosts implements StandingClusters.Elsewhere, AutoClos
             stored.config() == null ? null : Path.of(stored.config()), environment, time)) {
       Parallel.each(
           stored.runs(),
-          run -> {
-            SshConnection ssh = connections.connect(run.host(), run.name());
-            ssh.await();
-            ssh.run("remove the member", List.of("discard_run"));
-          });
+          run ->
+              connections
+                  .logIn(run.host(), run.name())
+                  .run("remove the member", List.of("discard_run")));
     } catch (ClusterException e) {
       throw new ClusterException(
           e.getMessage()

@@ -69,9 +69,7 @@ public record WorkerAccess(List<URI> urls, Access access) {
       SshSettings settings, String runName, int worker, Map<String, String> environment, Time time)
       throws ClusterException, InterruptedException {
     try (Connections connections = Connections.create(settings.config(), environment, time)) {
-      SshConnection ssh =
-          connections.connect(settings.hosts().get(worker % settings.hosts().size()));
-      ssh.await();
+      SshConnection ssh = connections.logIn(settings.hosts().get(worker % settings.hosts().size()));
       List<URI> urls = read(ssh, runName, URLS).stream().map(URI::create).toList();
       // the scratch directory is readable only by its owner
       Path secrets = connections.scratch();

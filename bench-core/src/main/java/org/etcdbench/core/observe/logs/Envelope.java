@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,20 @@ record Envelope(
   private static final Pattern POD =
       Pattern.compile("\\[pod/([^/\\]\\s]{1,253})/[^\\]\\s]{1,253}\\] ");
   private static final Pattern COMPOSE = Pattern.compile("([\\w.-]{2,100}) {1,100}\\| ");
+
+  /** talosctl starts each line with the node. */
+  private static final Pattern NODE =
+      Pattern.compile("([\\w.:-]{1,253}): (?=\\{\"|\\d{4}-\\d\\d-\\d\\d |panic: )");
+
+  /** logcli prints the labels that differ between streams. */
+  private static final Pattern LABELS =
+      Pattern.compile("\\{(?:\\w{1,80}=\"[^\"]{0,500}\"(?:, )?){0,50}\\}\\s+");
+
+  /** The labels that can name a member, in order of preference. */
+  private static final List<String> MEMBER_LABELS =
+      List.of("pod", "pod_name", "instance", "node_name", "hostname", "host", "node");
+
+  private static final Pattern K0S = Pattern.compile("time=\"[^\"]{1,40}\" level=\\w{1,9} msg=\"");
   private static final Pattern CRI = Pattern.compile("(stdout|stderr) ([PF])(?: |$)");
 
   /** Any time format, then the host, and the program with its process ID. */
@@ -51,11 +66,52 @@ record Envelope(
    * @param latest a day on or after that of the line, for times without a year
    */
   static Envelope of(String line, LocalDate latest) {
+    Envelope outer = outer(line, latest);
+    String payload = outer.payload();
+    if (payload.startsWith("{\"")) {
+      return outer;
+    }
+    Matcher labels = LABELS.matcher(payload);
+    if (labels.lookingAt()) {
+      String member = member(name -> label(labels.group(), name));
+      return new Envelope(payload.substring(labels.end()), member, "", outer.stamp(), "", false);
+    }
+    Matcher k0s = K0S.matcher(payload);
+    int end = k0s.lookingAt() ? payload.lastIndexOf("\" component=etcd") : -1;
+    if (end > 0 && end >= k0s.end()) {
+      String inner = JsonFields.unescaped(payload.substring(k0s.end(), end));
+      return new Envelope(inner, outer.member(), "etcd", outer.stamp(), "", false);
+    }
+    return outer;
+  }
+
+  private static String label(String labels, String name) {
+    int at = Math.max(labels.indexOf("{" + name + "=\""), labels.indexOf(" " + name + "=\""));
+    int from = at + name.length() + "{=\"".length();
+    return at < 0 ? "" : labels.substring(from, Math.max(from, labels.indexOf('"', from)));
+  }
+
+  private static String member(UnaryOperator<String> labels) {
+    return MEMBER_LABELS.stream()
+        .map(labels)
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** The member that the labels of Loki or Fluent Bit name. */
+  private static String member(Map<String, String> json) {
+    String labels = json.getOrDefault("labels", json.getOrDefault("kubernetes", ""));
+    Map<String, String> fields = labels.isEmpty() ? Map.of() : JsonFields.at(labels, 0).fields();
+    return fields.isEmpty() ? "" : member(name -> fields.getOrDefault(name, ""));
+  }
+
+  private static Envelope outer(String line, LocalDate latest) {
     if (line.startsWith("{")) {
       return new Envelope(line, "", "", null, "", false);
     }
     Matcher named = (line.startsWith("[") ? POD : COMPOSE).matcher(line);
-    boolean hasName = named.lookingAt();
+    boolean hasName = named.lookingAt() || named.usePattern(NODE).lookingAt();
     String member = hasName ? named.group(1) : "";
     int at = hasName ? named.end() : 0;
     // etcd's own timestamps have a space instead of the T, or are followed by a tab.
@@ -80,18 +136,18 @@ record Envelope(
     return new Envelope(line.substring(after), member, "", stamp, "", false);
   }
 
-  /** The line inside Docker's json-file format or {@code journalctl -o json}; empty for others. */
+  /** The line inside the JSON of Docker, Loki, Fluent Bit or journalctl; empty for others. */
   static Optional<Envelope> inside(Map<String, String> json) {
-    String log = json.get("log");
+    String log = json.getOrDefault("log", json.get("line"));
     if (log != null) {
       return Optional.of(
           new Envelope(
               log.endsWith("\n") ? log.stripTrailing() : log,
-              "",
+              member(json),
               "",
               Stamp.at(json.getOrDefault("time", ""), 0).orElse(null),
               "docker " + json.getOrDefault("stream", ""),
-              !log.endsWith("\n") && log.length() >= DOCKER_PART_CHARS));
+              json.containsKey("log") && !log.endsWith("\n") && log.length() >= DOCKER_PART_CHARS));
     }
     return Optional.ofNullable(json.get("MESSAGE"))
         .map(

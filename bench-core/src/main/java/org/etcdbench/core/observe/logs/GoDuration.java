@@ -33,12 +33,20 @@ final class GoDuration {
     return c == '.' || (c >= '0' && c <= '9');
   }
 
+  /** Avoids {@code Double.parseDouble}, which takes 5% of the time to analyze a log. */
   private static double number(String text, int from, int to) {
-    try {
-      return Double.parseDouble(text.substring(from, to));
-    } catch (NumberFormatException e) {
-      return Double.NaN;
+    double digits = 0;
+    double scale = 1;
+    int points = 0;
+    for (int i = from; i < to; i++) {
+      if (text.charAt(i) == '.') {
+        points++;
+      } else {
+        digits = digits * 10 + (text.charAt(i) - '0');
+        scale *= points == 0 ? 1 : 10;
+      }
     }
+    return points > 1 || points == to - from ? Double.NaN : digits / scale;
   }
 
   private static double unitNs(String unit) {

@@ -31,7 +31,7 @@ public final class LogAnalyzer {
   private static final int MAX_OPEN_REQUESTS = 60_000;
 
   private static final int MAX_WARNINGS = 1000;
-  private static final int REPORTED_WARNINGS = 10;
+  private static final int REPORTED_WARNINGS = 100;
   private static final Set<String> ERROR_LEVELS = Set.of("error", "dpanic", "panic", "fatal");
 
   private static final Pattern TROUBLE =
@@ -43,6 +43,7 @@ public final class LogAnalyzer {
   private final Map<String, MemberTally> members = new LinkedHashMap<>();
   private final List<LogSource> sources = new ArrayList<>();
   private final Map<String, Warning> warnings = new HashMap<>();
+  private final FaultTally faults = new FaultTally();
   private boolean assumedUtc;
 
   /** Creates an analyzer that places timestamps without a year in the year up to {@code now}. */
@@ -58,8 +59,10 @@ public final class LogAnalyzer {
    * @throws LogException if it is not an etcd log
    */
   public void read(String source, InputStream in) throws IOException, LogException {
-    sources.add(
-        new LogReader(source, latest, (member, entry) -> take(source, member, entry)).read(in));
+    TimeOrder ordered = new TimeOrder(source, (member, entry) -> take(source, member, entry));
+    LogSource read = new LogReader(source, latest, ordered).read(in);
+    ordered.flush();
+    sources.add(read);
   }
 
   private void take(String source, String name, LogEntry entry) throws LogException {
@@ -77,7 +80,8 @@ public final class LogAnalyzer {
       members.values().forEach(one -> one.limit(MAX_OPEN_REQUESTS / members.size()));
     }
     assumedUtc |= entry.stamp() != null && !entry.stamp().zoned();
-    if (!member.take(entry, MAX_OPEN_REQUESTS / members.size())) {
+    boolean fault = faults.take(member.name(), entry);
+    if (!member.take(entry, fault, MAX_OPEN_REQUESTS / members.size()) && !fault) {
       warn(entry);
     }
   }
@@ -92,10 +96,13 @@ public final class LogAnalyzer {
         LogTexts.generalized(entry.message() + (reason.isEmpty() ? "" : ": " + reason));
     // Reserve capacity for errors, because a crashed member's last line matters most.
     if (warnings.size() < (error ? 2 : 1) * MAX_WARNINGS || warnings.containsKey(message)) {
-      warnings.merge(
+      warnings.compute(
           message,
-          new Warning(message, error, 1),
-          (known, one) -> new Warning(message, known.error() || error, known.count() + 1));
+          (same, known) ->
+              known == null
+                  ? new Warning(message, error, 1, LogTexts.excerpt(LogTexts.inFull(entry)))
+                  : new Warning(
+                      message, known.error() || error, known.count() + 1, known.example()));
     }
   }
 
@@ -125,7 +132,8 @@ public final class LogAnalyzer {
                     .thenComparing(Warning::message))
             .limit(REPORTED_WARNINGS)
             .toList(),
-        assumedUtc);
+        assumedUtc,
+        faults.finish());
   }
 
   /** Ranks causes by total delay, except that a full quota comes first as it blocks all writes. */

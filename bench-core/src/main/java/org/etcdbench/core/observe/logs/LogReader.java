@@ -3,6 +3,7 @@ package org.etcdbench.core.observe.logs;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UnsupportedEncodingException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
@@ -14,6 +15,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
+import org.etcdbench.core.internal.TextStream;
+import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogSource;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,8 @@ final class LogReader {
   private static final Pattern JOURNAL_NOTE =
       Pattern.compile("-- (?:Logs begin|Journal begins|Boot|Reboot|No entries).*");
   private static final Pattern CAPNSLOG =
-      Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} [CEWNID] \\| ");
+      Pattern.compile(
+          "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} (?:\\[\\S{1,80}\\] )?[CEWNID] \\| ");
   private static final String JOURNAL_END = "end at ";
 
   /** Directories of callers that only the etcd server has; many programs log with zap. */
@@ -40,6 +44,9 @@ final class LogReader {
           "traceutil",
           "etcdhttp",
           "v3compactor");
+
+  /** The journal's names of programs that run etcd; empty outside a journal. */
+  private static final Set<String> EMBEDDING_PROGRAMS = Set.of("", "k3s", "rke2");
 
   /** Enough for the two streams of each member. */
   private static final int MAX_PARTIAL_LINES = 18;
@@ -58,6 +65,7 @@ final class LogReader {
   private final Map<List<String>, PartialLine> begun = new LinkedHashMap<>();
   private LocalDate latest;
   private boolean sawEtcd;
+  private String clientError = "";
   private long number;
   private long lines;
   private long unknown;
@@ -77,11 +85,13 @@ final class LogReader {
   LogSource read(InputStream in) throws IOException, LogException {
     String failure = null;
     try {
-      BoundedLines text = new BoundedLines(LogStream.open(source, in));
+      BoundedLines text = new BoundedLines(TextStream.open(in));
       for (String line = text.next(); line != null; line = text.next()) {
         number++;
         take(cleaned(line));
       }
+    } catch (UnsupportedEncodingException e) {
+      throw new LogException(source, String.valueOf(e.getMessage()));
     } catch (EOFException | ZipException e) {
       failure = "the gzip data is truncated or damaged after line " + number;
     }
@@ -95,6 +105,11 @@ final class LogReader {
   }
 
   private String withoutEtcd() {
+    if (!clientError.isEmpty()) {
+      return "is the log of an etcd client, whose first error is '"
+          + LogTexts.printable(clientError)
+          + "'; pass the logs of the members";
+    }
     return lines == 0
         ? "is empty; check the command that collected the log, and include its stderr (2>&1)"
         : "contains no etcd log lines ("
@@ -132,7 +147,7 @@ final class LogReader {
       return;
     }
     lines++;
-    join(Envelope.of(line, latest), true);
+    join(Envelope.of(CsvLine.unwrapped(line), latest), true);
   }
 
   private void join(Envelope part, boolean outermost) throws LogException {
@@ -155,6 +170,11 @@ final class LogReader {
 
   private void open(Envelope envelope, boolean outermost) throws LogException {
     String payload = envelope.payload();
+    Optional<LogEntry> crash = TextEntries.crash(payload).filter(one -> isOurs(one, envelope));
+    if (crash.isPresent()) {
+      deliver(crash.get(), envelope);
+      return;
+    }
     Optional<LogEntry> entry;
     if (payload.startsWith("{")) {
       JsonFields json = JsonFields.at(payload, 0);
@@ -173,8 +193,24 @@ final class LogReader {
       deliver(entry.get(), envelope);
     } else {
       unknown++;
+      entry
+          .filter(one -> isClient(one) && clientError.isEmpty())
+          .ifPresent(one -> clientError = one.text("error"));
       firstUnknown = Objects.requireNonNullElse(firstUnknown, number);
     }
+  }
+
+  /** A journal may also have the crashes of programs that do not contain etcd. */
+  private boolean isOurs(LogEntry crash, Envelope envelope) {
+    return namesEtcd(envelope)
+        || crash.message().startsWith("etcd")
+        || ((sawEtcd || Fault.reportedBy(crash.message()).equals(Optional.of(Fault.DAMAGED_DATA)))
+            && EMBEDDING_PROGRAMS.contains(envelope.program()));
+  }
+
+  private static boolean isClient(LogEntry entry) {
+    return entry.text("logger").equals("etcd-client")
+        || entry.text("caller").contains("retry_interceptor.go");
   }
 
   private static boolean namesEtcd(Envelope envelope) {
@@ -197,7 +233,7 @@ final class LogReader {
     String caller = entry.text("caller");
     String logger = entry.text("logger");
 
-    if (logger.equals("etcd-client") || caller.contains("retry_interceptor.go")) {
+    if (isClient(entry)) {
       return false;
     }
     return (sawEtcd && caller.contains(".go:"))

@@ -1,6 +1,8 @@
 package org.etcdbench.core.observe.logs;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,9 @@ final class LogTexts {
       List.of("/registry/", "/kubernetes.io/", "/openshift.io/");
 
   private static final Pattern NUMBER = Pattern.compile("\\b[0-9a-f]{12,16}\\b|\\d[\\d.]*");
+
+  private static final Set<String> NOT_QUOTED =
+      Set.of("level", "ts", "caller", "logger", "msg", "error", "stacktrace", "round-tripper-name");
 
   private LogTexts() {}
 
@@ -31,6 +36,26 @@ final class LogTexts {
       }
     }
     return new String(chars);
+  }
+
+  /** Like {@link #printable}, but marks a cut. */
+  static String excerpt(String text) {
+    return printable(text) + (text.length() > MAX_CHARS ? "..." : "");
+  }
+
+  /** The message of an entry with its error and its other fields. */
+  static String inFull(LogEntry entry) {
+    String error = entry.text("error");
+    StringBuilder text = new StringBuilder(entry.message());
+    text.append(error.isEmpty() ? "" : ": " + error);
+    new TreeMap<>(entry.fields())
+        .forEach(
+            (name, value) -> {
+              if (!NOT_QUOTED.contains(name) && !value.isEmpty()) {
+                text.append(' ').append(name).append('=').append(value);
+              }
+            });
+    return text.toString();
   }
 
   /** A message with {@code N} for its numbers and member IDs, so that repetitions are equal. */

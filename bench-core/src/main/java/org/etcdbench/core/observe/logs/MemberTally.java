@@ -35,6 +35,7 @@ final class MemberTally implements LeaderLines.Receiver {
 
   private static final long TRACE_NS = Duration.ofSeconds(1).toNanos();
   private static final int MAX_DELAYS = 5000;
+  private static final int MIN_STORM_LOGINS = 5;
 
   /** The cluster-wide totals that all members contribute to. */
   record Shared(RaftTerms terms, RequestTotals requests, TimelineTally timeline) {}
@@ -57,6 +58,8 @@ final class MemberTally implements LeaderLines.Receiver {
 
   private final EventTally heartbeatRounds = new EventTally(LogEvents.Kind.LATE_HEARTBEAT);
   private final LeaderLines leader = new LeaderLines(this);
+  private long slowRequests;
+  private long slowLogins;
   private long nowNs;
   private boolean timed;
 
@@ -73,9 +76,10 @@ final class MemberTally implements LeaderLines.Receiver {
   /**
    * Processes an entry, and returns whether it was recognized.
    *
+   * @param fault whether the entry reports a fault, which then explains it
    * @param maxOpen the maximum number of requests awaiting attribution
    */
-  boolean take(LogEntry entry, int maxOpen) {
+  boolean take(LogEntry entry, boolean fault, int maxOpen) {
     Stamp stamp = entry.stamp();
     timed = stamp != null;
     if (stamp == null) {
@@ -95,7 +99,11 @@ final class MemberTally implements LeaderLines.Receiver {
       take(kind.get(), entry);
       return true;
     }
-    return quota || takeOther(entry);
+    return quota || fault || takeOther(entry);
+  }
+
+  String name() {
+    return name;
   }
 
   /** Makes room in the window for the requests of another member. */
@@ -114,6 +122,7 @@ final class MemberTally implements LeaderLines.Receiver {
         || message.contains("exceeded backend quota")
         || message.endsWith("etcdserver: no space")
         || error.equals("etcdserver: no space")
+        || message.contains("database space exceeded")
         || error.contains("database space exceeded");
   }
 
@@ -226,13 +235,23 @@ final class MemberTally implements LeaderLines.Receiver {
   }
 
   private void mark(OpenRequest request) {
-    if (request.cost() == Cost.EXPENSIVE) {
+    slowRequests++;
+    slowLogins += request.isLogin() ? 1 : 0;
+    if (request.cost() == Cost.EXPENSIVE || request.isLogin()) {
       cause(ownCause(request)).active(request.fromNs(), request.toNs());
     }
   }
 
+  /** A few slow logins among other slow requests only waited, like those. */
+  private boolean loginStorm() {
+    return slowLogins >= MIN_STORM_LOGINS && 3 * slowLogins >= slowRequests;
+  }
+
   private static Kind ownCause(OpenRequest request) {
     LoggedRequest.Type type = request.request().type();
+    if (type == LoggedRequest.Type.OTHER && (request.isLogin() || request.isRevocation())) {
+      return request.isLogin() ? Kind.AUTHENTICATION : Kind.LEASE_REVOCATIONS;
+    }
     return type.scans() || type == LoggedRequest.Type.GET ? Kind.LARGE_LISTS : Kind.LARGE_WRITES;
   }
 
@@ -259,7 +278,9 @@ final class MemberTally implements LeaderLines.Receiver {
   /** The first cause ranked before {@code last} that explains the period, or else {@code last}. */
   private Kind explanation(long fromNs, long toNs, Kind last) {
     for (Map.Entry<Kind, CauseTally> cause : causes.entrySet()) {
-      if (cause.getKey().compareTo(last) < 0 && cause.getValue().explains(fromNs, toNs)) {
+      if (cause.getKey().compareTo(last) < 0
+          && (cause.getKey() != Kind.AUTHENTICATION || loginStorm())
+          && cause.getValue().explains(fromNs, toNs)) {
         return cause.getKey();
       }
     }
@@ -277,7 +298,7 @@ final class MemberTally implements LeaderLines.Receiver {
   }
 
   private void settle(OpenRequest request) {
-    Cost cost = request.cost();
+    Cost cost = request.isLogin() && loginStorm() ? Cost.EXPENSIVE : request.cost();
     Delay delay = new Delay(request.fromNs(), request.toNs());
     // A large request that overlaps a stall is attributed to the stall.
     Kind last = cost == Cost.EXPENSIVE ? Kind.LARGE_LISTS : Kind.UNEXPLAINED;

@@ -3,6 +3,7 @@ package org.etcdbench.core.observe.logs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.etcdbench.core.result.log.SlowRequest;
 import org.etcdbench.core.result.log.SlowRequest.Cost;
@@ -21,6 +22,9 @@ final class OpenRequest {
   /** Near etcd's default limit of 128 operations in a transaction. */
   private static final int MANY_WRITES = 100;
 
+  /** Applying a revocation takes this long for tens of thousands of keys. */
+  private static final long LARGE_REVOCATION_NS = 500_000_000;
+
   private final LoggedRequest request;
   private final boolean timed;
   private long toNs;
@@ -30,6 +34,8 @@ final class OpenRequest {
   private @Nullable Long responseBytes;
   private @Nullable String client;
   private @Nullable String error;
+  private @Nullable Long applyNs;
+  private @Nullable Long revision;
   private boolean applied;
   private boolean stats;
   private Trace trace = Trace.NONE;
@@ -53,7 +59,17 @@ final class OpenRequest {
   void applied(LogEntry entry, @Nullable Long ns) {
     applied = true;
     tookNs = tookNs == null ? ns : tookNs;
+    applyNs = ns;
     returnedKeys = LogLine.responseCount(entry);
+    Long limit = entry.number("request", " limit:");
+    // a page that is not full holds the whole range
+    if (keysInRange == null
+        && request.type() != LoggedRequest.Type.COUNT
+        && limit != null
+        && returnedKeys != null
+        && returnedKeys < limit) {
+      keysInRange = returnedKeys;
+    }
     responseBytes = responseBytes == null ? LogLine.responseBytes(entry) : responseBytes;
     error = entry.text("error").isEmpty() ? null : LogTexts.printable(entry.text("error"));
   }
@@ -74,8 +90,33 @@ final class OpenRequest {
     }
   }
 
-  void traced(Trace where) {
+  void traced(Trace where, @Nullable Long atRevision) {
     trace = where;
+    revision = atRevision;
+  }
+
+  boolean isLogin() {
+    return request.type() == LoggedRequest.Type.OTHER && request.key().equals("authenticate");
+  }
+
+  boolean isRevocation() {
+    return request.type() == LoggedRequest.Type.OTHER && request.key().equals("lease revoke");
+  }
+
+  /**
+   * The bytes of a count in its response. The logged response has only the revision, in 3 bytes
+   * plus its digits in base 128, and the count, in 1 byte plus its digits, or none if it is 0.
+   */
+  private OptionalLong countBytes() {
+    if (request.type() != LoggedRequest.Type.COUNT
+        || keysInRange != null
+        || responseBytes == null) {
+      return OptionalLong.empty();
+    }
+    // a range with many keys needs a revision of two digits
+    long known = Objects.requireNonNullElse(revision, 128L);
+    int revisionDigits = (Long.SIZE - Long.numberOfLeadingZeros(known) + 6) / 7;
+    return OptionalLong.of(responseBytes - 3 - revisionDigits);
   }
 
   boolean hasApply() {
@@ -104,8 +145,16 @@ final class OpenRequest {
 
   /** Classifies the request's cost from its own log lines only. */
   Cost cost() {
-    if (trace == Trace.WAITING) {
+    long countBytes = countBytes().orElse(Long.MAX_VALUE);
+    // 2 bytes hold a count below 128, and 3 one below 16,384
+    if (trace == Trace.WAITING || countBytes <= 2) {
       return Cost.WAITING;
+    }
+    if (countBytes == 3) {
+      return Cost.UNCLEAR;
+    }
+    if (isRevocation() && orZero(applyNs) >= LARGE_REVOCATION_NS) {
+      return Cost.EXPENSIVE;
     }
     long scannedKeys =
         request.type() == LoggedRequest.Type.DELETE_RANGE ? MANY_KEYS : MANY_INDEXED_KEYS;

@@ -78,7 +78,11 @@ final class OpenRequests {
             detail.substring(RANGE_BEGIN.length(), end),
             fromNs,
             one -> !one.hasTrace() && Math.abs(one.fromNs() - fromNs) <= SLACK_NS)
-        .ifPresent(one -> one.traced(where(entry.text("steps"), tookNs)));
+        .ifPresent(
+            one ->
+                one.traced(
+                    where(entry.text("steps"), tookNs),
+                    entry.number("detail", "response_revision:")));
   }
 
   /** The names of the steps are those of etcd's {@code v3_server.go} and {@code kvstore_txn.go}. */

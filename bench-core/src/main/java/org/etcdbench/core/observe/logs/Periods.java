@@ -1,5 +1,6 @@
 package org.etcdbench.core.observe.logs;
 
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -13,6 +14,13 @@ final class Periods {
   private long totalNs;
 
   void add(long fromNs, long toNs) {
+    // under load, most intervals only extend the newest one
+    Map.Entry<Long, Long> newest = ends.lastEntry();
+    if (newest != null && fromNs >= newest.getKey() && fromNs <= newest.getValue()) {
+      totalNs += Math.max(0, toNs - newest.getValue());
+      ends.put(newest.getKey(), Math.max(toNs, newest.getValue()));
+      return;
+    }
     long start = fromNs;
     long end = toNs;
     for (var before = ends.floorEntry(end);

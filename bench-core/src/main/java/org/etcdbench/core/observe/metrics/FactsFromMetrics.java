@@ -14,6 +14,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.observe.metrics.internal.PageClient;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

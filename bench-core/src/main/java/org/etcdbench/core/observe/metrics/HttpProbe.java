@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.MemberLink;
+import org.etcdbench.core.observe.metrics.internal.PageClient;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;

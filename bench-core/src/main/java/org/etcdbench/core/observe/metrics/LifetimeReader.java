@@ -13,6 +13,7 @@ import java.util.OptionalDouble;
 import java.util.concurrent.ExecutionException;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.MemberLink;
+import org.etcdbench.core.observe.metrics.internal.PageClient;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package org.etcdbench.core.observe.metrics;
 import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.observe.metrics.internal.Loopback;
 
 /**
  * Chooses the scrape interval: one second, or longer if scraping local members would otherwise use

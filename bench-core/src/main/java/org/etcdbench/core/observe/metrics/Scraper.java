@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.etcdbench.core.access.UntrustedMemberException;
+import org.etcdbench.core.observe.metrics.internal.PageClient;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.time.Time;

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeline null if no line has a time
  * @param otherWarnings the most frequent warnings and errors that no count covers; errors first
  * @param assumedUtc whether some times had no zone, and were read as UTC
+ * @param faults the most serious first
  */
 public record LogAnalysis(
     List<LogSource> sources,
@@ -22,20 +23,52 @@ public record LogAnalysis(
     SlowRequests requests,
     @Nullable LogTimeline timeline,
     List<Warning> otherWarnings,
-    boolean assumedUtc) {
+    boolean assumedUtc,
+    List<LogFault> faults) {
   public LogAnalysis {
     sources = List.copyOf(sources);
     members = List.copyOf(members);
     causes = List.copyOf(causes);
     otherWarnings = List.copyOf(otherWarnings);
+    faults = List.copyOf(faults);
+  }
+
+  /** Creates an analysis without faults. */
+  public LogAnalysis(
+      List<LogSource> sources,
+      List<LoggedMember> members,
+      long leaderChanges,
+      long lostLeaders,
+      List<LogCause> causes,
+      SlowRequests requests,
+      @Nullable LogTimeline timeline,
+      List<Warning> otherWarnings,
+      boolean assumedUtc) {
+    this(
+        sources,
+        members,
+        leaderChanges,
+        lostLeaders,
+        causes,
+        requests,
+        timeline,
+        otherWarnings,
+        assumedUtc,
+        List.of());
   }
 
   /**
    * A message, with {@code N} in place of its numbers.
    *
    * @param error whether its level is above that of a warning
+   * @param example the first such line, with its numbers and fields
    */
-  public record Warning(String message, boolean error, long count) {}
+  public record Warning(String message, boolean error, long count, String example) {
+    /** Creates a warning whose example is its message. */
+    public Warning(String message, boolean error, long count) {
+      this(message, error, count, message);
+    }
+  }
 
   /** How many events of this kind the cluster had. */
   public long count(LogCount kind) {

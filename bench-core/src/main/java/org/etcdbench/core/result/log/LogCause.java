@@ -38,6 +38,10 @@ public record LogCause(
     LARGE_LISTS,
     /** Expensive writes and deletions. */
     LARGE_WRITES,
+    /** Many clients logged in, and each login hashes a password. */
+    AUTHENTICATION,
+    /** Leases with many keys were revoked or expired. */
+    LEASE_REVOCATIONS,
     /** Requests were slow while history was compacted. */
     COMPACTION,
     /** The leader stalled with no other known cause. */

@@ -75,7 +75,11 @@ public record Check(
     /** The generator's open file limit, which bounds its connections. */
     OPEN_FILES("open-files"),
     /** Whether some members are slow, and what that costs now or after a failure. */
-    QUORUM("quorum");
+    QUORUM("quorum"),
+    /** Whether a database is much larger than the others, or mostly free space. */
+    DB_SIZE("db-size"),
+    /** Whether the etcd version has a known data inconsistency bug. */
+    KNOWN_BUGS("known-bugs");
 
     private final String label;
 

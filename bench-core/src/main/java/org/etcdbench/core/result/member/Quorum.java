@@ -5,6 +5,7 @@ import static org.etcdbench.core.internal.Units.MS_PER_S;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -150,6 +151,12 @@ public record Quorum(
         traffic);
   }
 
+  /** The cluster after these followers have been removed from it. */
+  public Quorum without(Set<String> names) {
+    return new Quorum(
+        leader, followers.stream().filter(one -> !names.contains(one.name())).toList(), traffic);
+  }
+
   /** The cluster with each member changed. The leader stays at no distance from itself. */
   public Quorum map(UnaryOperator<MemberTiming> change) {
     return new Quorum(
@@ -173,7 +180,7 @@ public record Quorum(
    * The cluster with another leader. Distances between followers are not measured, so each pair is
    * assumed to be as far apart as the further of the two is from the current leader.
    */
-  Quorum ledBy(MemberTiming successor) {
+  public Quorum ledBy(MemberTiming successor) {
     return new Quorum(
         successor.withRoundTrip(0),
         inOrder().stream()

@@ -73,7 +73,13 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
         .filter(one -> !slow.includes(one))
         .min(Comparator.comparingDouble(one -> quorum.ledBy(one).commitMs()))
         .filter(best -> latencyWith(quorum.ledBy(best)) <= (1 - NOTABLE_SHARE) * latencyMs)
-        .map(best -> "Move the leadership to " + best.name() + " with etcdctl move-leader.");
+        .map(
+            best ->
+                "Move the leadership to "
+                    + best.name()
+                    + " with etcdctl move-leader, for about "
+                    + ms(latencyWith(quorum.ledBy(best)))
+                    + ".");
   }
 
   /** The slow members with their times, as sentences. Member names keep their case. */

@@ -21,6 +21,7 @@ import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.RunResult;
@@ -104,6 +105,12 @@ final class DerivedValues extends BeanSerializerModifier {
     fields.put("latency", ok);
     fields.put("service", result.okService());
     result.okStartDelay().ifPresent(delay -> fields.put("startDelay", delay));
+    MemberCosts costs = MemberCosts.of(result);
+    if (costs.any()) {
+      Map<String, Object> known = new LinkedHashMap<>();
+      costs.figures().forEach((name, value) -> putNumber(known, name, value));
+      fields.put("memberCosts", known);
+    }
     return fields;
   }
 

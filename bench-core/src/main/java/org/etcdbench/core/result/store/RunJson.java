@@ -11,7 +11,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.scenario.ClosedLoad;
@@ -252,6 +255,7 @@ final class RunJson {
         Map.of("increase", MetricReading.Counter.class, "buckets", MetricReading.Histogram.class),
         MetricReading.Gauge.class);
     SealedTypeMapping.add(module, Rate.class, "phases", Rate.Phases.class, Rate.Constant.class);
+    module.addDeserializer(MemberCosts.class, new CostsReader());
     module.setSerializerModifier(new DerivedValues());
     module.setDeserializerModifier(new LatencyCheck());
     return JsonMapper.builder()
@@ -270,5 +274,14 @@ final class RunJson {
         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
         .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
         .build();
+  }
+
+  private static final class CostsReader extends JsonDeserializer<MemberCosts> {
+    @Override
+    public MemberCosts deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      JsonNode figures = context.readTree(parser);
+      return MemberCosts.from(name -> figures.path(name).asDouble(Double.NaN));
+    }
   }
 }

@@ -26,6 +26,7 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.LatencySummary;
+import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.result.Verdict;
@@ -41,7 +42,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** The cache format version. Increment it when a summary gains a field. */
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 
@@ -101,7 +102,28 @@ public final class Summaries {
         skimmed.isPresent() ? skimmed.get() : ResultStore.loadSummary(directory);
     return summary.status() == Status.PARTIAL
         ? summary
-        : decode(ByteBuffer.wrap(writeCache(directory, summary)));
+        : decode(ByteBuffer.wrap(writeCache(directory, withCosts(directory, summary))));
+  }
+
+  /** Derives members' costs from the runs if {@code run.json} does not state them. */
+  private static ResultSummary withCosts(Path directory, ResultSummary summary) {
+    if (summary.environment().existingCluster()
+        || !summary.searches().isEmpty()
+        || summary.scenarios().stream().anyMatch(row -> row.recordedCosts().isPresent())) {
+      return summary;
+    }
+    // A whole result needs much memory, so only one is loaded at a time.
+    synchronized (Summaries.class) {
+      try {
+        ResultSummary derived = ResultSummary.of(ResultStore.load(directory));
+        return derived.scenarios().stream().anyMatch(row -> row.recordedCosts().isPresent())
+            ? derived
+            : summary;
+      } catch (IOException e) {
+        // The other figures do not need the runs.
+        return summary;
+      }
+    }
   }
 
   private Optional<ResultSummary> cached(Path directory) {
@@ -173,6 +195,7 @@ public final class Summaries {
           new Verdict(
               row.verdict().findings().stream().filter(Finding::invalidates).toList(),
               row.verdict().withheld()));
+      putCosts(out, row.memberCosts());
     }
     putJson(out, summary.searches());
     DisturbResult disturbance = summary.disturbance();
@@ -209,7 +232,8 @@ public final class Summaries {
               Objects.requireNonNull(latency(in, true)),
               latency(in, allTimes),
               latency(in, allTimes),
-              json(in, Verdict.class)));
+              json(in, Verdict.class),
+              in.get() == 0 ? null : MemberCosts.from(name -> in.getDouble())));
     }
     return rows;
   }
@@ -228,6 +252,16 @@ public final class Summaries {
               of.p99Ns(),
               of.p999Ns())) {
         out.writeLong(Objects.requireNonNullElse(value, 0L));
+      }
+    }
+  }
+
+  private static void putCosts(DataOutputStream out, @Nullable MemberCosts costs)
+      throws IOException {
+    out.writeBoolean(costs != null);
+    if (costs != null) {
+      for (double figure : costs.figures().values()) {
+        out.writeDouble(figure);
       }
     }
   }

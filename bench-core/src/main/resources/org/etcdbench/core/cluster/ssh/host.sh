@@ -54,6 +54,7 @@ facts() {
   echo "cpus=$(nproc 2>/dev/null || grep -c '^cpu[0-9]' /proc/stat)"
   awk -F ': *' '/^model name/ { print "model=" $2; exit }' /proc/cpuinfo
   awk '/^MemTotal:/ { print "memory=" $2 } /^MemAvailable:/ { print "available=" $2 }' /proc/meminfo
+  awk '/^KernelPageSize:/ { print "page=" $2; exit }' /proc/self/smaps 2>/dev/null
   printf 'parent=%s\nrun=%s\n' "$parent" "$run"
   disk_facts
   network_facts
@@ -149,8 +150,9 @@ accept() {
 }
 
 # restore FILE DIRECTORY: makes an uploaded database that of a new member
+# cp and cat would clone the file on XFS and btrfs, where each first write to a page then costs more.
 restore() {
-  mkdir -p "$run/$2/member/snap" && cp "$run/$1" "$run/$2/member/snap/db"
+  mkdir -p "$run/$2/member/snap" && dd if="$run/$1" of="$run/$2/member/snap/db" bs=1048576
 }
 
 # etcd would take options from these variables.
@@ -171,7 +173,7 @@ version() {
   "$base/bin/$1/etcd" --version
 }
 
-# member SHA256 DIRECTORY LOG ARGUMENT...
+# member SHA256 DIRECTORY LOG [NAME=VALUE]... -- ARGUMENT...
 # Runs etcd until it ends. Prints its process id, then a line when it listens. LOG is "stream" for
 # stderr, or "file" for a member that outlives the connection.
 member() {
@@ -179,11 +181,19 @@ member() {
   shift 3
   [ -e "$run/lease" ] || fail "the directory $run has been removed"
   clear_environment
+  # env sets the variables, because export would overwrite those of this script
+  [ "$1" = -- ] || set -- env "$@"
+  # replace the first -- with the binary
+  for word; do
+    shift
+    if [ "$word" = -- ] && [ -n "$etcd" ]; then word=$etcd etcd=; fi
+    set -- "$@" "$word"
+  done
   trap '' HUP
   if [ "$log" = stream ]; then
-    "$etcd" "$@" </dev/null >&2 &
+    "$@" </dev/null >&2 &
   else
-    "$etcd" "$@" </dev/null >>"$data.log" 2>&1 &
+    "$@" </dev/null >>"$data.log" 2>&1 &
   fi
   pid=$!
   echo "$pid"
@@ -288,7 +298,7 @@ observe() {
     awk -v device="$device" -v ports="$ports" '
       FILENAME ~ /uptime/ { print "uptime", $1 }
       FILENAME ~ /\/stat/ && $1 == "cpu" { print }
-      FILENAME ~ /diskstats/ && $3 == device { print "disk", $10, $13 }
+      FILENAME ~ /diskstats/ && $3 == device { printf "disk %s %s %.0f\n", $10, $13, $7 + $11 + $18 + $20 }
       FILENAME ~ /dev/ && FNR > 2 { sub(/:/, " "); print "net", $1, $2, $10 }
       FILENAME ~ /tcp/ && $4 == "01" && $5 != "00000000:00000000" && ($2 ~ ports || $3 ~ ports) {
         print "tcp", $2, $3, $5

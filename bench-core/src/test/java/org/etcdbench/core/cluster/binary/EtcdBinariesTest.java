@@ -62,6 +62,37 @@ class EtcdBinariesTest {
   }
 
   @Test
+  void compactionHasADefaultWithoutTheCompactionBug(@TempDir Path dir) throws Exception {
+    Scripts.etcd(dir.resolve("cache/etcd/3.5.16/etcd"), "3.5.16");
+    Scripts.etcd(dir.resolve("cache/etcd/3.5.30/etcd"), "3.5.30");
+    EtcdBinaries binaries = binaries(path(dir), dir);
+
+    assertThat(binaries.resolveForCompaction(BinaryRequest.any()).version()).isEqualTo("3.5.30");
+    assertThat(binaries.resolveForCompaction(new BinaryRequest(null, "3.5.16")).version())
+        .isEqualTo("3.5.16");
+  }
+
+  @Test
+  void compactionPrefersADownloadToAVersionWithTheBug(@TempDir Path dir) throws Exception {
+    Scripts.etcd(dir.resolve("bin/etcd"), "3.5.18");
+    DistributionSourceTest.apt(
+        dir, "echo 'etcd-server | 3.5.30-1 | http://example.org forky/main Packages'");
+
+    assertThat(binaries(path(dir), dir).resolveForCompaction(BinaryRequest.any()).version())
+        .isEqualTo("3.5.30");
+    assertThat(VersionPrefix.COMPACTION_FIXED.matches("3.5.18")).isFalse();
+    assertThat(VersionPrefix.COMPACTION_FIXED.matches("3.5.19")).isTrue();
+  }
+
+  @Test
+  void compactionReportsAFallbackToAVersionWithTheBug(@TempDir Path dir) throws Exception {
+    Scripts.etcd(dir.resolve("bin/etcd"), "3.5.16");
+
+    assertThat(binaries(path(dir), dir).resolveForCompaction(BinaryRequest.any()).notice())
+        .startsWith("using etcd 3.5.16 instead of 3.5.30, which could not be fetched");
+  }
+
+  @Test
   void explainsAFallbackToTheNewestVersion(@TempDir Path dir) throws Exception {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.5.9");
     Scripts.etcd(dir.resolve("cache/etcd/3.4.23/etcd"), "3.4.23");

@@ -190,6 +190,15 @@ class ReleaseSourceTest {
         .startsWith("using etcd 9.9.9 as the latest version, because");
   }
 
+  @Test
+  void aPatchOfAnOlderBranchThatIsMarkedAsLatestDoesNotHideANewerRelease(@TempDir Path dir)
+      throws Exception {
+    String sums = "0".repeat(64) + "  etcd-v3.5.33-linux-amd64.tar.gz\n";
+    files.put("/latest/download/SHA256SUMS", sums.getBytes(StandardCharsets.UTF_8));
+
+    assertThat(source(dir).latest()).hasToString("3.7.1");
+  }
+
   private void publish(byte[] release, String checksum) {
     files.put("/releases/v9.9.9/" + FILE, release);
     String sums = "0".repeat(64) + "  other.zip\n" + checksum + "  " + FILE + "\n";

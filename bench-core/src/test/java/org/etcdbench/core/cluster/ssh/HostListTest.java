@@ -66,6 +66,27 @@ class HostListTest {
         .containsExactly(plain("h1"), plain("h2"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "h-[a:c], h-a h-b h-c",
+    "h[01:05:2], h01 h03 h05",
+    "r[1:2]-[a:b], r1-a r1-b r2-a r2-b"
+  })
+  void expandsRangesLikeAnsible(String pattern, String names) {
+    assertThat(parse(pattern)).extracting(SshHost::host).containsExactly(names.split(" ", -1));
+  }
+
+  /** The expected users are those of ansible-inventory 2.14. */
+  @ParameterizedTest
+  @CsvSource({
+    "'[etcd]|h1|[zone]|h1|[prod:children]|zone|[prod:vars]|ansible_user=a|[etcd:vars]|ansible_user=b', a",
+    "'[etcd]|h1|[app]|h1|[prod:children]|app|[app:vars]|ansible_user=a|[etcd:vars]|ansible_user=b', a",
+    "'[a]|h1|[b]|h1|[a:vars]|ansible_user=a|ansible_group_priority=2|[b:vars]|ansible_user=b', a"
+  })
+  void prefersTheDeepestGroupThenThePriorityThenTheLastName(String lines, String user) {
+    assertThat(parse(lines.replace('|', '\n'))).extracting(SshHost::user).containsExactly(user);
+  }
+
   @Test
   void readsIpv6AddressesWithAndWithoutAPort() {
     assertThat(parse("[2001:db8::1]:22\nops@2001:db8::2 address=[2001:db8::3]"))

@@ -60,6 +60,7 @@ class HostScriptTest {
       assertThat(facts.listeningPorts()).contains(listener.getLocalPort());
       assertThat(facts.addresses()).contains(InetAddress.getLoopbackAddress());
       assertThat(facts.freeBytes()).isPresent();
+      assertThat(facts.pageBytes().orElseThrow()).isIn(4_096L, 16_384L, 65_536L);
     }
   }
 

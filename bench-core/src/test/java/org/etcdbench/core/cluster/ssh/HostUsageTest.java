@@ -22,7 +22,7 @@ class HostUsageTest {
           """
           uptime 100.00
           cpu  1000 0 500 8000 100 0 0 10 0 0
-          disk 2000 300
+          disk 2000 300 100
           net lo 0 0
           net eth0 1000 5000
           net eth1 0 0
@@ -33,7 +33,7 @@ class HostUsageTest {
           """
           uptime 102.00
           cpu  1200 0 540 8100 120 0 0 50 70 0
-          disk 6000 1300
+          disk 6000 1300 600
           net lo 900000000 900000000
           net eth0 2001000 20005000
           net eth1 10 10
@@ -50,7 +50,7 @@ class HostUsageTest {
             new HostUse(
                 60,
                 10,
-                new HostUse.Disk(50, 1_024_000),
+                new HostUse.Disk(25, 1_024_000),
                 new HostUse.Network(10e6, 1e6, 125e6),
                 null,
                 0.1));

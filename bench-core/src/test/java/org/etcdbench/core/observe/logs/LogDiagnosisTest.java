@@ -307,15 +307,14 @@ class LogDiagnosisTest {
   void aWarningKeepsItsErrorAndNeedsNoLevelInTheJournal() throws Exception {
     LogAnalysis logs =
         Lines.analyze(
-            Lines.json(1, "failed to purge", "\"error\":\"no space left on device\""),
+            Lines.json(1, "failed to purge", "\"error\":\"permission denied\""),
             "Mar 05 10:00:02 cp1 etcd[9]: publish error: etcdserver: request timed out",
             "Mar 05 10:00:03 cp1 etcd[9]: ready to serve client requests");
 
     assertThat(logs.otherWarnings())
         .extracting(LogAnalysis.Warning::message)
         .containsExactly(
-            "failed to purge: no space left on device",
-            "publish error: etcdserver: request timed out");
+            "failed to purge: permission denied", "publish error: etcdserver: request timed out");
   }
 
   @Test
@@ -324,12 +323,12 @@ class LogDiagnosisTest {
         Lines.analyze(
             Lines.json(1, "rejected 10.0.0.1", ""),
             Lines.json(2, "rejected 10.0.0.2", ""),
-            Lines.json(3, "failed to save", "").replace("warn", "fatal"));
+            Lines.json(3, "failed to save", "").replace("warn", "error"));
 
     assertThat(logs.otherWarnings())
         .containsExactly(
             new LogAnalysis.Warning("failed to save", true, 1),
-            new LogAnalysis.Warning("rejected N", false, 2));
+            new LogAnalysis.Warning("rejected N", false, 2, "rejected 10.0.0.1"));
   }
 
   @ParameterizedTest

@@ -90,7 +90,7 @@ class QuorumTest {
   void namesASlowLeader() {
     assertThat(text(withSyncs(28, 3, 3)).cause())
         .contains(
-            "Every write waits for the disk of the leader, m1. m1 takes 28 ms to sync, against 3.0 ms. Move the leadership to m2 with etcdctl move-leader.");
+            "Every write waits for the disk of the leader, m1. m1 takes 28 ms to sync, against 3.0 ms. Move the leadership to m2 with etcdctl move-leader, for about 4.0 ms.");
   }
 
   @Test

@@ -230,7 +230,7 @@ class RunJsonTest {
             + " 1..1000000000000, got: 0",
         "\"requests\": 10000 | \"hours\": 1 | warmup.length: | a number of requests or a time",
         "\"requests\": 10000 | \"requests\": 1, \"time\": \"1s\" | length: | either a number",
-        "\"timeout\": \"5s\" | \"timeout\": \"5\" | timeout: | a duration must be a whole number",
+        "\"timeout\": \"5s\" | \"timeout\": \"5\" | timeout: | a duration must be a number",
         "\"timeout\": \"5s\" | \"timeout\": 5 | timeout: | Duration",
         "\"target\": \"leader\" | \"target\": \"a b\" | scenario.target: | target must be leader",
         "\"operation\": \"put\" | \"operation\": \"range\" | scenario: | consistency is required for reads",

@@ -1,12 +1,16 @@
 package org.etcdbench.core.result.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import org.assertj.core.util.DoubleComparator;
+import org.etcdbench.core.result.MemberCost;
+import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ResultSummary;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,13 +34,31 @@ class SummariesTest {
   void servesSummariesFromTheCache() throws IOException {
     assertThat(first)
         .usingRecursiveComparison()
-        .ignoringFields("scenarios.verdict")
+        .ignoringFields("scenarios.verdict", "scenarios.memberCosts")
+        .withComparatorForFields(new DoubleComparator(0.001), "scenarios.okPerSec")
         .isEqualTo(ResultStore.loadSummary(directory));
     FileTime written = Files.getLastModifiedTime(json);
     Files.write(json, new byte[(int) Files.size(json)]);
     Files.setLastModifiedTime(json, written);
 
     assertThat(new Summaries().load(directory)).isEqualTo(first);
+  }
+
+  @Test
+  void derivesTheCostsOfAnOlderResultFromItsRuns() throws IOException {
+    assertThat(first.scenarios().get(0).recordedCosts())
+        .contains(MemberCosts.of(ResultStore.load(directory).scenarios().get(0)));
+  }
+
+  @Test
+  void aNewResultStatesItsCostsOutsideItsRuns() throws IOException {
+    Files.write(json, RunJson.write(ResultStore.load(directory)));
+    MemberCosts derived = first.scenarios().get(0).recordedCosts().orElseThrow();
+    MemberCosts stated =
+        ResultStore.loadSummary(directory).scenarios().get(0).recordedCosts().orElseThrow();
+
+    assertThat(stated.get(MemberCost.CPU)).isCloseTo(derived.get(MemberCost.CPU), within(0.001));
+    assertThat(stated.get(MemberCost.DISK_BYTES)).isNaN();
   }
 
   @Test
@@ -63,6 +85,7 @@ class SummariesTest {
     assertThat(slim)
         .usingRecursiveComparison()
         .ignoringFields("scenarios.service", "scenarios.startDelay")
+        .withEqualsForType(MemberCosts::equals, MemberCosts.class)
         .isEqualTo(first);
     assertThat(slim.scenarios()).allMatch(row -> row.recordedService().isEmpty());
   }

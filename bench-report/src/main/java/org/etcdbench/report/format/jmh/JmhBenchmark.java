@@ -11,6 +11,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Measured;
@@ -25,7 +26,7 @@ import org.etcdbench.report.metric.Metrics;
  * even for percentiles from few requests. Tables and {@code results.csv} instead compute
  * percentiles over all requests.
  *
- * @param name {@code etcd.} followed by the operation
+ * @param name {@code etcd.} followed by the operation, or the name of a custom test
  * @param threads the clients of a closed load, 1 for an open load, or 0 if unknown
  * @param jvm the load generator's JVM
  * @param params all scenario keys except the operation
@@ -69,8 +70,11 @@ record JmhBenchmark(
     List<List<Measured>> measured = measured(row);
     SortedMap<String, JmhScore> secondary = new TreeMap<>();
     for (Metric metric : Metrics.all()) {
-      if (!metric.equals(Metrics.QPS) && hasValues(metric, measured)) {
-        secondary.put(metric.name(), score(metric, measured));
+      // members' costs are measured once for each run
+      List<List<Measured>> samples =
+          metric.cost().isPresent() ? Measured.runs(row).stream().map(List::of).toList() : measured;
+      if (!metric.equals(Metrics.QPS) && hasValues(metric, samples)) {
+        secondary.put(metric.name(), score(metric, samples));
       }
     }
     if (row.throttled()) {
@@ -96,7 +100,7 @@ record JmhBenchmark(
   }
 
   static String name(ScenarioResult row) {
-    return "etcd." + row.scenario().operation().label();
+    return "etcd." + row.scenario().name();
   }
 
   /** Throughput by run and slice. Empty unless all runs have slices, to weight runs equally. */
@@ -152,12 +156,19 @@ record JmhBenchmark(
         row.key(key).ifPresent(value -> params.put(key.label(), value));
       }
     }
+    if (row.scenario().operation() == Operation.CALL) {
+      Stream.of(ScenarioKey.KEY_SET, ScenarioKey.VARIANT)
+          .forEach(key -> params.remove(key.label()));
+      params.putAll(row.scenario().parameters());
+    }
     return params;
   }
 
   private static JmhScore score(Metric metric, List<List<Measured>> measured) {
     ToDoubleFunction<Measured> value =
-        metric.unit() == Metric.Unit.NS ? m -> metric.of(m) / Units.NS_PER_US : m -> metric.of(m);
+        metric.unit() == Metric.Unit.NS || metric.unit() == Metric.Unit.CPU_NS
+            ? m -> metric.of(m) / Units.NS_PER_US
+            : m -> metric.of(m);
     List<List<Double>> rawData =
         measured.stream()
             .map(run -> run.stream().map(m -> value.applyAsDouble(m)).toList())
@@ -169,7 +180,9 @@ record JmhBenchmark(
   private static String unit(Metric.Unit unit) {
     return switch (unit) {
       case OPS_PER_SEC -> "ops/s";
-      case NS -> "us/op";
+      case NS, CPU_NS -> "us/op";
+      case BYTES -> "B";
+      case BYTES_PER_WRITE -> "B/op";
       case PERCENT -> "%";
       case COUNT -> "counts";
     };

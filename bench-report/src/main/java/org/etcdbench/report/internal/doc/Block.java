@@ -46,6 +46,10 @@ public sealed interface Block
           reason,
           "");
     }
+
+    Answer withoutCommand() {
+      return new Answer(tone, word, text, figures, remarks, reason, "");
+    }
   }
 
   /** A paragraph. An empty one is omitted. */

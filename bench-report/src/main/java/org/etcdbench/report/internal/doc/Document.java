@@ -28,6 +28,15 @@ public record Document(
     return new Document(title, phrases, summary, sections);
   }
 
+  /** Removes the command that the answer suggests. */
+  public Document withoutCommand() {
+    List<Block> blocks =
+        summary.stream()
+            .map(block -> block instanceof Block.Answer answer ? answer.withoutCommand() : block)
+            .toList();
+    return new Document(title, context, blocks, sections);
+  }
+
   /** Appends sections. */
   public Document plus(Supplier<List<Section>> more) {
     return new Document(

@@ -52,6 +52,7 @@ public final class RateTrials {
           Code.ALARM,
           Code.RUN_FAILED,
           Code.PROMISE_BROKEN,
+          Code.CODE_BLOCKED,
           Code.DATA_DIFFERS,
           Code.TIMED_OUT);
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.etcdbench.core.capacity.Recovery;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
@@ -15,9 +16,12 @@ import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
+import org.etcdbench.core.run.internal.load.DriverOpener;
+import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.scenario.Data;
@@ -43,6 +47,7 @@ public final class RecoveryProbe {
   private final Time time;
   private final Cluster cluster;
   private final Prefill prefill;
+  private final Function<Scenario, DriverOpener> drivers;
   private final Scenario scenario;
   private final Plan plan;
   private int second;
@@ -52,8 +57,9 @@ public final class RecoveryProbe {
    *
    * @param test supplies the requests and caps the probe's rate
    */
-  public RecoveryProbe(Time time, HeldCluster held, Scenario test, Plan plan) {
-    this.time = time;
+  public RecoveryProbe(Session session, HeldCluster held, Scenario test, Plan plan) {
+    this.time = session.time();
+    this.drivers = load -> held.driver(session, load, !held.cluster().managed());
     this.cluster = held.cluster();
     this.prefill = held.prefill();
     double perSec = Math.min(MAX_PER_SEC, ((OpenLoad) test.load()).warmupPerSec());
@@ -68,7 +74,8 @@ public final class RecoveryProbe {
   private <T> T with(Measurement<T> measurement) throws ClusterException, InterruptedException {
     try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
         ActiveLoad lane =
-            ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor)) {
+            ActiveLoad.unmeasured(
+                scenario, drivers.apply(scenario), prefill, plan.iterationLimit(), monitor)) {
       return measurement.measure(lane);
     }
   }
@@ -83,13 +90,13 @@ public final class RecoveryProbe {
    * else small puts under another prefix.
    */
   double referencePerSec(Duration length) throws ClusterException, InterruptedException {
-    if (!scenario.writes()) {
+    if (!scenario.mayWrite()) {
       return closedPerSec(length);
     }
     Scenario puts =
         new Scenario(
             scenario.members(),
-            scenario.driver(),
+            ScenarioDrivers.builtIn(scenario),
             Operation.PUT,
             null,
             scenario.target(),
@@ -109,7 +116,8 @@ public final class RecoveryProbe {
     ActiveLoad.Spec spec =
         new ActiveLoad.Spec(puts, workload, 0, LoadWatch.NONE, plan.iterationLimit(), 0);
     try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
-        ActiveLoad lane = ActiveLoad.connected(spec, cluster.endpoints(), monitor)) {
+        ActiveLoad lane =
+            ActiveLoad.connected(spec, drivers.apply(puts), cluster.endpoints(), monitor)) {
       return fullSpeedPerSec(lane, length);
     }
   }

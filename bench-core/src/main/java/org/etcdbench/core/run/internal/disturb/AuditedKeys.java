@@ -11,6 +11,7 @@ import org.etcdbench.core.cluster.KeyPages;
 import org.etcdbench.core.disturb.WriteLedger;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
@@ -38,7 +39,7 @@ public final class AuditedKeys {
 
   /** The audited load that accompanies a plan; empty if the plan writes nothing. */
   public static Optional<Scenario> of(Plan plan) {
-    return plan.scenarios().stream().filter(Scenario::writes).findFirst().map(AuditedKeys::of);
+    return plan.scenarios().stream().filter(Scenario::mayWrite).findFirst().map(AuditedKeys::of);
   }
 
   /** Returns a load at a tenth of the rate, with request numbers as keys. */
@@ -52,7 +53,7 @@ public final class AuditedKeys {
             load.maxInFlight());
     return new Scenario(
         writes.members(),
-        writes.driver(),
+        ScenarioDrivers.builtIn(writes),
         Operation.PUT,
         null,
         writes.target(),
@@ -73,7 +74,7 @@ public final class AuditedKeys {
         null,
         null,
         writes.database(),
-        writes.variant());
+        writes.parameters().isEmpty() ? writes.variant() : null);
   }
 
   static int number(byte[] key) {

@@ -17,6 +17,7 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
+import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
@@ -65,7 +66,8 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
    *
    * @param originNs the clock reading from which request times are counted
    */
-  DisturbedLoad(Part part, List<Endpoint> members, GuardMonitor monitor, long originNs)
+  DisturbedLoad(
+      Part part, DriverOpener driver, List<Endpoint> members, GuardMonitor monitor, long originNs)
       throws ClusterException, InterruptedException {
     this.part = part;
     this.originNs = originNs;
@@ -76,6 +78,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
     this.load =
         ActiveLoad.connected(
             new ActiveLoad.Spec(scenario, workload, 1, this, Plan.LONGEST_RUN, part.first()),
+            driver,
             members,
             monitor);
     load.startApiServers(monitor.guards().cluster());

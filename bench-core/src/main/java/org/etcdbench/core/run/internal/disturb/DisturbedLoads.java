@@ -30,9 +30,11 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
+import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.run.internal.load.LoadSeries;
 import org.etcdbench.core.run.internal.load.Pinning;
 import org.etcdbench.core.run.internal.scenario.Caveats;
+import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.verdict.Judge;
@@ -48,6 +50,7 @@ public final class DisturbedLoads implements AutoCloseable {
 
   private final Plan plan;
   private final Session session;
+  private final HeldCluster held;
   private final GuardMonitor monitor;
   private final long originNs;
   private final int run;
@@ -79,13 +82,19 @@ public final class DisturbedLoads implements AutoCloseable {
    * @param originNs the clock reading from which request times are counted
    */
   DisturbedLoads(
-      Plan plan, Session session, GuardMonitor monitor, long originNs, DisturbedRun.Turn turn) {
+      Plan plan,
+      Session session,
+      HeldCluster held,
+      GuardMonitor monitor,
+      long originNs,
+      DisturbedRun.Turn turn) {
     this.run = turn.run();
     this.ordinal = turn.ordinal();
     // other workers reconnect when this number changes, and each run has new members
     this.begins = ordinal - 1;
     this.plan = plan;
     this.session = session;
+    this.held = held;
     this.monitor = monitor;
     this.originNs = originNs;
   }
@@ -121,7 +130,8 @@ public final class DisturbedLoads implements AutoCloseable {
             ? new DisturbedLoad.Part(
                 scenario, AuditedKeys.PREFIX, log, ledger, auditedWrites, row.team, begins)
             : new DisturbedLoad.Part(scenario, "", log, null, 0, row.team, begins);
-    DisturbedLoad load = new DisturbedLoad(part, members, monitor, originNs);
+    DriverOpener driver = held.driver(session, scenario, !held.cluster().managed());
+    DisturbedLoad load = new DisturbedLoad(part, driver, members, monitor, originNs);
     row.pinned = Pinning.describe(load.load().pinned());
     return load;
   }

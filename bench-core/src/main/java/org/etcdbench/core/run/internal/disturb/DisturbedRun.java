@@ -167,7 +167,7 @@ public final class DisturbedRun {
         GeneratorWarmup.before(plan, session, held.cluster(), plan.sizes().get(0));
       }
       prepare(held);
-      measure(held.cluster());
+      measure(held);
     } catch (ClusterException | InterruptedException | RuntimeException e) {
       held.closeAfter(e);
       throw e;
@@ -199,7 +199,8 @@ public final class DisturbedRun {
     }
   }
 
-  private void measure(Cluster cluster) throws ClusterException, InterruptedException {
+  private void measure(HeldCluster held) throws ClusterException, InterruptedException {
+    Cluster cluster = held.cluster();
     List<Finding> findings = new ArrayList<>();
     ClusterSnapshot before =
         new ClusterEdges(cluster, time, cluster.snapshot(false), true).before(findings);
@@ -212,7 +213,7 @@ public final class DisturbedRun {
         MemberSampler sampler =
             MemberSampler.start(
                 plan.observe().targets(cluster.metricsUrls()), cluster.access(), time);
-        DisturbedLoads loads = new DisturbedLoads(plan, session, monitor, originNs, turn)) {
+        DisturbedLoads loads = new DisturbedLoads(plan, session, held, monitor, originNs, turn)) {
       cluster.endpoints().forEach(member -> timeline.follow(member, false));
       Stage stage = new Stage(cluster, monitor, timeline, loads, originNs);
       await(stage);

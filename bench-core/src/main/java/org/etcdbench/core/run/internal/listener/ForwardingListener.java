@@ -38,6 +38,11 @@ abstract class ForwardingListener implements RunListener {
   }
 
   @Override
+  public void clusterReady(Cluster cluster) {
+    forward(to -> to.clusterReady(cluster));
+  }
+
+  @Override
   public void connected(List<String> pinned) {
     forward(to -> to.connected(pinned));
   }

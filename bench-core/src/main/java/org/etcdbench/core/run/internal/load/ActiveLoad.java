@@ -122,16 +122,13 @@ public final class ActiveLoad implements AutoCloseable {
   }
 
   /** Creates a guarded load and connects it to its target members. */
-  public static ActiveLoad connected(Spec spec, List<Endpoint> members, GuardMonitor monitor)
+  public static ActiveLoad connected(
+      Spec spec, DriverOpener driver, List<Endpoint> members, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     Cluster cluster = monitor.guards().cluster();
     Time time = monitor.guards().time();
     String leader = Elections.await(cluster.control(), time, () -> false).leader();
-    ActiveLoad load =
-        open(
-            spec,
-            ScenarioDrivers.open(spec.scenario(), cluster, !cluster.managed(), time),
-            monitor);
+    ActiveLoad load = open(spec, driver.open(), monitor);
     try {
       load.connect(members, leader, monitor.guards().learners());
       return load;
@@ -143,13 +140,18 @@ public final class ActiveLoad implements AutoCloseable {
 
   /** Prefills and connects a load whose requests are not part of any result. */
   public static ActiveLoad unmeasured(
-      Scenario scenario, Prefill prefill, Duration iterationLimit, GuardMonitor monitor)
+      Scenario scenario,
+      DriverOpener driver,
+      Prefill prefill,
+      Duration iterationLimit,
+      GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     Cluster cluster = monitor.guards().cluster();
     Workload workload = new Workload(scenario, cluster.keyPrefix());
     prefill.prepare(scenario, workload, monitor.guards());
     return connected(
         new Spec(scenario, workload, 0, LoadWatch.NONE, iterationLimit, 0),
+        driver,
         cluster.endpoints(),
         monitor);
   }
@@ -278,6 +280,9 @@ public final class ActiveLoad implements AutoCloseable {
     loops.renewalSpread().ifPresent(spread -> found.add(LeaseChecks.of(scenario, spread)));
     if (apiServers != null) {
       found.addAll(apiServers.findings());
+    }
+    if (driver instanceof CustomDriver custom) {
+      found.addAll(custom.findings());
     }
     return found;
   }

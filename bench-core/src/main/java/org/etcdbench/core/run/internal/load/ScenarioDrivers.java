@@ -5,6 +5,7 @@ import org.etcdbench.core.coordination.CoordinatedDriver;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -13,6 +14,11 @@ import org.etcdbench.core.watch.CatchUpDriver;
 /** Creates the driver for a scenario. */
 public final class ScenarioDrivers {
   private ScenarioDrivers() {}
+
+  /** The driver for built-in requests that accompany a scenario, which may be a custom one. */
+  public static DriverKind builtIn(Scenario scenario) {
+    return scenario.driver() == DriverKind.OTHER ? DriverKind.LEAN : scenario.driver();
+  }
 
   /**
    * Opens a driver on a cluster.

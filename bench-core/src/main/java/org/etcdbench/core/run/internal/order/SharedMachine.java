@@ -23,7 +23,11 @@ final class SharedMachine {
 
   private final List<MeasuredRun> runs;
 
-  SharedMachine(List<MeasuredRun> runs) {
+  private final boolean isolated;
+
+  /** Creates the correction for runs that were supposed to be {@code isolated}, or to compete. */
+  SharedMachine(List<MeasuredRun> runs, boolean isolated) {
+    this.isolated = isolated;
     this.runs = List.copyOf(runs);
   }
 
@@ -33,12 +37,10 @@ final class SharedMachine {
     double share = allRequests == 0 ? 1 : requests(measured.run()) / allRequests;
     double otherRunsPct =
         (1 - share) * generatorPct(measured.run())
-            + runs.stream()
-                .filter(other -> other.run().position() != measured.run().position())
-                .mapToDouble(other -> membersPct(other.run()))
-                .sum();
+            + runs.stream().mapToDouble(other -> membersPct(other.run())).sum()
+            - membersPct(measured.run());
     MeasuredRun own = measured.each(run -> apportioned(run, share, otherRunsPct));
-    return interference(measured.run()).map(own::with).orElse(own);
+    return interference(measured.run()).filter(finding -> isolated).map(own::with).orElse(own);
   }
 
   private static RunResult apportioned(RunResult run, double share, double otherRunsPct) {

@@ -13,46 +13,52 @@ import org.etcdbench.core.run.internal.scenario.MeasuredRun;
  */
 public final class SimultaneousRuns {
 
+  /**
+   * A run and where it reports.
+   *
+   * @param position of the run among all runs of its benchmark, from 1
+   * @param total number of all runs of its benchmark
+   */
+  public record Slot(RunTask task, RunListener listener, int position, int total) {}
+
+  private final List<Slot> slots;
   private final List<RunTask> tasks;
-  private final RunListener listener;
   private final List<DeferredListener> deferred;
 
-  public SimultaneousRuns(List<RunTask> tasks, RunListener listener) {
-    this.tasks = List.copyOf(tasks);
-    this.listener = listener;
-    this.deferred = tasks.stream().map(task -> new DeferredListener(listener)).toList();
+  public SimultaneousRuns(List<Slot> slots) {
+    this.slots = List.copyOf(slots);
+    this.tasks = slots.stream().map(Slot::task).toList();
+    this.deferred = slots.stream().map(slot -> new DeferredListener(slot.listener())).toList();
   }
 
   /**
    * Returns when all runs have ended. Interrupting the calling thread interrupts all of them.
    *
-   * @param firstPosition of the first run among all runs, from 1
-   * @param total number of all runs
+   * @param isolated whether the runs are not supposed to slow each other
    */
-  public void measure(int firstPosition, int total) {
+  public void measure(boolean isolated) {
     Lockstep lockstep = tasks.size() == 1 ? Lockstep.alone() : new Lockstep(tasks.size());
     List<Thread> threads = new ArrayList<>();
-    for (int i = 1; i < tasks.size(); i++) {
-      int index = i;
+    for (int i = 1; i < slots.size(); i++) {
+      Slot slot = slots.get(i);
+      RunListener later = deferred.get(i);
       Thread thread =
           new Thread(
-              () ->
-                  tasks
-                      .get(index)
-                      .measure(firstPosition + index, total, deferred.get(index), lockstep),
-              "simultaneous-run-" + index);
+              () -> slot.task().measure(slot.position(), slot.total(), later, lockstep),
+              "simultaneous-run-" + i);
       thread.setDaemon(true);
       thread.start();
       threads.add(thread);
     }
-    tasks.get(0).measure(firstPosition, total, listener, lockstep);
+    Slot first = slots.get(0);
+    first.task().measure(first.position(), first.total(), first.listener(), lockstep);
     if (tasks.get(0).endedEarly()) {
       threads.forEach(Thread::interrupt);
     }
     join(threads);
     List<MeasuredRun> runs = tasks.stream().flatMap(one -> one.measured().stream()).toList();
     if (runs.size() > 1 && runs.size() == tasks.size()) {
-      SharedMachine machine = new SharedMachine(runs);
+      SharedMachine machine = new SharedMachine(runs, isolated);
       tasks.forEach(one -> one.measured().map(machine::apportioned).ifPresent(one::correct));
     }
   }

@@ -3,10 +3,9 @@ package org.etcdbench.core.run.internal.scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.internal.FileSystemTypes;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.HostSetup;
@@ -15,8 +14,6 @@ import org.etcdbench.core.scenario.Scenario;
 
 /** Finds properties of a cluster that limit what its measurements mean. */
 public final class Caveats {
-  private static final Set<String> MEMORY_FILE_SYSTEMS = Set.of("tmpfs", "ramfs");
-
   private Caveats() {}
 
   public static List<Finding> of(ClusterProvider clusters, Cluster cluster, Scenario scenario) {
@@ -26,7 +23,7 @@ public final class Caveats {
         .ifPresent(shared -> caveats.add(new Finding(Code.SHARED_HOST, shared.text())));
     String fileSystem = clusters.dataFileSystem();
     clusters.hosts().flatMap(Caveats::unequal).ifPresent(caveats::add);
-    if (Stream.of(fileSystem.split(",", -1)).anyMatch(MEMORY_FILE_SYSTEMS::contains)) {
+    if (FileSystemTypes.inMemory(fileSystem)) {
       caveats.add(
           new Finding(
               Code.DATA_IN_MEMORY,

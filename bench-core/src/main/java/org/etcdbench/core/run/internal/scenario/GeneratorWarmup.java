@@ -23,6 +23,8 @@ import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
+import org.etcdbench.core.run.internal.load.DriverOpener;
+import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.scenario.DriverKind;
@@ -155,13 +157,18 @@ public final class GeneratorWarmup {
     }
   }
 
+  private ActiveLoad connect(Scenario scenario, Plan plan, GuardMonitor monitor)
+      throws ClusterException, InterruptedException {
+    DriverOpener driver = () -> ScenarioDrivers.open(scenario, cluster, !cluster.managed(), time);
+    return ActiveLoad.unmeasured(scenario, driver, prefill, plan.iterationLimit(), monitor);
+  }
+
   /** Runs each operation for an equal share of the warm-up time. */
   private void warm(Plan plan, List<Scenario> heaviest, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     Duration share = plan.generatorWarmup().dividedBy(Math.max(1, heaviest.size()));
     for (Scenario scenario : heaviest) {
-      try (ActiveLoad lane =
-          ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor)) {
+      try (ActiveLoad lane = connect(scenario, plan, monitor)) {
         runAtFullSpeed(lane, share.compareTo(SHORTEST) < 0 ? SHORTEST : share);
         runSchedule(lane);
       }
@@ -174,7 +181,7 @@ public final class GeneratorWarmup {
     List<ActiveLoad> lanes = new ArrayList<>();
     try {
       for (Scenario scenario : heaviest) {
-        lanes.add(ActiveLoad.unmeasured(scenario, prefill, plan.iterationLimit(), monitor));
+        lanes.add(connect(scenario, plan, monitor));
       }
       FallingCost cost = new FallingCost();
       long endNs = time.nanoTime() + plan.generatorWarmup().toNanos();

@@ -12,15 +12,33 @@ import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.LeftBehindException;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.load.CustomStates;
+import org.etcdbench.core.run.internal.load.DriverOpener;
+import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.Prefill;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 
 /** Owns a cluster, and stops its members or deletes its keys even after an interrupt. */
-public record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill)
+public record HeldCluster(
+    Cluster cluster, RunListener listener, Prefill prefill, CustomStates states)
     implements AutoCloseable {
   public static HeldCluster of(Cluster cluster, RunListener listener) {
-    return new HeldCluster(cluster, listener, new Prefill(cluster, listener));
+    return new HeldCluster(cluster, listener, new Prefill(cluster, listener), new CustomStates());
+  }
+
+  /**
+   * Returns the opener of a built-in or custom driver for this cluster.
+   *
+   * @param reused whether the cluster outlives the scenario
+   */
+  public DriverOpener driver(Session session, Scenario scenario, boolean reused) {
+    return () ->
+        scenario.driver() == DriverKind.OTHER
+            ? states.prepared(session.ownDrivers().apply(scenario), scenario, cluster)
+            : ScenarioDrivers.open(scenario, cluster, reused, session.time());
   }
 
   /**
@@ -34,9 +52,11 @@ public record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill
     DatabaseImages.Filler filler = control -> data.writeTo(control, listener, session.time());
     if (data.large() && session.images().isPresent()) {
       Path database = session.images().get().get(data.describe(), data.bytes(), filler);
-      HeldCluster held = HeldCluster.of(clusters.restore(request, database), listener);
-      held.prefill().assumeWritten(data.loads());
-      return held;
+      if (clusters.canRestore(database)) {
+        HeldCluster held = HeldCluster.of(clusters.restore(request, database), listener);
+        held.prefill().assumeWritten(data.loads());
+        return held;
+      }
     }
     HeldCluster held =
         HeldCluster.of(
@@ -79,6 +99,7 @@ public record HeldCluster(Cluster cluster, RunListener listener, Prefill prefill
   public List<String> cleanUpAndClose(boolean hurry) throws ClusterException {
     boolean interrupted = Thread.interrupted();
     try (cluster) {
+      states.close();
       try {
         return cluster.tidy(hurry || interrupted);
       } catch (ClusterException | InterruptedException e) {

@@ -5,11 +5,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.Leadership;
-import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
@@ -30,6 +28,7 @@ import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
+import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.run.internal.load.Elections;
 import org.etcdbench.core.run.internal.load.Pinning;
 import org.etcdbench.core.run.internal.prefill.Prefill;
@@ -65,7 +64,7 @@ final class ScenarioRun {
   private final RunListener listener;
   private final Duration iterationLimit;
   private final Cluster cluster;
-  private final Supplier<Driver> driver;
+  private final DriverOpener driver;
   private final Scenario scenario;
   private final int run;
   private final Workload workload;
@@ -95,7 +94,7 @@ final class ScenarioRun {
       RunListener listener,
       Duration iterationLimit,
       Cluster cluster,
-      Supplier<Driver> driver,
+      DriverOpener driver,
       Scenario scenario,
       int run,
       ObserveSettings observe,
@@ -203,7 +202,7 @@ final class ScenarioRun {
         new ActiveLoad.Spec(scenario, workload, run, followed, iterationLimit, 0);
     try (GuardMonitor monitor = guards.start();
         RunObservation open = observation;
-        ActiveLoad load = ActiveLoad.open(spec, driver.get(), monitor)) {
+        ActiveLoad load = ActiveLoad.open(spec, driver.open(), monitor)) {
       connect(load, leadership, guards);
       iterateAll(leadership, load, monitor);
       monitor.probeLatency().ifPresent(listener::otherClients);

@@ -2,10 +2,8 @@ package org.etcdbench.core.run.internal.scenario;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Supplier;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -15,8 +13,6 @@ import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
-import org.etcdbench.core.run.internal.load.ScenarioDrivers;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.verdict.ClusterEdges;
 
@@ -57,12 +53,8 @@ public final class Sessions {
       Lockstep lockstep)
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
+    session.listener().clusterReady(cluster);
     boolean reusesCluster = !cluster.managed() || plan.freshMembers() == FreshMembers.REPETITION;
-    Supplier<Driver> driver =
-        () ->
-            scenario.driver() == DriverKind.OTHER
-                ? session.ownDrivers().apply(scenario)
-                : ScenarioDrivers.open(scenario, cluster, reusesCluster, session.time());
     try {
       MeasuredRun result =
           new ScenarioRun(
@@ -70,7 +62,7 @@ public final class Sessions {
                   session.listener(),
                   plan.iterationLimit(),
                   cluster,
-                  driver,
+                  held.driver(session, scenario, reusesCluster),
                   scenario,
                   run,
                   plan.observe(),

@@ -53,7 +53,7 @@ class SharedMachineTest {
   void givesEachRunTheGeneratorTimeOfItsOwnRequests() {
     List<MeasuredRun> runs = List.of(run(1, 10_000, 60), run(2, 30_000, 60));
 
-    assertThat(runs.stream().map(new SharedMachine(runs)::apportioned))
+    assertThat(runs.stream().map(new SharedMachine(runs, true)::apportioned))
         .extracting(
             own -> own.run().measured().get(0).recordedGenerator().orElseThrow().cpuUsPerRequest())
         .containsExactly(10.0, 10.0);
@@ -63,7 +63,7 @@ class SharedMachineTest {
   void doesNotBlameOtherProgramsForTheOtherRun() {
     List<MeasuredRun> runs = List.of(run(1, 10_000, 60), run(2, 30_000, 60));
 
-    RunResult first = new SharedMachine(runs).apportioned(runs.get(0)).run();
+    RunResult first = new SharedMachine(runs, true).apportioned(runs.get(0)).run();
 
     // three quarters of 0.4 CPU, on a machine with two
     assertThat(first.observations().flatMap(Observations::machineUse).orElseThrow().otherRunsPct())
@@ -75,7 +75,7 @@ class SharedMachineTest {
   void notesThatClustersMayHaveSlowedEachOtherOnASaturatedMachine() {
     List<MeasuredRun> runs = List.of(run(1, 10_000, 95), run(2, 30_000, 95));
 
-    assertThat(new SharedMachine(runs).apportioned(runs.get(0)).run().findings())
+    assertThat(new SharedMachine(runs, true).apportioned(runs.get(0)).run().findings())
         .extracting(Finding::code)
         .containsExactly(Finding.Code.CLUSTERS_INTERFERED);
   }

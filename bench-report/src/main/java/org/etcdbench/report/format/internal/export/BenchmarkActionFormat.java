@@ -3,6 +3,7 @@ package org.etcdbench.report.format.internal.export;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -21,7 +22,11 @@ import org.etcdbench.report.text.BenchmarkActionFile;
  */
 public final class BenchmarkActionFormat {
   private static final List<Metric> METRICS =
-      List.of(Metrics.QPS, Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.LATENCY_P99);
+      Stream.concat(
+              Stream.of(
+                  Metrics.QPS, Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.LATENCY_P99),
+              Metrics.COSTS.stream())
+          .toList();
 
   /** The metrics with a confidence interval. Percentiles pooled over runs have none. */
   private static final List<Metric> RATES_AND_MEANS = List.of(Metrics.QPS, Metrics.LATENCY_MEAN);
@@ -84,6 +89,9 @@ public final class BenchmarkActionFormat {
       case NS -> "ms";
       case PERCENT -> "%";
       case COUNT -> "requests";
+      case CPU_NS -> "ns/op";
+      case BYTES -> "bytes";
+      case BYTES_PER_WRITE -> "bytes/op";
     };
   }
 }

@@ -68,7 +68,13 @@ public final class CsvFormat {
           key("db_history", ScenarioKey.DB_HISTORY),
           key("db_free", ScenarioKey.DB_FREE),
           key("db_value_size", ScenarioKey.DB_VALUE_SIZE),
-          key("variant", ScenarioKey.VARIANT));
+          key("variant", ScenarioKey.VARIANT),
+          figure("member_cpu_us"),
+          figure("member_heap_bytes"),
+          figure("member_resident_bytes"),
+          figure("disk_bytes_per_write"),
+          figure("wal_bytes_per_write"),
+          figure("peer_bytes_per_write"));
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()
@@ -81,10 +87,15 @@ public final class CsvFormat {
 
   public static void write(BenchResult result, Appendable out) throws IOException {
     List<List<String>> lines = new ArrayList<>();
-    lines.add(COLUMNS.stream().map(Column::name).toList());
+    List<Column> columns = new ArrayList<>(COLUMNS);
+    result.scenarios().stream()
+        .flatMap(row -> row.scenario().parameters().keySet().stream())
+        .distinct()
+        .forEach(name -> columns.add(parameter(name)));
+    lines.add(columns.stream().map(Column::name).toList());
     for (ScenarioResult row : result.scenarios()) {
       Line line = new Line(row, RowFigures.of(row), result.etcdVersion(row));
-      lines.add(COLUMNS.stream().map(column -> column.cell().apply(line)).toList());
+      lines.add(columns.stream().map(column -> column.cell().apply(line)).toList());
     }
     writeLines(lines, out);
   }
@@ -102,6 +113,11 @@ public final class CsvFormat {
 
   private static Column key(String name, ScenarioKey key) {
     return new Column(name, line -> line.row().key(key).orElse(""));
+  }
+
+  private static Column parameter(String name) {
+    return new Column(
+        "param_" + name, line -> line.row().scenario().parameters().getOrDefault(name, ""));
   }
 
   private static Column figure(String name) {

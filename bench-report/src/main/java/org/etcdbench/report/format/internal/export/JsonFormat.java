@@ -129,6 +129,7 @@ public final class JsonFormat {
     ratio.put("to", pair.base().value());
     ratio.put("valid", pair.valid());
     pair.printed().forEach(difference -> putDifference(ratio, difference));
+    pair.costs().forEach(difference -> putDifference(ratio, difference));
   }
 
   private static void putDifference(ObjectNode ratio, Difference difference) {

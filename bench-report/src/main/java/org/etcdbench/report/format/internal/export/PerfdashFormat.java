@@ -80,7 +80,7 @@ public final class PerfdashFormat {
 
   private static ObjectNode labels(ScenarioResult row) {
     ObjectNode labels = JsonNodeFactory.instance.objectNode();
-    labels.put("Operation", row.scenario().operation().label().toUpperCase(Locale.ROOT));
+    labels.put("Operation", row.scenario().name().toUpperCase(Locale.ROOT));
     for (ScenarioKey key : ScenarioKey.values()) {
       // omit newer keys that are unset, so that existing series keep their labels
       boolean later = key.later() && row.key(key).isEmpty();

@@ -51,7 +51,14 @@ public record RowFigures(ScenarioResult row, Measured measured) {
               "generator_cpu_us",
               PCT_DIGITS,
               f -> Metrics.GENERATOR_CPU.ifSupported(f.measured()) / Units.NS_PER_US),
-          of("generator_busiest_thread_pct", PCT_DIGITS, Metrics.GENERATOR_BUSIEST_THREAD));
+          of("generator_busiest_thread_pct", PCT_DIGITS, Metrics.GENERATOR_BUSIEST_THREAD),
+          new Figure(
+              "member_cpu_us", PCT_DIGITS, f -> Metrics.CPU.of(f.measured()) / Units.NS_PER_US),
+          of("member_heap_bytes", COUNT_DIGITS, Metrics.MEMORY_HEAP),
+          of("member_resident_bytes", COUNT_DIGITS, Metrics.MEMORY_RESIDENT),
+          of("disk_bytes_per_write", RATE_DIGITS, Metrics.BYTES_DISK),
+          of("wal_bytes_per_write", RATE_DIGITS, Metrics.BYTES_WAL),
+          of("peer_bytes_per_write", RATE_DIGITS, Metrics.BYTES_PEER));
 
   static RowFigures of(ScenarioResult row) {
     return new RowFigures(row, Measured.of(row));

@@ -3,131 +3,168 @@ package org.etcdbench.report.internal.view.forecast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;
-import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.Forecast.Range;
+import org.etcdbench.report.summary.internal.run.FaultTolerance;
 
-/** The measured and predicted write figures for each cluster size. */
+/** The measured and predicted write figures for each outcome of a plan. */
 public final class ForecastView {
-  private static final List<Head> HEADS =
-      List.of(
-          Head.text("load"),
-          Head.figures("members"),
-          Head.text("source"),
-          Head.figures("mean ms"),
-          Head.figures("interval"),
-          Head.figures("writes/s"),
-          Head.figures("interval"));
-
   private final Forecast forecast;
+  private final List<Slo> slos;
 
-  private ForecastView(Forecast forecast) {
+  private ForecastView(Forecast forecast, List<Slo> slos) {
     this.forecast = forecast;
+    this.slos = slos;
   }
 
-  public static Document of(Forecast forecast) {
-    ForecastView view = new ForecastView(forecast);
+  /** Shows a forecast, and whether its outcomes meet the targets. */
+  public static Document of(Forecast forecast, List<Slo> slos) {
+    ForecastView view = new ForecastView(forecast, slos);
     String status = forecast.predictsAnything() ? "PREDICTED" : "WITHHELD";
     List<Block> blocks = new ArrayList<>();
     blocks.add(Block.Answer.of(Tone.NEUTRAL, status, view.answer(), ""));
-    blocks.add(Table.plain("", "", HEADS, view.rows()));
+    slos.forEach(slo -> blocks.add(view.target(slo)));
+    forecast.tests().forEach(test -> blocks.add(table(test)));
     view.remarks().forEach(remark -> blocks.add(new Block.Prose(remark)));
     return Document.of(view.title(), blocks);
+  }
+
+  private List<String> sizes() {
+    return forecast.tests().get(0).sizes().stream()
+        .map(size -> Integer.toString(size.members()))
+        .distinct()
+        .toList();
   }
 
   private String title() {
     return "etcd "
         + forecast.etcdVersion()
         + ": prediction for "
-        + SlowMembers.list(
-            forecast.tests().get(0).sizes().stream()
-                .map(size -> Integer.toString(size.members()))
-                .toList())
-        + " members, from "
+        + SlowMembers.list(sizes())
+        + (sizes().equals(List.of("1")) ? " member" : " members")
+        + (forecast.change().isEmpty() ? "" : " " + forecast.change())
+        + ", from "
         + forecast.members()
         + " measured";
   }
 
-  /** One line for each test that has a prediction. */
+  private static String name(Forecast.Size size) {
+    return "with "
+        + size.members()
+        + (size.newMembers().isEmpty() ? "" : " if new members are " + size.newMembers());
+  }
+
+  /** One line for each test that has a prediction, and the fault tolerance. */
   private List<String> answer() {
     List<String> lines = new ArrayList<>();
     for (Forecast.Test test : forecast.tests()) {
-      boolean concurrent = test.row().clients().orElse(1) > 1;
+      boolean concurrent = ForecastTables.concurrent(test.row());
       List<String> changes = new ArrayList<>();
       for (Forecast.Size size : test.sizes()) {
         size.latencyMs()
-            .map(Forecast.Range::value)
+            .map(Range::value)
             .map(ms -> concurrent ? test.measuredMs() / ms : ms / test.measuredMs())
-            .ifPresent(ratio -> changes.add(Units.change(ratio) + " with " + size.members()));
+            .ifPresent(ratio -> changes.add(Units.change(ratio) + " " + name(size)));
       }
       if (!changes.isEmpty()) {
         String figure = concurrent ? "Write throughput" : "Write latency";
         lines.add(figure + " (" + test.load() + "): " + String.join(", ", changes) + ".");
       }
     }
-    return lines.isEmpty() ? List.of("This result does not support a prediction.") : lines;
-  }
-
-  private List<Table.Line> rows() {
-    List<Table.Line> rows = new ArrayList<>();
-    for (Forecast.Test test : forecast.tests()) {
-      rows.add(
-          Table.Line.of(
-              test.load(),
-              Integer.toString(forecast.members()),
-              "measured",
-              Units.ms(test.measuredMs()),
-              "",
-              Units.number(test.measuredPerSec()),
-              ""));
-      for (Forecast.Size size : test.sizes()) {
-        rows.add(
-            Table.Line.of(
-                "",
-                Integer.toString(size.members()),
-                size.latencyMs().isPresent() ? "predicted" : "withheld",
-                value(size.latencyMs(), Units::ms),
-                interval(size.latencyMs(), Units::ms),
-                value(size.perSec(), Units::number),
-                interval(size.perSec(), Units::number)));
-      }
+    if (lines.isEmpty()) {
+      lines.add("This result does not support a prediction.");
     }
-    return rows;
+    lines.add(
+        FaultTolerance.change(
+            Stream.concat(Stream.of(Integer.toString(forecast.members())), sizes().stream())
+                .toList()));
+    return lines;
   }
 
-  private static String value(Optional<Forecast.Range> range, DoubleFunction<String> digits) {
-    return range.map(known -> digits.apply(known.value())).orElse("-");
+  private Block target(Slo slo) {
+    List<String> lines = new ArrayList<>();
+    for (Forecast.Test test : forecast.tests()) {
+      lines.add(
+          test.sizes().stream()
+              .map(size -> words(TargetCheck.of(slo, size)) + " " + name(size))
+              .collect(Collectors.joining(", ", slo.text() + " (" + test.load() + "): ", ".")));
+    }
+    return switch (TargetCheck.verdict(forecast, List.of(slo))) {
+      case MET -> Block.Answer.of(Tone.GOOD, "MET", lines, "");
+      case MISSED -> Block.Answer.of(Tone.BAD, "MISSED", lines, "");
+      case UNKNOWN -> Block.Answer.of(Tone.WARN, "INCONCLUSIVE", lines, "");
+    };
   }
 
-  private static String interval(Optional<Forecast.Range> range, DoubleFunction<String> digits) {
-    return range
-        .map(known -> digits.apply(known.low()) + " to " + digits.apply(known.high()))
-        .orElse("");
+  private static String words(TargetCheck check) {
+    return switch (check.verdict()) {
+      case MET -> "met";
+      case MISSED -> "missed";
+      case UNKNOWN -> check.figure().isEmpty() ? "not predicted" : "too close to tell";
+    };
+  }
+
+  private static Table table(Forecast.Test test) {
+    List<Table.Line> lines = new ArrayList<>(List.of(ForecastTables.measured(test.row())));
+    for (Forecast.Size size : test.sizes()) {
+      lines.add(ForecastTables.predicted(test.row(), size));
+      size.measured()
+          .map(ForecastTables::measured)
+          .ifPresent(
+              line -> {
+                // once for a size with two predictions
+                lines.remove(line);
+                lines.add(line);
+              });
+    }
+    return ForecastTables.table("Writes to the leader, " + test.load(), test.row(), lines);
   }
 
   private List<String> remarks() {
     List<String> remarks = new ArrayList<>();
+    List<String> missing = new ArrayList<>();
     for (Forecast.Test test : forecast.tests()) {
       String load = " (" + test.load() + "): ";
       for (Forecast.Size size : test.sizes()) {
-        String missing = size.latencyMs().isPresent() ? "Throughput is not" : "Not";
-        size.withheld().ifPresent(reason -> remarks.add(missing + " predicted" + load + reason));
+        if (size.latencyMs().isEmpty()) {
+          size.withheld().ifPresent(reason -> remarks.add("Not predicted" + load + reason));
+        } else {
+          size.withheld().ifPresent(missing::add);
+          missingP99(test, size)
+              .ifPresent(reason -> missing.add("The p99 is not predicted" + load + reason));
+        }
         size.limit()
             .filter(limit -> !limit.equals(Forecast.NO_LIMIT))
             .ifPresent(limit -> remarks.add("Predicted bottleneck" + load + limit + "."));
       }
     }
-    remarks.addAll(forecast.remarks());
-    if (forecast.predictsAnything()) {
-      remarks.add(
-          "All figures are for writes to the leader. The intervals combine the model's error with the variation between runs.");
+    return Stream.of(remarks, forecast.remarks(), missing)
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  private Optional<String> missingP99(Forecast.Test test, Forecast.Size size) {
+    if (size.p99Ms().isPresent()) {
+      return Optional.empty();
     }
-    return remarks.stream().distinct().toList();
+    if (ForecastTables.concurrent(test.row())) {
+      return Optional.of("the model covers only one client or a fixed rate.")
+          .filter(any -> slos.stream().anyMatch(slo -> slo.figure() == Slo.Figure.P99));
+    }
+    return Optional.of(
+        Forecast.p99Ms(test.row()).isEmpty()
+            ? "the test has no usable p99 of its own; measure for longer, on an idle machine."
+            : "the members' sync times do not explain the measured one.");
   }
 }

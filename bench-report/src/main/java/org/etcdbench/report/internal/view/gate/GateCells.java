@@ -8,13 +8,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.internal.MetricText;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -79,8 +78,8 @@ public final class GateCells {
     Metric metric = figure.candidate().difference().metric();
     return List.of(
         metric.name() + (throttled(figure) ? "*" : ""),
-        value(metric, figure.candidate().difference().base()),
-        value(metric, figure.candidate().difference().other()),
+        MetricText.of(metric, figure.candidate().difference().base()),
+        MetricText.of(metric, figure.candidate().difference().other()),
         ratio(estimate.ratio()),
         estimate.interval95().map(ci -> digits(ci.low()) + "-" + digits(ci.high())).orElse(""),
         figure.candidate().effect().map(EffectSize::brief).orElse(""),
@@ -128,16 +127,6 @@ public final class GateCells {
     return "needs " + (needed.leastOnly() ? "at least " : "") + needed.perSide() + " runs";
   }
 
-  private static String value(Metric metric, double value) {
-    return switch (metric.unit()) {
-      case OPS_PER_SEC -> Units.fixed(value, Decimals.forRate(value)) + "/s";
-      case NS ->
-          Units.fixed(value / Units.NS_PER_MS, Decimals.forMs(value / Units.NS_PER_MS)) + " ms";
-      case PERCENT -> Units.fixed(value, 1) + "%";
-      case COUNT -> Units.fixed(value, 0);
-    };
-  }
-
   /** Uses more decimals if rounding would make the p-value look significant. */
   private static String p(double p, double alpha) {
     if (p < MIN_P) {
@@ -152,7 +141,7 @@ public final class GateCells {
   }
 
   /** Formats a fraction as a percentage with up to four decimals. */
-  static String percent(double share) {
+  public static String percent(double share) {
     String digits = String.format(Locale.ROOT, "%.4f", share * PERCENT);
     return digits.replaceAll("0+$", "").replaceAll("\\.$", "") + "%";
   }

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.gate.Candidate;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.RunsAdvice;
-import org.etcdbench.report.gate.Tolerances;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate.Design;
 
 /** The sentences that state and explain a gate decision. */
@@ -58,6 +59,9 @@ public final class GateSentences {
     if (withheld > 0) {
       parts.add(Units.count(withheld, "metric") + " could not be checked");
     }
+    if (report.figures().isEmpty() && parts.isEmpty()) {
+      return "no metric could be checked";
+    }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
     parts.add(figures + " of " + all + " may be worse than the tolerance allows");
     return String.join("; ", parts);
@@ -100,7 +104,7 @@ public final class GateSentences {
     double alpha = report.figures().isEmpty() ? 0 : report.figures().get(0).candidate().alpha();
     notes.add(
         "A metric is a regression if its p-value, adjusted for "
-            + Units.count(report.figures().size(), "metric")
+            + families(report)
             + ", is at most "
             + GateCells.percent(alpha)
             + " and the change exceeds its tolerance ("
@@ -111,8 +115,20 @@ public final class GateSentences {
     notes.add(
         samplesAreResults(report)
             ? "Each result counts as one sample, regardless of its number of runs. The pairwise column compares this result with each earlier result and shows how often its value is larger or smaller."
-            : "The pairwise column compares each new run with each baseline run and shows how often the new value is larger or smaller.");
+            : "The pairwise column compares each new run with each baseline run, or with its partner if runs are paired, and shows how often the new value is larger or smaller.");
     return notes;
+  }
+
+  /** Metrics that are compared in pairs are adjusted apart from the others. */
+  private static String families(GateReport report) {
+    long paired =
+        report.figures().stream()
+            .filter(figure -> figure.candidate().estimate().design() == Design.PAIRED)
+            .count();
+    long others = report.figures().size() - paired;
+    return paired == 0 || others == 0
+        ? Units.count(paired + others, "metric")
+        : Units.count(paired, "member cost") + " or " + Units.count(others, "other metric");
   }
 
   /** Advice for a more conclusive result, and notes on skipped or throttled metrics. */
@@ -137,10 +153,21 @@ public final class GateSentences {
       notes.add(
           "Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
     }
-    for (Metric metric : report.rules().metrics()) {
+    for (Metric metric : Metrics.all()) {
       long tests =
           report.errors().stream().filter(of -> of.row().skipped().contains(metric)).count();
-      if (tests > 0) {
+      if (tests > 0 && metric.cost().isPresent()) {
+        notes.add(
+            "Not checked (missing from a result"
+                + (metric.unit() == Metric.Unit.BYTES
+                    ? ", or the members stored different amounts"
+                    : "")
+                + "): "
+                + metric.name()
+                + " of "
+                + Units.count(tests, "test")
+                + ".");
+      } else if (tests > 0) {
         notes.add(
             "Not checked (too few requests in a run): "
                 + metric.name()
@@ -190,17 +217,18 @@ public final class GateSentences {
 
   private static String tolerances(GateReport report) {
     GateCells cells = new GateCells(report);
-    return report.rules().metrics().stream()
-        .map(metric -> tolerance(metric, report.rules().tolerances(), cells))
+    return report.figures().stream()
+        .map(figure -> tolerance(figure.candidate(), cells))
+        .distinct()
         .collect(Collectors.joining("; "));
   }
 
-  private static String tolerance(Metric metric, Tolerances tolerances, GateCells cells) {
-    return metric.name()
+  private static String tolerance(Candidate candidate, GateCells cells) {
+    return candidate.difference().metric().name()
         + " "
-        + GateCells.percent(tolerances.of(metric))
-        + (metric.better() == Metric.Better.HIGHER ? ": ratio below " : ": ratio above ")
-        + cells.ratio(tolerances.ratioLimit(metric));
+        + GateCells.percent(candidate.tolerance())
+        + (candidate.ratioLimit() < 1 ? ": ratio below " : ": ratio above ")
+        + cells.ratio(candidate.ratioLimit());
   }
 
   /** Whether each result counts as one sample, rather than each run. */

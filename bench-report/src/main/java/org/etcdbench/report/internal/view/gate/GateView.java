@@ -10,6 +10,7 @@ import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
+import org.etcdbench.report.gate.GatedRow;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
@@ -59,9 +60,24 @@ public final class GateView {
             List.of(table(tests(report, check -> true), ALL_COLUMNS)),
             MAX_SUMMARY_TESTS,
             variant -> problems(report, MAX_SUMMARY_TESTS - variant)));
+    blocks.addAll(ExplanationText.summary(report, GatedRow::label));
     GateSentences.actions(report).forEach(action -> blocks.add(new Block.Prose(action)));
+    return Document.of("", blocks).plus(() -> sections(report));
+  }
+
+  private static List<Section> sections(GateReport report) {
+    List<Section> sections = new ArrayList<>();
+    if (report.explanations().size() > 1) {
+      List<String> changes =
+          report.explanations().stream()
+              .map(one -> one.row().label() + ": " + ExplanationText.of(one))
+              .toList();
+      sections.add(
+          new Section("changes", "What else changed", "", List.of(new Block.Items(changes))));
+    }
     List<Block> legend = List.of(new Block.Items(GateSentences.legend(report)));
-    return Document.of("", blocks).plus(() -> List.of(new Section("method", "Method", "", legend)));
+    sections.add(new Section("method", "Method", "", legend));
+    return sections;
   }
 
   public static Document of(GateRefusal refusal) {

@@ -3,6 +3,8 @@ package org.etcdbench.report.internal.view.logs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.diagnosis.Problem;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.report.compare.RowWords;
@@ -13,7 +15,6 @@ import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.LogAnswer;
-import org.etcdbench.report.summary.LogAnswer.Diagnosis;
 import org.etcdbench.report.summary.LogTables;
 import org.etcdbench.report.table.PlainTable;
 
@@ -25,25 +26,27 @@ public final class LogView {
 
   private final LogAnalysis logs;
   private final LogAnswer answer;
+  private final List<Problem> problems;
 
   private LogView(LogAnalysis logs) {
     this.logs = logs;
     this.answer = LogAnswer.of(logs);
+    this.problems = LogProblems.of(logs);
   }
 
   public static Document of(LogAnalysis logs) {
     LogView view = new LogView(logs);
     Block full = new Block.Graphic(view::firstScreen, view.diagnosis(false));
     return Document.of("", List.of(new Block.Fitted(List.of(full), 1, variant -> view.brief())))
-        .plus(view::sections);
+        .plus(() -> view.sections(view.problems));
   }
 
   private List<Block> firstScreen() {
-    boolean found = !answer.diagnoses().isEmpty();
+    boolean found = !problems.isEmpty();
     Tone tone = found || !logs.otherWarnings().isEmpty() ? Tone.WARN : Tone.NEUTRAL;
     String status = found ? "PROBLEMS FOUND" : "NO CAUSE FOUND";
     return List.of(
-        Block.Answer.of(tone, status, List.of(answer.headline()), ""),
+        Block.Answer.of(tone, status, List.of(LogProblems.headline(logs)), ""),
         new Block.Facts(facts(false)));
   }
 
@@ -52,37 +55,56 @@ public final class LogView {
         facts(brief).stream()
             .map(fact -> new Block.Note(Tone.NEUTRAL, fact.name(), "", fact.value(), ""))
             .toList();
-    return List.of(new Block.Prose(answer.headline()), new Block.Notes(notes));
+    return List.of(new Block.Prose(LogProblems.headline(logs)), new Block.Notes(notes));
   }
 
   /** The full report only names the lesser causes here, because they have their own section. */
   private List<Block.Fact> facts(boolean brief) {
-    List<Diagnosis> causes = answer.diagnoses();
     List<Block.Fact> facts = new ArrayList<>();
-    if (!causes.isEmpty()) {
-      facts.add(new Block.Fact("Evidence", causes.get(0).evidence()));
-      facts.add(new Block.Fact("Advice", causes.get(0).advice()));
+    if (!problems.isEmpty()) {
+      facts.add(new Block.Fact("Evidence", evidence(problems.get(0))));
+      facts.add(new Block.Fact("Advice", problems.get(0).advice()));
     }
-    int shown = brief ? Math.min(SUMMARY_CAUSES, causes.size()) : causes.size();
-    for (int i = 1; i < shown; i++) {
-      String title = RowWords.capitalized(causes.get(i).title()) + ".";
-      facts.add(new Block.Fact("Also", brief ? title + " " + causes.get(i).evidence() : title));
+    for (int i = 1; i < problems.size(); i++) {
+      Problem problem = problems.get(i);
+      boolean detailed = brief && i < SUMMARY_CAUSES;
+      String title = RowWords.capitalized(problem.title()) + ".";
+      facts.add(new Block.Fact("Also", detailed ? title + " " + evidence(problem) : title));
     }
-    if (shown < causes.size()) {
-      facts.add(new Block.Fact("Also", Block.Fitted.omitted(causes.size() - shown, "cause")));
+    if (brief) {
+      otherWarnings(logs).forEach(text -> facts.add(new Block.Fact("Also logged", text)));
     }
     facts.add(new Block.Fact("Events", answer.counts()));
     facts.add(new Block.Fact("Read", String.join(" ", answer.coverage())));
     return facts;
   }
 
+  private static String evidence(Problem problem) {
+    return String.join(" ", problem.evidence());
+  }
+
+  /** The first unrecognized errors and warnings, and the number of the others. */
+  public static List<String> otherWarnings(LogAnalysis logs) {
+    List<LogAnalysis.Warning> all = logs.otherWarnings();
+    List<String> lines = new ArrayList<>();
+    for (LogAnalysis.Warning one : all.subList(0, Math.min(SUMMARY_ROWS, all.size()))) {
+      lines.add(
+          one.example() + " (" + Units.count(one.count(), one.error() ? "error" : "warning") + ")");
+    }
+    if (all.size() > SUMMARY_ROWS) {
+      lines.add(Block.Fitted.omitted(all.size() - SUMMARY_ROWS, "message"));
+    }
+    return lines;
+  }
+
+  /** The timeline and the tables. */
+  public static List<Section> details(LogAnalysis logs) {
+    return new LogView(logs).sections(List.of());
+  }
+
   private List<Block> brief() {
     List<Block> blocks = new ArrayList<>(diagnosis(true));
     LogTables.rankings(logs, SUMMARY_ROWS).forEach(table -> blocks.add(compact(table)));
-    if (answer.diagnoses().isEmpty()
-        || logs.otherWarnings().stream().anyMatch(LogAnalysis.Warning::error)) {
-      LogTables.warnings(logs, SUMMARY_ROWS).forEach(table -> blocks.add(compact(table)));
-    }
     return blocks;
   }
 
@@ -100,7 +122,7 @@ public final class LogView {
     return Stream.concat(Stream.of(first), cells.stream().skip(1)).toList();
   }
 
-  private List<Section> sections() {
+  private List<Section> sections(List<Problem> causes) {
     List<Section> sections = new ArrayList<>();
     LogTimeline timeline = logs.timeline();
     if (timeline != null && !timeline.intervals().isEmpty()) {
@@ -117,8 +139,8 @@ public final class LogView {
         new Section(
             "causes",
             "Other causes",
-            "Ordered by how long they affected a member.",
-            answer.diagnoses().stream().skip(1).map(LogView::cause).toList()));
+            "Faults first, then by how long they affected a member.",
+            causes.stream().skip(1).map(LogView::cause).toList()));
     List<Block> details = new ArrayList<>(Table.all(LogTables.details(logs)));
     details.addAll(Table.all(LogTables.warnings(logs, Integer.MAX_VALUE)));
     sections.add(
@@ -131,9 +153,9 @@ public final class LogView {
     return sections;
   }
 
-  private static Block cause(Diagnosis cause) {
+  private static Block cause(Problem cause) {
     return new Block.Group(
         RowWords.capitalized(cause.title()),
-        List.of(new Block.Prose(cause.evidence()), new Block.Prose(cause.advice())));
+        List.of(new Block.Prose(evidence(cause)), new Block.Prose(cause.advice())));
   }
 }

@@ -52,7 +52,8 @@ final class ComparisonNotes {
         .filter(difference -> !pair.base().open() || !difference.metric().equals(Metrics.QPS));
   }
 
-  private static void addChanges(List<Difference> differences, List<String> notes) {
+  /** Adds the notes that explain how these differences are printed. */
+  static void addChanges(List<Difference> differences, List<String> notes) {
     List<Change> changes = differences.stream().map(Change::of).toList();
     if (changes.stream().anyMatch(change -> Double.isFinite(change.low()))) {
       boolean paired = differences.stream().anyMatch(one -> one.has(RatioEstimate.Design.PAIRED));

@@ -119,7 +119,7 @@ final class ComparisonSection {
     return column.cell(row.measured());
   }
 
-  private static Cell change(Pair pair, Metric metric) {
+  static Cell change(Pair pair, Metric metric) {
     Change change = pair.change(metric);
     if (!pair.valid()) {
       return Cell.EMPTY;
@@ -140,7 +140,7 @@ final class ComparisonSection {
     return known ? String.join(", ", Bottlenecks.labels(row.result())) : "";
   }
 
-  private static Cell verdict(Row row) {
+  static Cell verdict(Row row) {
     // spaces let a list of codes wrap
     return row.valid()
         ? Cell.EMPTY

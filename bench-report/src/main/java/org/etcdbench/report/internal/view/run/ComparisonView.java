@@ -74,6 +74,7 @@ public final class ComparisonView {
     }
     sections.add(CheckSection.findings(findings));
     QuorumSection.of(context).ifPresent(sections::add);
+    CostSection.of(context).ifPresent(sections::add);
     BottleneckSection.of(context).ifPresent(sections::add);
     List<String> generator = GeneratorNotes.sentences(context.rows().map(Row::result).toList());
     sections.add(

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Block.Fact;
 import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.summary.ResultCommand;
 
 /** Shows a result's environment, its files and how to reproduce it. */
 final class EnvironmentSection {
@@ -51,6 +52,9 @@ final class EnvironmentSection {
   }
 
   private static Block command(BenchResult result) {
+    if (ResultCommand.hasCustomCode(result)) {
+      return new Block.Prose("To repeat this result, run the program that measured it.");
+    }
     ReproduceCommand reproduce = new ReproduceCommand(result);
     List<Block> blocks = new ArrayList<>();
     blocks.add(new Block.Verbatim("Command", reproduce.command()));

@@ -67,6 +67,7 @@ public final class RunView {
     if (!result.scenarios().isEmpty()) {
       sections.addAll(measurements);
     }
+    CostSection.of(context).ifPresent(sections::add);
     PhaseSection.of(context).ifPresent(sections::add);
     BottleneckSection.of(context).ifPresent(sections::add);
     if (!result.scenarios().isEmpty()) {

@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.gate.GatedRow;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.gate.ExplanationText;
 import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.summary.Summary;
@@ -55,6 +57,7 @@ public record InterleavedView(Summary summary, Optional<GateReport> decision, bo
     List<Block> blocks = new ArrayList<>();
     if (report.verdict() == GateVerdict.REGRESSION) {
       blocks.addAll(GateView.problems(report));
+      blocks.addAll(ExplanationText.summary(report, GatedRow::label));
       GateSentences.actions(report).forEach(text -> blocks.add(new Block.Prose(text)));
     } else {
       // a suggested command replaces the advice to add runs

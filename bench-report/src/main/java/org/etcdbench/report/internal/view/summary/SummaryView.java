@@ -106,12 +106,7 @@ public final class SummaryView {
   private Block answer() {
     Standing standing = summary.standing();
     Headline headline = summary.headline();
-    Tone tone =
-        switch (standing.badge()) {
-          case RESULT -> Tone.GOOD;
-          case PRELIMINARY, PARTIAL -> Tone.WARN;
-          case INVALID -> Tone.BAD;
-        };
+    Tone tone = tone(standing);
     String separator = headline.isEmpty() || tone == Tone.GOOD ? " " : "\n";
     return new Block.Answer(
         tone,
@@ -123,6 +118,14 @@ public final class SummaryView {
         Stream.concat(headline.remarks().stream(), summary.explanation().stream()).toList(),
         (standing.reason() + separator + summary.certainty()).strip(),
         standing.command());
+  }
+
+  static Tone tone(Standing standing) {
+    return switch (standing.badge()) {
+      case RESULT -> Tone.GOOD;
+      case PRELIMINARY, PARTIAL -> Tone.WARN;
+      case INVALID -> Tone.BAD;
+    };
   }
 
   private Block.Note note(Objective target, Objective.Outcome outcome) {

@@ -11,9 +11,9 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.Call;
 import org.etcdbench.report.chart.TrendChart;
 import org.etcdbench.report.chart.Unit;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.format.terminal.Sparkline;
 import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.internal.MetricText;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
@@ -159,17 +159,25 @@ final class TrendHistory {
 
   /** Formats a value with its unit, precisely enough to show a change of under 1%. */
   static String text(Metric metric, double value) {
-    double scaled = scaled(metric, value);
-    return unit(metric) == Unit.MS
-        ? Units.fixed(scaled, Decimals.forMs(scaled)) + " ms"
-        : Units.number(value) + "/s";
+    return metric.unit() == Metric.Unit.OPS_PER_SEC
+        ? Units.number(value) + "/s"
+        : MetricText.of(metric, value);
   }
 
   private static Unit unit(Metric metric) {
-    return metric.unit() == Metric.Unit.NS ? Unit.MS : Unit.PER_SEC;
+    return switch (metric.unit()) {
+      case NS, CPU_NS -> Unit.MS;
+      case BYTES -> Unit.MIB;
+      case BYTES_PER_WRITE -> Unit.BYTES;
+      default -> Unit.PER_SEC;
+    };
   }
 
   private static double scaled(Metric metric, double value) {
-    return unit(metric) == Unit.MS ? value / Units.NS_PER_MS : value;
+    return switch (unit(metric)) {
+      case MS -> value / Units.NS_PER_MS;
+      case MIB -> value / Units.BYTES_PER_MIB;
+      default -> value;
+    };
   }
 }

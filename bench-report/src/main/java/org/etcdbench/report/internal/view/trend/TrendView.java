@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.Spark;
 import org.etcdbench.report.compare.RowWords;
@@ -16,6 +17,7 @@ import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.TrendAnswer.Remark;
 import org.etcdbench.report.summary.TrendRow;
@@ -23,6 +25,7 @@ import org.etcdbench.report.table.FigureColumn;
 import org.etcdbench.report.table.TrendCells;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
+import org.etcdbench.report.trend.TrendPoint;
 import org.etcdbench.report.trend.TrendSeries;
 
 /** The changes across many results, and the history of each test. */
@@ -38,6 +41,13 @@ public final class TrendView {
 
   /** With fewer than four points on each side, only large changes are detected. */
   private static final int MIN_RELIABLE_POINTS = 8;
+
+  private static final List<Head> COST_HEADS =
+      List.of(
+          Head.text("members' cost"),
+          Head.figures("current mean"),
+          Head.figures("change"),
+          Head.text("history"));
 
   private final TrendAnswer answer;
   private final String headline;
@@ -96,13 +106,48 @@ public final class TrendView {
             .filter(TrendRow::changed)
             .sorted(Comparator.comparing(row -> !worse(row)))
             .toList();
-    if (!changed.isEmpty()) {
-      blocks.add(table(changed.stream().limit(maxRows).toList()));
+    List<TrendRow> shown = changed.stream().limit(maxRows).toList();
+    List<TrendRow> timed = shown.stream().filter(row -> hasChanges(row, false)).toList();
+    if (!timed.isEmpty()) {
+      blocks.add(table(timed));
     }
+    blocks.addAll(costs(shown));
     if (changed.size() > maxRows) {
       blocks.add(new Block.Prose(Block.Fitted.omitted(changed.size() - maxRows, "test")));
     }
     return blocks;
+  }
+
+  private static boolean hasChanges(TrendRow row, boolean inCosts) {
+    return changes(row, inCosts).findAny().isPresent();
+  }
+
+  /** The series with a change, either among the members' costs or among the other metrics. */
+  private static Stream<TrendSeries> changes(TrendRow row, boolean inCosts) {
+    return row.series().stream()
+        .filter(series -> series.metric().cost().isPresent() == inCosts)
+        .filter(series -> TrendRow.change(series).isPresent());
+  }
+
+  /** A table of the members' costs that changed; nothing if none did. */
+  private List<Block> costs(List<TrendRow> rows) {
+    List<Table.Body> tests =
+        Table.bodies(
+            rows.stream().flatMap(row -> changes(row, true)).toList(),
+            series -> RowWords.capitalized(answer.nameOf(series)),
+            TrendView::costLine);
+    return tests.isEmpty() ? List.of() : List.of(new Table("", "", COST_HEADS, tests));
+  }
+
+  private static Table.Line costLine(TrendSeries series) {
+    double[] values = series.points().stream().mapToDouble(TrendPoint::value).toArray();
+    return new Table.Line(
+        false,
+        List.of(
+            Table.Cell.of("  " + series.metric().name()),
+            Table.Cell.of(TrendHistory.text(series.metric(), series.latestLevel())),
+            change(Optional.of(series)),
+            Table.Cell.of(Sparkline.of(values, SPARKLINE_POINTS))));
   }
 
   private static boolean worse(TrendRow row) {
@@ -141,9 +186,12 @@ public final class TrendView {
     List<TrendRow> shown = answer.rows().stream().limit(PAGE_ROWS).toList();
     boolean severalBeds = shown.stream().map(TrendRow::bed).distinct().count() > 1;
     List<Block> blocks = new ArrayList<>(remarks(PAGE_REMARKS));
+    List<TrendRow> timed =
+        shown.stream().filter(row -> row.throughput().or(row::latency).isPresent()).toList();
     blocks.add(
         new Block.Bars(
-            Groups.map(shown, row -> severalBeds ? row.bed().label() : "", TrendView::bars)));
+            Groups.map(timed, row -> severalBeds ? row.bed().label() : "", TrendView::bars)));
+    blocks.addAll(costs(shown));
     int omitted = answer.rows().size() - shown.size();
     if (omitted > 0) {
       blocks.add(
@@ -200,11 +248,14 @@ public final class TrendView {
     if (invalid > 0) {
       text.append(" Excluded: " + Units.count(invalid, "point") + " from invalid tests.");
     }
-    int unsupported = trend.series().stream().mapToInt(TrendSeries::unsupported).sum();
-    if (unsupported > 0) {
-      text.append(" Excluded: " + Units.count(unsupported, "point"));
-      text.append(" based on too few requests, or withheld.");
-    }
+    Groups.by(trend.series(), series -> whyUnsupported(series.metric()))
+        .forEach(
+            (why, series) -> {
+              int points = series.stream().mapToInt(TrendSeries::unsupported).sum();
+              if (points > 0) {
+                text.append(" Excluded: " + Units.count(points, "point") + why);
+              }
+            });
     List<TrendSeries> retired = trend.series().stream().filter(one -> !one.current()).toList();
     if (!retired.isEmpty()) {
       long changed = retired.stream().filter(one -> one.latestConfirmed().isPresent()).count();
@@ -218,5 +269,14 @@ public final class TrendView {
       text.append(MIN_RELIABLE_POINTS + " points, too few for a reliable trend.");
     }
     return text.toString();
+  }
+
+  private static String whyUnsupported(Metric metric) {
+    if (metric.cost().isEmpty()) {
+      return " based on too few requests, or withheld.";
+    }
+    return metric.unit() == Metric.Unit.BYTES
+        ? " where memory was not measured, or the members stored a different amount of data."
+        : " where " + metric.name() + " was not measured.";
   }
 }

@@ -65,7 +65,7 @@ public final class FaultTolerance {
     return tolerated(members) == 0 ? "no " + noun + "s" : Units.count(tolerated(members), noun);
   }
 
-  private static int tolerated(int members) {
+  public static int tolerated(int members) {
     return (members - 1) / 2;
   }
 }

@@ -50,7 +50,7 @@ public final class Title {
   }
 
   /** Describes the setup that all compared sides share. */
-  private static String subject(List<BenchResult> results, Comparison comparison) {
+  public static String subject(List<BenchResult> results, Comparison comparison) {
     String version = Texts.common(results.stream().map(one -> one.environment().etcdVersion()));
     String etcd = version.isBlank() ? "etcd" : "etcd " + version;
     boolean imported = results.stream().allMatch(BenchResult::imported);

@@ -1,4 +1,4 @@
-package org.etcdbench.core.observe.logs;
+package org.etcdbench.core.internal;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.io.Reader;
+import java.io.UnsupportedEncodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
 /** Decompresses and decodes an input according to its first bytes. */
-final class LogStream {
+public final class TextStream {
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int PROBE_BYTES = 8;
   private static final String GZIP = "1f8b";
@@ -27,9 +28,14 @@ final class LogStream {
           "425a6839", "is compressed with bzip2; pipe it through bzcat",
           "504b0304", "is a ZIP archive; unpack it and pass the log files");
 
-  private LogStream() {}
+  private TextStream() {}
 
-  static Reader open(String source, InputStream in) throws IOException, LogException {
+  /**
+   * Opens the text.
+   *
+   * @throws UnsupportedEncodingException with advice, for a binary format
+   */
+  public static Reader open(InputStream in) throws IOException {
     PushbackInputStream bytes = new PushbackInputStream(in, PROBE_BYTES);
     String start = start(bytes);
     if (start.startsWith(GZIP)) {
@@ -40,7 +46,7 @@ final class LogStream {
     }
     for (Map.Entry<String, String> kind : UNSUPPORTED.entrySet()) {
       if (start.startsWith(kind.getKey())) {
-        throw new LogException(source, kind.getValue());
+        throw new UnsupportedEncodingException(kind.getValue());
       }
     }
     return new InputStreamReader(bytes, charset(start));

@@ -1,15 +1,15 @@
-package org.etcdbench.core.observe.metrics;
+package org.etcdbench.core.observe.metrics.internal;
 
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 
 /** Recognizes local members by their URLs. */
-final class Loopback {
+public final class Loopback {
   private Loopback() {}
 
   /** Whether the URL's host is a loopback address or {@code localhost}, without a DNS query. */
-  static boolean is(URI url) {
+  public static boolean is(URI url) {
     try {
       String host = url.getHost();
       boolean known = host.startsWith("127.") || host.equals("localhost") || host.equals("[::1]");

@@ -1,4 +1,4 @@
-package org.etcdbench.core.observe.metrics;
+package org.etcdbench.core.observe.metrics.internal;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,10 +23,10 @@ import javax.net.ssl.SSLSocketFactory;
 import org.etcdbench.core.time.Time;
 
 /**
- * Fetches metrics pages over persistent connections. Uses blocking I/O, which takes a third of the
- * CPU time of the JDK's asynchronous client for pages of this size. Thread-safe.
+ * Fetches metrics and profiles over persistent connections. Uses blocking I/O, which takes a third
+ * of the CPU time of the JDK's asynchronous client for pages of this size. Thread-safe.
  */
-final class PageClient {
+public final class PageClient {
   private static final int OK = 200;
   private static final int CHUNK_BYTES = 1 << 16;
   private static final long IDLE_SECONDS = 5;
@@ -52,14 +52,14 @@ final class PageClient {
   private final SSLSocketFactory sockets;
 
   /** Creates a client whose timeout covers a whole request, from connecting to the last byte. */
-  PageClient(Time time, Duration timeout, SSLContext tls) {
+  public PageClient(Time time, Duration timeout, SSLContext tls) {
     this.time = time;
     this.timeout = timeout;
     this.sockets = tls.getSocketFactory();
   }
 
   /** A raw HTTP response. */
-  static final class Response {
+  public static final class Response {
     private final long nowNs;
     private final int status;
     private final String encoding;
@@ -73,25 +73,30 @@ final class PageClient {
     }
 
     /** The monotonic time at which the last byte arrived. */
-    long nowNs() {
+    public long nowNs() {
       return nowNs;
     }
 
     /** The body size before decompression. */
-    int sizeBytes() {
+    public int sizeBytes() {
       return body.length;
     }
 
     /** The text of the page. */
-    String text() throws IOException {
+    public String text() throws IOException {
+      return new String(bytes(), StandardCharsets.UTF_8);
+    }
+
+    /** The content of the page. */
+    public byte[] bytes() throws IOException {
       if (status != OK) {
         throw new IOException("HTTP status " + status);
       }
       return switch (encoding) {
-        case "identity" -> new String(body, StandardCharsets.UTF_8);
+        case "identity" -> body;
         case "gzip" -> {
           try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(body))) {
-            yield new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            yield in.readAllBytes();
           }
         }
         default -> throw new IOException("unexpected content encoding: " + encoding);
@@ -100,7 +105,7 @@ final class PageClient {
   }
 
   /** Fetches a page asynchronously, subject to the timeout. */
-  CompletableFuture<Response> fetch(URI url) {
+  public CompletableFuture<Response> fetch(URI url) {
     return CompletableFuture.supplyAsync(
             () -> {
               try {

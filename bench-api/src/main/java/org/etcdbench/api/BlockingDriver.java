@@ -1,0 +1,157 @@
+package org.etcdbench.api;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import org.etcdbench.core.driver.Completion;
+import org.etcdbench.core.internal.ThreadNames;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each call of blocking code its own thread. A client's next call stays on that thread,
+ * because a handoff would add its delay to the response time.
+ */
+final class BlockingDriver<S> extends OwnDriver<S> {
+  /** Each thread has its own histograms, of about 0.3 MB. */
+  static final int MAX_THREADS = 2000;
+
+  private static final Duration TIMEOUT_CHECK = Duration.ofMillis(20);
+
+  private final BlockingOperation.WithState<S> operation;
+  private final Time time;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(daemons(ThreadNames.BLOCKING_CLIENT));
+  private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
+
+  @SuppressWarnings("ThreadLocalUsage") // this driver owns the threads, and removes each value
+  private final ThreadLocal<Worker> current = new ThreadLocal<>();
+
+  BlockingDriver(
+      SetUp<S> setUp, BlockingOperation.WithState<S> operation, Scenario test, Time time) {
+    super(setUp, test);
+    this.operation = operation;
+    this.time = time;
+    threads.execute(this::enforceTimeouts);
+  }
+
+  @Override
+  Executor loop() {
+    return Runnable::run;
+  }
+
+  @Override
+  void start(Completion completion) {
+    Worker worker = current.get();
+    if (worker != null && worker.next == null) {
+      worker.next = completion;
+      return;
+    }
+    try {
+      threads.execute(() -> new Worker().run(completion));
+    } catch (RejectedExecutionException e) {
+      completion.failed(Outcome.FAILED, "the run has ended");
+    }
+  }
+
+  private void enforceTimeouts() {
+    try {
+      while (true) {
+        time.sleep(TIMEOUT_CHECK);
+        workers.forEach(Worker::enforceTimeout);
+      }
+    } catch (InterruptedException e) {
+      // the driver was closed
+    }
+  }
+
+  /** One thread's sequence of calls. Its lock is contended only by the timeout check. */
+  private final class Worker {
+    private final Thread thread = Thread.currentThread();
+
+    /** The call that this thread requested while it reported the previous one. */
+    private @Nullable Completion next;
+
+    private @Nullable Completion running;
+    private long deadlineNs;
+
+    void run(Completion first) {
+      current.set(this);
+      workers.add(this);
+      try {
+        for (Completion call = first; call != null && !threads.isShutdown(); call = next) {
+          next = null;
+          call(call);
+        }
+      } finally {
+        workers.remove(this);
+        current.remove();
+      }
+    }
+
+    private void call(Completion completion) {
+      begin(completion);
+      Throwable failure = null;
+      try {
+        operation.call(state(), nextIndex());
+      } catch (Throwable e) {
+        // includes the AssertionError of a test's own check
+        failure = e;
+      }
+      if (!end()) {
+        return;
+      }
+      if (failure == null) {
+        completion.succeeded();
+      } else {
+        fail(completion, failure);
+      }
+    }
+
+    private synchronized void begin(Completion completion) {
+      running = completion;
+      deadlineNs = time.nanoTime() + timeout().toNanos();
+    }
+
+    /** Returns false if the call has been reported as a timeout. */
+    private synchronized boolean end() {
+      boolean inTime = running != null;
+      running = null;
+      // an interrupt must not reach the next call
+      var unused = Thread.interrupted();
+      return inTime;
+    }
+
+    void enforceTimeout() {
+      Completion late;
+      synchronized (this) {
+        late = running;
+        if (late == null || time.nanoTime() - deadlineNs < 0) {
+          return;
+        }
+        running = null;
+        thread.interrupt();
+      }
+      late.failed(Outcome.TIMEOUT, "the call did not return within " + Durations.format(timeout()));
+    }
+  }
+
+  @Override
+  public List<Finding> findings() {
+    return List.of();
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,63 @@
+package org.etcdbench.api;
+
+import io.etcd.jetcd.ClientBuilder;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.internal.JetcdClients;
+
+/** The cluster and the parameters that a {@link SetUp} prepares for. */
+public final class TestContext {
+  private final Cluster cluster;
+  private final Map<String, String> parameters;
+
+  TestContext(Cluster cluster, Map<String, String> parameters) {
+    this.cluster = cluster;
+    this.parameters = parameters;
+  }
+
+  /** Returns the client URL of each member. */
+  public List<URI> endpoints() {
+    return cluster.endpoints().stream().map(Endpoint::uri).toList();
+  }
+
+  /** Returns the TLS settings and the user that a client needs. */
+  public Access access() {
+    return cluster.access();
+  }
+
+  /** Returns a jetcd builder that has the {@link #endpoints} and the {@link #access}. */
+  public ClientBuilder clientBuilder() {
+    return JetcdClients.builder(endpoints(), access());
+  }
+
+  /**
+   * Returns the prefix for the code's keys. On an existing cluster, only these keys are deleted
+   * afterwards. It is empty for managed members.
+   */
+  public String keyPrefix() {
+    return cluster.keyPrefix();
+  }
+
+  /**
+   * Returns this test's value of a {@linkplain Bench#param parameter}.
+   *
+   * @throws IllegalArgumentException if there is no such parameter
+   */
+  public String param(String name) {
+    String value = parameters.get(name);
+    if (value == null) {
+      throw new IllegalArgumentException(
+          "unknown parameter '" + name + "'; declared parameters: " + parameters.keySet());
+    }
+    return value;
+  }
+
+  /** Like {@link #param}, for a whole number. */
+  public int intParam(String name) {
+    return Integer.parseInt(param(name));
+  }
+}

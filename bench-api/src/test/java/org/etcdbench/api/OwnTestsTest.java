@@ -1,0 +1,74 @@
+package org.etcdbench.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+
+class OwnTestsTest {
+  private static final Bench CAS =
+      EtcdBench.local(3, 7).measureBlocking("cas", test -> test, (test, i) -> {});
+
+  private static List<Scenario> tests(Bench bench, Experiment experiment) throws Exception {
+    return bench.prepare(experiment).preview().plan().scenarios();
+  }
+
+  @Test
+  void parametersMultiplyOnlyTheCustomTests() throws Exception {
+    List<Scenario> tests =
+        tests(
+            CAS.measure("put").param("keys", 1, 10).param("mode", "a=b", "c"),
+            new Experiment.Run());
+
+    assertThat(tests).extracting(Scenario::id).hasSize(2 + 2 * 4).doesNotHaveDuplicates();
+    assertThat(tests)
+        .filteredOn(test -> test.members() == 7)
+        .extracting(Scenario::parameters)
+        .containsExactly(
+            Map.of(),
+            Map.of("keys", "1", "mode", "a=b"),
+            Map.of("keys", "1", "mode", "c"),
+            Map.of("keys", "10", "mode", "a=b"),
+            Map.of("keys", "10", "mode", "c"));
+  }
+
+  @Test
+  void eachNameSizeAndParameterHasItsOwnSearch() throws Exception {
+    Bench bench =
+        CAS.measureBlocking("other", test -> test, (test, i) -> {})
+            .param("keys", 1, 10)
+            .set("slo", "p50<1s");
+
+    assertThat(tests(bench, CapacitySearch.meeting("p50<1s").experiment())).hasSize(8);
+  }
+
+  @Test
+  void refusesParametersThatResultsCouldNotTellApart() {
+    Stream.<ThrowingCallable>of(
+            () -> CAS.param("members", 1),
+            () -> CAS.param("a b", 1),
+            () -> CAS.param("keys"),
+            () -> CAS.param("keys", 1, "1"),
+            () -> CAS.param("keys", "1, 2"),
+            () -> CAS.param("keys", "a\nb"),
+            () -> CAS.param("keys", IntStream.range(0, 1001).boxed().toArray()),
+            () -> EtcdBench.local(1).measure("put").param("keys", 1).run())
+        .forEach(call -> assertThatIllegalArgumentException().isThrownBy(call));
+  }
+
+  @Test
+  void limitsTheThreadsOfBlockingCode() throws Exception {
+    assertThatIllegalArgumentException().isThrownBy(CAS.clients(2001)::run);
+    assertThat(tests(CAS.rate(100), new Experiment.Run()))
+        .extracting(test -> ((OpenLoad) test.load()).maxInFlight())
+        .containsOnly(2000);
+  }
+}

@@ -1,0 +1,84 @@
+package org.etcdbench.cli.internal;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.etcdbench.cli.console.Screen;
+import org.etcdbench.cli.console.UsageException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The files that a command reads in turn, of which {@code -} is standard input. */
+public record InputFiles(List<Path> paths) {
+  public static final Path STDIN = Path.of("-");
+
+  /** Reads one input. */
+  public interface Reader<E extends Exception> {
+    void read(String name, InputStream in) throws IOException, E;
+  }
+
+  /** Validates all paths before any is read, because reading may take minutes. */
+  public void check(@Nullable Path... outputs) throws IOException {
+    Set<Path> seen = new HashSet<>();
+    for (Path file : paths) {
+      if (!file.equals(STDIN) && (Files.isDirectory(file) || !Files.exists(file))) {
+        throw new UsageException(
+            file
+                + (Files.isDirectory(file)
+                    ? ": is a directory; pass the files in it, as in " + file.resolve("*.log")
+                    : ": No such file or directory"));
+      }
+      if (!seen.add(identity(file))) {
+        throw new UsageException(file + ": is given twice, so its events would count twice");
+      }
+    }
+    for (Path output : outputs) {
+      if (output != null && !seen.add(identity(output))) {
+        throw new UsageException(
+            output + ": would overwrite an input or another output; choose another name");
+      }
+    }
+  }
+
+  private static Path identity(Path file) throws IOException {
+    return Files.isRegularFile(file) ? file.toRealPath() : file.toAbsolutePath().normalize();
+  }
+
+  public <E extends Exception> void readEach(CommandSpec command, Screen screen, Reader<E> reader)
+      throws E {
+    for (Path file : paths) {
+      try {
+        if (file.equals(STDIN)) {
+          if (screen.live() != null) {
+            CommandOutput.progress(
+                command, "Reading standard input. If you paste lines, end them with Ctrl-D.");
+          }
+          reader.read("stdin", System.in);
+          continue;
+        }
+        // Files.newInputStream seeks, which fails on the pipe of a process substitution
+        try (InputStream in = new FileInputStream(file.toFile())) {
+          reader.read(name(file), in);
+        }
+      } catch (IOException e) {
+        throw new UsageException(file + ": cannot be read: " + e.getMessage());
+      }
+    }
+  }
+
+  /** The file's name, or its path if it is a pipe or another input has the same name. */
+  private String name(Path file) {
+    boolean unique =
+        paths.stream()
+                .filter(other -> Objects.equals(other.getFileName(), file.getFileName()))
+                .count()
+            == 1;
+    return String.valueOf(unique && Files.isRegularFile(file) ? file.getFileName() : file);
+  }
+}

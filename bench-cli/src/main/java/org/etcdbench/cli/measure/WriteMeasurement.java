@@ -1,0 +1,139 @@
+package org.etcdbench.cli.measure;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Invocations;
+import org.etcdbench.cli.console.Screen;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Invocation;
+import org.etcdbench.core.run.CapacityListener;
+import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.report.summary.Summary;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** The options with which {@code predict} measures an existing cluster, and that measurement. */
+public final class WriteMeasurement {
+  private static final String PROFILE = "writes";
+
+  @Mixin private ExistingOptions existing = new ExistingOptions();
+  @Mixin private ProfileOptions options;
+  @Spec private CommandSpec own;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  /** Whether there is a cluster to measure. */
+  public boolean given() {
+    return existing.given();
+  }
+
+  /** Refuses the options of a measurement that does not take place. */
+  public void check() {
+    ParseResult parsed = command.commandLine().getParseResult();
+    for (OptionSpec option : own.options()) {
+      if (!given() && parsed.hasMatchedOption(option.longestName())) {
+        throw new UsageException(option.longestName() + " requires --endpoints");
+      }
+    }
+    existing.check(false);
+  }
+
+  /**
+   * Measures all members, and saves the result.
+   *
+   * @param voters receives the voting members' names before any load, and may refuse them
+   * @param then continues with a complete result and its directory, and returns the exit code
+   */
+  public int run(Surroundings surroundings, Consumer<List<String>> voters, Continuation then)
+      throws ClusterException, InterruptedException {
+    existing.useAllMembers();
+    ClusterOptions cluster = new ClusterOptions(existing);
+    ChosenProfile profile =
+        new ChosenProfile(BuiltInProfiles.file(PROFILE).orElseThrow(), options.overrides());
+    profile.set(cluster);
+    RunSession session = new RunSession(surroundings, cluster, command, options.out());
+    Runner runner =
+        session.prepare(
+            profile.read(),
+            new Experiment.Run(),
+            cluster.etcd(),
+            !cluster.safety().saturate(),
+            asRun());
+    voters.accept(runner.existingVoters());
+    session.announce(runner);
+    session.confirm(runner);
+    Screen screen = Verbosity.quiet(command) ? Screen.NONE : surroundings.screen();
+    ProgressLine line =
+        new ProgressLine(session.err(), screen, surroundings.time(), runner.preview().plan(), 0);
+    RunOutcome outcome =
+        session
+            .run(
+                runner,
+                new CommandListener(
+                    line::say,
+                    surroundings.leftovers(),
+                    List.of(line),
+                    new CapacityListener() {},
+                    new DisturbListener() {},
+                    line::expect))
+            .get(0);
+    line.erase();
+    outcome
+        .directory()
+        .ifPresent(saved -> Verbosity.always(session.err()).println("# Result: " + saved));
+    int code = RunCommand.code(outcome.result());
+    if (code == ExitCode.OK && outcome.directory().isPresent()) {
+      code = then.with(outcome.result(), outcome.directory().get());
+    } else if (outcome.measured()) {
+      // the summary says why the measurement is unusable, and how to repeat it
+      new SummaryOutput(surroundings.screen(), session.err())
+          .print(
+              Summary.of(outcome.result()),
+              List.of(outcome.result()),
+              outcome.directory().stream().toList());
+    }
+    return session.end(outcome, code);
+  }
+
+  /** The {@code run} command that makes the same measurement. */
+  private Invocation asRun() {
+    Invocation given = Invocations.of(command);
+    Stream<Invocation.Argument> options =
+        given.arguments().stream()
+            .filter(one -> own.optionsMap().containsKey(String.valueOf(one.option())));
+    return new Invocation(
+        "run",
+        Stream.of(
+                Stream.of(new Invocation.Argument(null, PROFILE)),
+                options,
+                Stream.of(new Invocation.Argument("--cluster-members", null)))
+            .flatMap(Function.identity())
+            .distinct()
+            .toList(),
+        given.inputFiles());
+  }
+
+  /** The step after a successful measurement. */
+  @FunctionalInterface
+  public interface Continuation {
+    /** Returns the exit code. */
+    int with(BenchResult result, Path directory) throws ClusterException, InterruptedException;
+  }
+}

@@ -1,0 +1,185 @@
+package org.etcdbench.cli.members;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import javax.net.ssl.SSLException;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.InputFiles;
+import org.etcdbench.cli.options.Heading;
+import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
+import org.etcdbench.core.internal.evidence.Evidence;
+import org.etcdbench.core.internal.evidence.EvidenceException;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.format.internal.export.DiagnosisJson;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
+import org.etcdbench.report.internal.write.HtmlWriter;
+import org.etcdbench.report.internal.write.TerminalWriter;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Judges any mix of evidence about a cluster. */
+@Command(
+    name = "diagnose",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Find what is wrong with a cluster, from logs, status, metrics or Prometheus.",
+    footer = {
+      "",
+      "Examples:",
+      "  etcdctl endpoint status --cluster -w table | etcd-bench diagnose",
+      "  etcd-bench diagnose m1.log m1.metrics fio.txt --html diagnosis.html",
+      "  etcd-bench diagnose --prometheus http://localhost:9090 --since 7d",
+      "",
+      "Exit codes: 0 the evidence was judged, whatever it shows; 1 a server could not be queried, or a file could not be written; 2 usage error, or an input in an unknown format."
+    })
+public final class DiagnoseCommand implements Callable<Integer> {
+  private static final String HTML = "--html";
+  private static final String INTERVAL = "--interval";
+  private static final Duration LIVE_INTERVAL = Duration.ofSeconds(5);
+
+  private final Surroundings surroundings;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "Evidence about one cluster: logs, the output of etcdctl endpoint status, endpoint health or member list, dumps of /metrics, or the output of fio or etcd-perf. Default without --endpoints and --prometheus, or -: standard input.")
+  private List<Path> files = new ArrayList<>();
+
+  @Option(
+      names = "--endpoints",
+      paramLabel = "URL",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description = "Also query these members. Nothing is written.")
+  private List<String> endpoints = new ArrayList<>();
+
+  @Option(
+      names = INTERVAL,
+      paramLabel = "TIME",
+      description =
+          "Time between a member's first and last dump of /metrics. Default for --endpoints: 5s.")
+  private @Nullable String interval;
+
+  @Mixin private TargetOptions members = new TargetOptions();
+  @Mixin private PrometheusOptions prometheus = new PrometheusOptions();
+  @Mixin private JsonOption json;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(names = "--full", description = "Print all evidence and advice, and all tables.")
+  private boolean full;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = HTML,
+      paramLabel = "FILE",
+      description = "Also write a page with charts to this file.")
+  private @Nullable Path html;
+
+  public DiagnoseCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public Integer call() throws IOException, ClusterException, InterruptedException {
+    ClusterDiagnosis diagnosis;
+    try {
+      diagnosis = diagnose();
+    } catch (EvidenceException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+    Document document = new DiagnosisView(diagnosis).document();
+    CommandOutput.print(
+        spec,
+        out -> {
+          if (json.asked()) {
+            out.append(DiagnosisJson.of(diagnosis));
+          } else if (full) {
+            TerminalWriter.PLAIN.writeFull(document, out);
+          } else {
+            new TerminalWriter(surroundings.screen().width(), false).writeSummary(document, out);
+          }
+        });
+    spec.commandLine().getOut().flush();
+    SideFiles side = new SideFiles(spec.commandLine().getErr());
+    if (html != null) {
+      side.replace(
+          HTML,
+          html,
+          out ->
+              HtmlWriter.write(
+                  document.titled("etcd diagnosis"),
+                  DiagnosisJson.of(diagnosis),
+                  "etcd-bench",
+                  out));
+    }
+    return side.code(ExitCode.OK);
+  }
+
+  private ClusterDiagnosis diagnose()
+      throws IOException, ClusterException, InterruptedException, EvidenceException {
+    Optional<Duration> between = Optional.ofNullable(interval).map(DiagnoseCommand::interval);
+    Optional<PrometheusOptions.Query> query = prometheus.query(surroundings.time().now());
+    boolean live =
+        !endpoints.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--name");
+    if (!live && members.given().isPresent()) {
+      throw new UsageException(members.given().get() + " requires --endpoints");
+    }
+    InputFiles inputs =
+        new InputFiles(
+            files.isEmpty() && !live && query.isEmpty() ? List.of(InputFiles.STDIN) : files);
+    SideFiles.checkFile(HTML, html);
+    inputs.check(html);
+    Evidence evidence = new Evidence(surroundings.time());
+    inputs.readEach(spec, surroundings.screen(), evidence::read);
+    if (live) {
+      Target target =
+          members
+              .find(endpoints, true, surroundings, line -> CommandOutput.progress(spec, line))
+              .orElseThrow();
+      try (Operator operator = target.open()) {
+        evidence.ask(operator, target.access(), between.orElse(LIVE_INTERVAL));
+      }
+    }
+    if (query.isPresent()) {
+      PrometheusOptions.Query asked = query.get();
+      try {
+        evidence.query(asked.server(), asked.selector(), asked.since(), asked.until());
+      } catch (IOException e) {
+        String advice = e instanceof SSLException ? "; give its CA with --prometheus-cacert" : "";
+        throw new FailedException("cannot query Prometheus: " + e.getMessage() + advice, e);
+      }
+    }
+    return evidence.finish(between);
+  }
+
+  private static Duration interval(String text) {
+    Duration interval = Options.read(INTERVAL, () -> Durations.parse(text));
+    if (interval.toSeconds() < 1 || interval.compareTo(Durations.LONGEST) > 0) {
+      throw new UsageException(INTERVAL + " must be at least 1s and at most a year, got: " + text);
+    }
+    return interval;
+  }
+}

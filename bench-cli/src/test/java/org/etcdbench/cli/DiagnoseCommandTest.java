@@ -1,0 +1,136 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.etcdbench.cli.console.ExitCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DiagnoseCommandTest {
+  private static final String STATUS =
+      Repo.root().resolve("docs/examples/endpoint-status.txt").toString();
+
+  @TempDir private Path directory;
+
+  private String file(String name, String text) throws IOException {
+    return Files.writeString(directory.resolve(name), text).toString();
+  }
+
+  static JsonNode json(String... args) throws IOException {
+    String[] all =
+        Stream.concat(Stream.of("diagnose", "--json"), Stream.of(args)).toArray(String[]::new);
+    return new ObjectMapper().readTree(CliRun.runBare(all).endsWith(ExitCode.OK).out());
+  }
+
+  @Test
+  void ranksTheProblemsOfAllInputsTogether() throws IOException {
+    String log = file("m1.log", LogsCommandTest.PASTED + "panic: invalid database\n");
+
+    JsonNode json = json(file("fio.txt", "99th percentile of fsync is 30000000 ns"), STATUS, log);
+
+    assertThat(json.path("status").asText()).isEqualTo("critical");
+    assertThat(json.path("problems").findValuesAsText("code"))
+        .containsExactly("damaged-data", "data-bug", "large-lists", "slow-disk");
+  }
+
+  @Test
+  void aFastDiskAloneIsNoAllClear() throws IOException {
+    JsonNode json = json(file("fio.txt", "99th percentile of fsync is 900000 ns"));
+
+    assertThat(json.path("status").asText()).isEqualTo("incomplete");
+    assertThat(json.path("notChecked")).hasSize(3);
+  }
+
+  @Test
+  void inputStaysTextInTheTerminalAndThePage() throws IOException {
+    Path page = directory.resolve("page.html");
+    String health = file("health.txt", "a:2379 is unhealthy: <script>a\u001b[2J</script>");
+
+    String out =
+        CliRun.runBare("diagnose", health, "--html", page.toString()).endsWith(ExitCode.OK).out();
+
+    assertThat(out).contains("<script>a").doesNotContain("\u001b");
+    assertThat(page).content().contains("&lt;script&gt;a").doesNotContain("<script>a", "\u001b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"logs", "import", "report", "run"})
+  void otherCommandsPointHere(String command) {
+    assertThat(CliRun.runBare(command, STATUS).endsWith(ExitCode.USAGE).err())
+        .contains(" diagnose ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--since 1h",
+        "--cacert ca.pem",
+        "--interval 0s",
+        "--prometheus localhost",
+        "--prometheus http://user:secret@localhost",
+        "--prometheus http://localhost --since 1s",
+        "--prometheus http://localhost --selector up}"
+      })
+  void refusesInvalidOptionsBeforeItConnects(String options) {
+    CliRun run = CliRun.runBare(("diagnose " + options).split(" ", -1)).endsWith(ExitCode.USAGE);
+
+    assertThat(run.err()).contains("--").doesNotContain("secret");
+  }
+
+  /** Stands in for replies that a real server rarely gives. */
+  @Test
+  void sendsTheTokenBoundsItsQueriesAndReportsWarningsAndEmptyReplies() throws IOException {
+    List<String> tokens = new CopyOnWriteArrayList<>();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/prefix/api/v1/",
+        exchange -> {
+          tokens.add(exchange.getRequestHeaders().getFirst("Authorization"));
+          String result = tokens.size() == 1 ? "[{\"metric\":{\"job\":\"etcd\"}}]" : "[]";
+          exchange.sendResponseHeaders(200, 0);
+          try (OutputStream body = exchange.getResponseBody()) {
+            body.write(
+                ("{\"status\":\"success\",\"warnings\":[\"store down\"],\"data\":{\"result\":"
+                        + result
+                        + "}}")
+                    .getBytes(StandardCharsets.UTF_8));
+          }
+        });
+    server.start();
+    try {
+      String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/prefix";
+
+      JsonNode json =
+          json(
+              "--prometheus",
+              url,
+              "--since",
+              "365d",
+              "--prometheus-token-file",
+              file("token", "abc\r\n"));
+
+      assertThat(tokens).hasSize(16).containsOnly("Bearer abc");
+      assertThat(json.path("status").asText()).isEqualTo("incomplete");
+      assertThat(json.path("checked")).isEmpty();
+      assertThat(json.path("notChecked").findValuesAsText("how")).contains("store down");
+    } finally {
+      server.stop(0);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.etcdbench.api.EtcdBench;
+import org.etcdbench.api.Result;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.tier.SystemTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PprofIT {
+
+  @TempDir private Path folder;
+
+  @Test
+  void theLibrarySavesProfilesFromAnExtraRunThatIsNotInTheResult() throws Exception {
+    EtcdForTests.any();
+    Result result =
+        EtcdBench.local(1)
+            .measure("put")
+            .set("generator-warmup", "0s")
+            .set("warmup.iterations", 0)
+            .set("measurement.iterations", 1)
+            .set("measurement.requests", 200)
+            .runs(1)
+            .saveTo(folder)
+            .pprof()
+            .run();
+
+    assertThat(result.details().scenarios().get(0).runs()).hasSize(1);
+    String test = result.details().scenarios().get(0).scenario().id();
+    Path profiles = result.directory().orElseThrow().resolve("pprof").resolve(test);
+    assertThat(List.of("m1-1.cpu.pprof", "m1.heap.pprof"))
+        .allSatisfy(name -> assertThat(profiles.resolve(name)).isNotEmptyFile());
+  }
+
+  @Test
+  @SystemTest
+  void aComparisonNamesTheGarbageCollectorWhenItRunsConstantly() throws Exception {
+    Path etcd = EtcdForTests.any().path();
+    Path results = folder.resolve("results");
+    Path profile = folder.resolve("puts.yaml");
+    Files.writeString(
+        profile,
+        """
+        members: 1
+        runs: 1
+        generator-warmup: 0s
+        warmup: { iterations: 0 }
+        measurement: { iterations: 1, requests: 20000 }
+        scenarios:
+          - operation: put
+            load: "10/50"
+        """);
+
+    CliRun run =
+        CliRun.run(
+            "run",
+            profile.toString(),
+            "--pprof",
+            "--etcd",
+            etcd + "," + withLowGogc(etcd),
+            "--out",
+            results.toString());
+
+    assertThat(run.out())
+        .as(run.err())
+        .containsPattern("CPU time, including callees.*\\R+runtime\\.(gc|scan|systemstack|mark)")
+        .contains("go tool pprof", "-diff_base");
+  }
+
+  private Path withLowGogc(Path etcd) throws IOException {
+    Path wrapper = folder.resolve("etcd-gogc");
+    Files.writeString(wrapper, "#!/bin/sh\nGOGC=5 exec '" + etcd + "' \"$@\"\n");
+    return Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------"));
+  }
+}

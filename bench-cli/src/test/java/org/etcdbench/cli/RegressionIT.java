@@ -1,0 +1,57 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.tier.SystemTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares two settings side by side on real members. */
+class RegressionIT {
+
+  private static final String PROFILE =
+      """
+      pairing: side-by-side
+      members: 1
+      runs: 4
+      fresh-members: repetition
+      generator-warmup: 0s
+      warmup: { iterations: 1, requests: 200 }
+      measurement: { iterations: 1, requests: 3000 }
+      scenarios: [{ operation: put, load: 4/48 }]
+      """;
+
+  @TempDir private Path directory;
+
+  @Test
+  @SystemTest
+  void loadsBothSidesAtOnceAndMeasuresTheCostOfFrequentGarbageCollection() throws IOException {
+    Path profile = Files.writeString(directory.resolve("pair.yaml"), PROFILE);
+    Path results = directory.resolve("results");
+
+    CliRun run =
+        CliRun.run(
+            "run",
+            profile.toString(),
+            "--against",
+            "etcd.env.GOGC=5",
+            "--json",
+            "--out",
+            results.toString(),
+            "--work-dir",
+            directory.resolve("work").toString());
+
+    // four runs on a loaded machine may be too few for significance
+    assertThat(run.code()).as(run.err()).isIn(ExitCode.REGRESSION, ExitCode.OK);
+    JsonNode cpu = new ObjectMapper().readTree(run.out()).at("/decisions/0/figures/0");
+    assertThat(cpu.path("metric").asText()).isEqualTo("cpu");
+    assertThat(cpu.path("tolerance").asDouble()).isEqualTo(0.04);
+    assertThat(cpu.path("ratio").asDouble()).isGreaterThan(1.2);
+  }
+}

@@ -1,0 +1,91 @@
+package org.etcdbench.core.internal.diagnosis;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import org.etcdbench.core.internal.Units;
+import org.jspecify.annotations.Nullable;
+
+/** Judges database sizes, by the thresholds of etcd's alerts ({@code contrib/mixin}). */
+final class SpaceRules {
+  private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+  private static final double WARNING_SHARE = 0.8;
+  static final double CRITICAL_SHARE = 0.95;
+
+  /** Less free space than this is not worth a defragmentation. */
+  private static final long NOTABLE_BYTES = 100L << 20;
+
+  private SpaceRules() {}
+
+  static void check(
+      String member,
+      long dbBytes,
+      @Nullable Long inUseBytes,
+      @Nullable Long quotaBytes,
+      Conclusions found) {
+    long quota = Objects.requireNonNullElse(quotaBytes, DEFAULT_QUOTA_BYTES);
+    double share = (double) dbBytes / quota;
+    if (quotaBytes == null && share > 1) {
+      found.missing(
+          "the quota, which is above the default if no alarm is active",
+          "Add a dump of /metrics, which states it.");
+    } else if (share > WARNING_SHARE) {
+      String evidence =
+          "%s has %s, which is %s of %s quota of %s."
+              .formatted(
+                  member,
+                  size(dbBytes),
+                  Units.percent(100 * share, 0),
+                  quotaBytes == null ? "the default" : "its",
+                  size(quota));
+      boolean critical = quotaBytes != null && share > CRITICAL_SHARE;
+      found.add(
+          Fault.NEAR_QUOTA
+              .on(member, evidence)
+              .as(critical ? Severity.CRITICAL : Severity.WARNING));
+    }
+    if (inUseBytes != null && 2 * inUseBytes < dbBytes && dbBytes - inUseBytes > NOTABLE_BYTES) {
+      found.add(
+          Fault.FRAGMENTED.on(
+              member, "%s uses %s of its %s.".formatted(member, size(inUseBytes), size(dbBytes))));
+    }
+  }
+
+  /** Compares the database sizes of several members, given by name. */
+  static void compare(Map<String, Long> dbBytes, Conclusions found) {
+    if (dbBytes.size() < 2) {
+      return;
+    }
+    Map.Entry<String, Long> most =
+        Collections.max(dbBytes.entrySet(), Map.Entry.comparingByValue());
+    Map.Entry<String, Long> least =
+        Collections.min(dbBytes.entrySet(), Map.Entry.comparingByValue());
+    long small = Math.max(1, least.getValue());
+    if (most.getValue() >= 2 * small && most.getValue() - small > NOTABLE_BYTES) {
+      found.add(
+          Fault.UNEQUAL_SIZES.on(
+              most.getKey(),
+              "%s has %s, which is %s times the %s of %s."
+                  .formatted(
+                      most.getKey(),
+                      size(most.getValue()),
+                      Math.round((double) most.getValue() / small),
+                      size(small),
+                      least.getKey())));
+    } else if (!size(small).equals(size(most.getValue()))) {
+      found.fact(
+          "The databases have %s to %s. Such differences are normal fragmentation, because each member reuses its own free pages."
+              .formatted(size(small), size(most.getValue())));
+    }
+  }
+
+  /** Formats a size in decimal units, so that it can be found in the output of etcdctl. */
+  static String size(long bytes) {
+    if (bytes >= 1e9) {
+      return Units.fixed(bytes / 1e9, 1) + " GB";
+    }
+    return bytes >= 1e6
+        ? Units.fixed(bytes / 1e6, bytes < 1e7 ? 1 : 0) + " MB"
+        : Math.round(bytes / 1e3) + " kB";
+  }
+}

@@ -1,0 +1,41 @@
+package org.etcdbench.core.internal.evidence;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds JSON values in pasted output, among prompts and error messages. */
+final class EmbeddedJson {
+  private static final JsonMapper MAPPER = new JsonMapper();
+  private static final Pattern START = Pattern.compile("(?m)^(?:\\{|\\[\\s*\\{)");
+
+  /** Each failure may scan the rest of the text, so this bounds the time. */
+  private static final int MAX_FAILURES = 20;
+
+  private EmbeddedJson() {}
+
+  /** The objects that begin a line, and those in arrays that do. Invalid JSON is skipped. */
+  static List<JsonNode> objects(String text) {
+    List<JsonNode> objects = new ArrayList<>();
+    char[] chars = text.toCharArray();
+    Matcher start = START.matcher(text);
+    int failures = 0;
+    for (int at = 0; failures < MAX_FAILURES && at < chars.length && start.find(at); ) {
+      at = start.start() + 1;
+      try (JsonParser parser =
+          MAPPER.createParser(chars, start.start(), chars.length - start.start())) {
+        JsonNode value = MAPPER.readTree(parser);
+        (value.isArray() ? value : List.of(value)).forEach(objects::add);
+        at = Math.max(at, start.start() + (int) parser.currentLocation().getCharOffset());
+      } catch (IOException e) {
+        failures++;
+      }
+    }
+    return objects;
+  }
+}

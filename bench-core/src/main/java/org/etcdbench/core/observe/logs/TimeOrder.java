@@ -1,0 +1,73 @@
+package org.etcdbench.core.observe.logs;
+
+import com.google.common.collect.Lists;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.etcdbench.core.internal.Units;
+
+/** Passes entries on from oldest to newest, also if the input has the newest first. */
+final class TimeOrder implements LogReader.Receiver {
+  /** The order is decided from this many entries. */
+  private static final int SAMPLE = 200;
+
+  /** Each takes about 1.5 KB. */
+  private static final int MAX_REVERSED = 100_000;
+
+  private final String source;
+  private final LogReader.Receiver next;
+  private final List<Held> held = new ArrayList<>();
+  private boolean forwards;
+
+  private record Held(String member, LogEntry entry) {}
+
+  TimeOrder(String source, LogReader.Receiver next) {
+    this.source = source;
+    this.next = next;
+  }
+
+  @Override
+  public void entry(String member, LogEntry entry) throws LogException {
+    if (forwards) {
+      next.entry(member, entry);
+      return;
+    }
+    held.add(new Held(member, entry));
+    if (held.size() == SAMPLE && !descends()) {
+      flush();
+    } else if (held.size() > MAX_REVERSED) {
+      throw new LogException(
+          source,
+          "has the newest line first, and more than "
+              + Units.number(MAX_REVERSED)
+              + " lines; pipe it through tac, or export it with the oldest line first, as with logcli --forward");
+    }
+  }
+
+  /** Passes on what has been held back. Call it after the last entry. */
+  void flush() throws LogException {
+    for (Held one : descends() ? Lists.reverse(held) : held) {
+      next.entry(one.member(), one.entry());
+    }
+    held.clear();
+    forwards = true;
+  }
+
+  /** Compares each member's times separately, because their logs may follow one another. */
+  private boolean descends() {
+    Map<String, Instant> previous = new HashMap<>();
+    int up = 0;
+    int down = 0;
+    for (Held one : held.subList(0, Math.min(SAMPLE, held.size()))) {
+      Stamp stamp = one.entry().stamp();
+      Instant before = stamp == null ? null : previous.put(one.member(), stamp.at());
+      if (stamp != null && before != null) {
+        up += stamp.at().isAfter(before) ? 1 : 0;
+        down += stamp.at().isBefore(before) ? 1 : 0;
+      }
+    }
+    return down > 2 * up;
+  }
+}

@@ -1,0 +1,136 @@
+package org.etcdbench.core.result;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members' costs in a run, or their means over the runs of a test, with the figures that are
+ * needed to compare memory at equal work. An unknown figure is NaN.
+ */
+public final class MemberCosts {
+  /** Revisions that differ by less than this fraction count as the same amount of data. */
+  private static final double SAME_WORK = 0.05;
+
+  private static final String FIRST_REVISION = "revision.first";
+  private static final String LAST_REVISION = "revision.last";
+
+  private static final List<String> NAMES =
+      Stream.concat(
+              Arrays.stream(MemberCost.values()).map(MemberCost::label),
+              Stream.of(
+                  growth(MemberCost.HEAP),
+                  growth(MemberCost.RESIDENT),
+                  FIRST_REVISION,
+                  LAST_REVISION))
+          .toList();
+
+  /** In the order of {@link #NAMES}. An array is compact, and a trend holds one for every row. */
+  private final double[] figures;
+
+  private MemberCosts(double[] figures) {
+    this.figures = figures;
+  }
+
+  /** Asks for each figure once, by its name and in the order of {@link #figures}. */
+  public static MemberCosts from(ToDoubleFunction<String> figure) {
+    return new MemberCosts(NAMES.stream().mapToDouble(figure).toArray());
+  }
+
+  /** The costs in one run. */
+  public static MemberCosts of(RunResult run) {
+    List<MemberMetrics> members = run.observations().map(Observations::members).orElse(List.of());
+    Map<String, Double> known = new HashMap<>();
+    for (MemberCost cost : MemberCost.values()) {
+      known.put(cost.label(), cost.of(run));
+      cost.peak(members).ifPresent(peak -> known.put(growth(cost), peak.max() - peak.first()));
+    }
+    members.stream()
+        .flatMap(member -> member.gauge("etcd_debugging_mvcc_current_revision").stream())
+        .findFirst()
+        .ifPresent(
+            revision -> {
+              known.put(FIRST_REVISION, revision.first());
+              known.put(LAST_REVISION, revision.last());
+            });
+    return from(name -> known.getOrDefault(name, Double.NaN));
+  }
+
+  /** The means over the measured runs. A figure that one run lacks is unknown. */
+  public static MemberCosts of(ScenarioResult row) {
+    List<MemberCosts> runs = row.measuredRuns().stream().map(MemberCosts::of).toList();
+    return from(
+        name -> runs.stream().mapToDouble(run -> run.figure(name)).average().orElse(Double.NaN));
+  }
+
+  private static String growth(MemberCost memory) {
+    return memory.label() + ".growth";
+  }
+
+  private double figure(String name) {
+    return figures[NAMES.indexOf(name)];
+  }
+
+  /** Whether any cost is known. */
+  public boolean any() {
+    return Arrays.stream(MemberCost.values()).anyMatch(cost -> !Double.isNaN(get(cost)));
+  }
+
+  /** One cost, in the unit that its constant states. */
+  public double get(MemberCost cost) {
+    return figure(cost.label());
+  }
+
+  /** The members' revision when the measurement ended. */
+  public double lastRevision() {
+    return figure(LAST_REVISION);
+  }
+
+  /**
+   * Estimates a peak of memory at another revision from its growth during the measurement. NaN if
+   * that revision is further away than the measurement's own writes reach.
+   *
+   * @throws IllegalArgumentException if the cost is not memory
+   */
+  public double memoryAt(MemberCost cost, double revision) {
+    if (!cost.memory()) {
+      throw new IllegalArgumentException("cost must be a kind of memory, got: " + cost.label());
+    }
+    double distance = revision - lastRevision();
+    double written = lastRevision() - figure(FIRST_REVISION);
+    if (Math.abs(distance) <= written && written > 0) {
+      // memory that a load needs at once, such as buffers, does not grow with the revision
+      double bytesPerRevision =
+          Math.min(figure(growth(cost)) / written, get(cost) / lastRevision());
+      return get(cost) + bytesPerRevision * distance;
+    }
+    return Math.abs(distance) <= SAME_WORK * lastRevision() ? get(cost) : Double.NaN;
+  }
+
+  /** All figures by their names in {@code run.json}, always in the same order. */
+  public Map<String, Double> figures() {
+    Map<String, Double> named = new LinkedHashMap<>();
+    NAMES.forEach(name -> named.put(name, figure(name)));
+    return named;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof MemberCosts costs && Arrays.equals(figures, costs.figures);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(figures);
+  }
+
+  @Override
+  public String toString() {
+    return figures().toString();
+  }
+}

@@ -1,0 +1,183 @@
+package org.etcdbench.core.internal.evidence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
+import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.Severity;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EvidenceTest {
+  private static final String HEADING =
+      "| ENDPOINT | ID | VERSION | DB SIZE | IS LEADER | IS LEARNER | RAFT TERM | RAFT INDEX | RAFT APPLIED INDEX | ERRORS |\n";
+
+  private static ClusterDiagnosis diagnose(String... files) throws Exception {
+    Evidence evidence = new Evidence(Time.SYSTEM);
+    for (int i = 0; i < files.length; i++) {
+      evidence.read("f" + i, new ByteArrayInputStream(files[i].getBytes(StandardCharsets.UTF_8)));
+    }
+    return evidence.finish(Optional.of(Duration.ofMinutes(1)));
+  }
+
+  private static List<String> serious(ClusterDiagnosis diagnosis) {
+    return diagnosis.problems().stream()
+        .filter(one -> one.severity() != Severity.NOTE)
+        .map(Problem::code)
+        .toList();
+  }
+
+  @Test
+  void slightlyUnequalSizesAreNormalAndProveNothingAboutTheData() throws Exception {
+    ClusterDiagnosis diagnosis =
+        diagnose(
+            HEADING
+                + """
+                | a:2379 | a1 | 3.5.1 | 112 MB | true  | false | 9 | 5000 | 5000 | |
+                | b:2379 | b2 | 3.5.1 | 119 MB | false | false | 9 | 5000 | 5000 | |
+                | c:2379 | c3 | 3.5.1 | 123 MB | false | false | 9 | 5000 | 5000 | |
+                """);
+
+    assertThat(serious(diagnosis)).containsExactly("data-bug");
+    assertThat(String.join(" ", diagnosis.facts())).contains("5,000", "112 MB to 123 MB");
+    assertThat(diagnosis.gaps()).anyMatch(gap -> gap.how().contains("hashkv"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      textBlock =
+          """
+          a:2379, a1, 3.3.27, 1.8 GB, true, 4, 90 => near-quota
+          a:2379, a1, 3.5.30, 20 MB, true, false, 4, 9000, 10, => apply-lag
+          a:2379, a1, 3.5.30, 20 MB, true, false, 4, 90, 90, memberID:7 alarm:NOSPACE , x => quota
+          a:2379, a1, 3.6.14, 3.6.0, 900 MB, 100 MB, 89%, 2.1 GB, true, false, 4, 90, 90, , , false => fragmented
+          a:2379, a1, 3.7.1, , 1.0 GB, 1.0 GB, 0%, 1.1 GB, true, false, 4, 90, 90, , 3.6.0, true => near-quota
+          a:2379 is unhealthy: failed to commit proposal: context deadline exceeded => member-down
+          a1, unstarted, , http://a:2380, , true => membership
+          [{"endpoint":"a:2379","health":false,"took":"1ms","error":"Active Alarm(s): CORRUPT "}] => corruption
+          [{"Endpoint":"a","Status":{"header":{"member_id":18446744073709551615},"version":"3.5.30","dbSize":9,"raftTerm":2}}] => no-leader
+          """)
+  void readsEachFormOfEtcdctl(String line, String code) throws Exception {
+    assertThat(serious(diagnose("$ etcdctl\n" + line))).containsExactly(code);
+  }
+
+  @Test
+  void readsAnAlarmThatIsWrappedIntoTheNextLineOfATable() throws Exception {
+    String rows =
+        "| a | a1 | 3.5.30 | 2 MB | true | false | 9 | 5 | 5 | memberID:7 |\n| | | | | | | | | | alarm:CORRUPT |";
+
+    assertThat(serious(diagnose(HEADING + rows))).containsExactly("corruption");
+  }
+
+  @Test
+  void combinesTheMemberListWithFailedChecks() throws Exception {
+    String list =
+        "a1, started, a, http://a:2380, http://a:2379\nb2, started, b, http://b:2380, http://b:2379\nc3, started, c, http://c:2380, http://c:2379";
+
+    assertThat(
+            serious(diagnose(list, "a:2379 is unhealthy: timeout\nb:2379 is unhealthy: timeout")))
+        .containsExactly("quorum-lost", "member-down");
+  }
+
+  @Test
+  void aTruncatedRowIsRefusedWithItsLine() {
+    assertThatThrownBy(() -> diagnose(HEADING + "| a | a1 | 3.5.30 | 2 MB | tr"))
+        .isInstanceOf(EvidenceException.class)
+        .hasMessageContaining("f0, line 2");
+  }
+
+  /** A member with this many syncs below 4 ms and between 64 and 128 ms. */
+  private static String metrics(String id, int started, int fast, int slow) {
+    return """
+        etcd_server_id{server_id="%s"} 1
+        process_start_time_seconds %s
+        etcd_disk_wal_fsync_duration_seconds_bucket{le="0.004"} %s
+        etcd_disk_wal_fsync_duration_seconds_bucket{le="0.064"} %3$s
+        etcd_disk_wal_fsync_duration_seconds_bucket{le="0.128"} %s
+        etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} %4$s
+        """
+        .formatted(id, started, fast, fast + slow);
+  }
+
+  @Test
+  void twoDumpsInAnyOrderShowWhatTheTotalsHide() throws Exception {
+    String later = metrics("a1", 1, 1_000_100, 500);
+
+    assertThat(serious(diagnose(later))).isEmpty();
+    assertThat(diagnose(later, metrics("a1", 1, 1_000_000, 0)).problems())
+        .singleElement()
+        .satisfies(
+            problem -> assertThat(problem.evidence().get(0)).contains("64 and 128 ms", "60 s"));
+  }
+
+  @Test
+  void tellsMembersAndRestartsApart() throws Exception {
+    assertThat(diagnose(metrics("a1", 1, 900, 0) + metrics("b2", 1, 0, 900)).problems())
+        .flatExtracting(Problem::members)
+        .containsExactly("f0 #2");
+    assertThat(diagnose(metrics("a1", 1, 900, 0), metrics("a1", 2, 200, 0)).problems())
+        .extracting(Problem::code)
+        .containsExactly("restarts");
+  }
+
+  @Test
+  void tooFewSyncsAreMissingEvidence() throws Exception {
+    ClusterDiagnosis diagnosis = diagnose(metrics("a1", 1, 20, 0));
+
+    assertThat(diagnosis.facts()).isEmpty();
+    assertThat(diagnosis.gaps()).anyMatch(gap -> gap.what().equals("WAL syncs"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "fio-3.33\n clat percentiles (usec):\n | 99.00th=[ 5]\n sync percentiles (msec):\n | 1.00th=[ 2],\n | 99.00th=[ 21], 99.50th=[ 90]",
+        "{\"fio version\":\"fio-3.33\",\"jobs\":[{\"sync\":{\"lat_ns\":{\"percentile\":{\"99.000000\":21000000}}}}]}",
+        "99th percentile of fsync is 21000000 ns"
+      })
+  void readsTheSyncTimesOfFio(String text) throws Exception {
+    assertThat(diagnose(text).problems())
+        .singleElement()
+        .satisfies(problem -> assertThat(problem.evidence().get(0)).contains("21.0 ms"));
+  }
+
+  @Test
+  void refusesATruncatedJsonReportOfFio() {
+    assertThatThrownBy(() -> diagnose("{\n\"fio version\" : \"fio-3.33\",\n\"jobs\" : [{"))
+        .isInstanceOf(EvidenceException.class);
+  }
+
+  @Test
+  void fioWithoutSyncsProvesNothing() throws Exception {
+    assertThat(diagnose("fio-3.33\n clat percentiles (usec):\n | 99.00th=[ 5]").facts()).isEmpty();
+  }
+
+  @Test
+  void logLinesAmongOtherEvidenceAreRead() throws Exception {
+    ClusterDiagnosis diagnosis =
+        diagnose(
+            "a:2379 is healthy: took = 1ms\n2025-03-05 10:00:09.000000 C | wal: no space left on device");
+
+    assertThat(Objects.requireNonNull(diagnosis.logs()).faults()).hasSize(1);
+  }
+
+  @Test
+  void aSelectorStaysText() {
+    assertThat(LabelSelector.parse("{job=etcd, a=~'x\"} or up{', b!=\"c\\\\\"}").of("up"))
+        .isEqualTo("up{job=\"etcd\",a=~\"x\\\"} or up{\",b!=\"c\\\\\"}");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> LabelSelector.parse("job=\"a\"} or up{job=\"b\""));
+  }
+}

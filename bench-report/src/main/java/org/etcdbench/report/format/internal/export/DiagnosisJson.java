@@ -1,0 +1,83 @@
+package org.etcdbench.report.format.internal.export;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
+import org.etcdbench.core.internal.diagnosis.Growth;
+import org.etcdbench.core.internal.diagnosis.History;
+import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
+import org.etcdbench.report.text.JsonText;
+
+/** A diagnosis as JSON. The fields are listed in {@code docs/reference/diagnosis.md}. */
+public final class DiagnosisJson {
+  private DiagnosisJson() {}
+
+  public static String of(ClusterDiagnosis diagnosis) throws IOException {
+    DiagnosisView view = new DiagnosisView(diagnosis);
+    ObjectNode root = JsonNodeFactory.instance.objectNode();
+    root.put("status", view.status().toLowerCase(Locale.ROOT).replace(' ', '-'));
+    root.put("headline", view.headline());
+    JsonFields.array(root, "problems", view.problems(), DiagnosisJson::problem);
+    JsonFields.array(
+        root,
+        "unrecognized",
+        Optional.ofNullable(diagnosis.logs()).map(LogAnalysis::otherWarnings).orElse(List.of()),
+        (node, one) ->
+            node.put("example", one.example()).put("error", one.error()).put("count", one.count()));
+    diagnosis.facts().forEach(root.putArray("checked")::add);
+    JsonFields.array(
+        root,
+        "notChecked",
+        diagnosis.gaps(),
+        (node, gap) -> node.put("what", gap.what()).put("how", gap.how()));
+    diagnosis.inputs().forEach(root.putArray("inputs")::add);
+    JsonFields.objectOrNull(
+        root, "history", Optional.ofNullable(diagnosis.history()), DiagnosisJson::history);
+    StringBuilder text = new StringBuilder();
+    JsonText.write(root, text);
+    return text.toString();
+  }
+
+  private static void problem(ObjectNode node, Problem problem) {
+    node.put("code", problem.code())
+        .put("severity", JsonFields.lower(problem.severity()))
+        .put("title", problem.title());
+    problem.members().forEach(node.putArray("members")::add);
+    problem.evidence().forEach(node.putArray("evidence")::add);
+    node.put("advice", problem.advice());
+  }
+
+  private static void history(ObjectNode node, History history) {
+    Optional<Growth> growth = Growth.of(history);
+    double peak =
+        DoubleStream.of(history.median(History.Signal.WRITES_PER_SEC))
+            .filter(Double::isFinite)
+            .max()
+            .orElse(Double.NaN);
+    node.put("from", history.start().toString())
+        .put("to", history.at(history.points() - 1).toString())
+        .put("stepSeconds", history.step().toSeconds())
+        .put("peakWritesPerSec", JsonFields.finite(peak))
+        .put("growthBytesPerDay", growth.map(Growth::bytesPerDay).orElse(null))
+        .put(
+            "quotaReachedAt",
+            growth.map(Growth::quotaReachedAt).map(Instant::toString).orElse(null));
+    JsonFields.array(
+        node,
+        "events",
+        history.events(),
+        (one, event) ->
+            one.put("by", history.at(event.point()).toString())
+                .put("kind", event.kind().noun().replace(' ', '-'))
+                .put("member", event.member())
+                .put("count", event.count()));
+  }
+}

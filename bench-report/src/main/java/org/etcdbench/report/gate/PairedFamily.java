@@ -1,0 +1,77 @@
+package org.etcdbench.report.gate;
+
+import com.google.common.primitives.Doubles;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.stats.RunScores;
+import org.etcdbench.report.stats.RunsNeeded;
+
+/**
+ * Judges metrics whose runs are compared in pairs, by a trimmed t-test on the logarithms of the
+ * pairs' ratios with Holm's correction (1979).
+ */
+record PairedFamily(List<Candidate> candidates) {
+
+  /** Compares the scores by index. There must be at least two on each side. */
+  static Candidate candidate(
+      GatedRow row, Difference difference, RunScores scores, double tolerance) {
+    LogEstimate logs = estimate(scores);
+    int runs = scores.base().size();
+    double ratio = Math.exp(logs.meanLog());
+    double signs =
+        IntStream.range(0, runs)
+            .mapToDouble(i -> Math.signum(scores.other().get(i) - scores.base().get(i)))
+            .sum();
+    RatioEstimate estimate =
+        new RatioEstimate(
+            RatioEstimate.Design.PAIRED,
+            runs,
+            runs,
+            ratio,
+            logs.interval95(ratio),
+            logs.pBeyond(1),
+            (1 + signs / runs) / 2);
+    // the variation of independent runs that would give the same precision
+    double cv = logs.standardError() * Math.sqrt(runs / 2.0);
+    return new Candidate(
+        row,
+        new Difference(difference.metric(), difference.base(), difference.other(), estimate, ""),
+        estimate,
+        scores,
+        cv,
+        tolerance);
+  }
+
+  GatedFigure judge(Candidate candidate) {
+    double p = adjustedP(candidate.estimate().p());
+    double alpha = GateRules.ALPHA / candidates.size();
+    Decision decision = Decision.on(candidate, p, "too few runs");
+    RunsAdvice advice = null;
+    if (decision.verdict() == GateVerdict.INCONCLUSIVE) {
+      int runs = RunsNeeded.perSide(candidate.cv(), candidate.tolerance(), alpha);
+      // the formula ignores an estimate near the tolerance, which more runs resolve too
+      advice = runs > candidate.runs() ? new RunsAdvice(runs, false) : null;
+    }
+    double visible =
+        estimate(candidate.scores()).detectable(alpha, RunsNeeded.POWER, 1 + candidate.tolerance());
+    return new GatedFigure(
+        candidate, p, decision.verdict(), decision.reason(), advice, visible - 1);
+  }
+
+  private double adjustedP(double p) {
+    double[] sorted = candidates.stream().mapToDouble(one -> one.estimate().p()).sorted().toArray();
+    double adjusted = 0;
+    for (int i = 0; i < sorted.length && sorted[i] <= p; i++) {
+      adjusted = Math.max(adjusted, (sorted.length - i) * sorted[i]);
+    }
+    return Math.min(1, adjusted);
+  }
+
+  private static LogEstimate estimate(RunScores scores) {
+    return LogEstimate.trimmed(Doubles.toArray(scores.base()), Doubles.toArray(scores.other()))
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,91 @@
+package org.etcdbench.report.imported;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.ScenarioKey;
+
+/**
+ * Reads the CSV of etcd's {@code rw-benchmark.sh}. Each row is a load of {@code benchmark
+ * txn-mixed}, and each of its cells has the reads and the writes per second of one run.
+ */
+final class HeatmapCsv {
+  private static final Pattern HEADING =
+      Pattern.compile("(?i)\\W{0,3}type\\W{1,4}ratio\\W{1,4}conn_size\\W{1,4}value_size");
+  private static final Pattern LIMIT = Pattern.compile("range_limit=(\\d{1,7})");
+  private static final Pattern RUN =
+      Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?):(\\d{1,12}(?:\\.\\d{1,9})?)");
+  private static final Splitter CELLS =
+      Splitter.on(CharMatcher.anyOf(",;\t")).trimResults(CharMatcher.anyOf(" \"\r"));
+  private static final int FIRST_RUN = 4;
+
+  private HeatmapCsv() {}
+
+  static boolean in(List<String> lines) {
+    return lines.stream().anyMatch(line -> HEADING.matcher(line).lookingAt());
+  }
+
+  static List<RowDraft> rows(String file, List<String> lines) throws ImportException {
+    Optional<String> limit =
+        lines.stream()
+            .flatMap(line -> LIMIT.matcher(line).results())
+            .map(one -> one.group(1))
+            .findFirst();
+    List<RowDraft> rows = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      List<String> cells = CELLS.splitToList(lines.get(i));
+      if (isData(cells) || cells.stream().anyMatch(RUN.asMatchPredicate())) {
+        String place = file + ", line " + (i + 1);
+        try {
+          RowDraft reads = row(place, cells, Operation.LIST, 1);
+          limit.ifPresent(keys -> reads.scenario().put(ScenarioKey.LIMIT, keys));
+          rows.add(reads);
+          rows.add(row(place, cells, Operation.PUT, 2));
+        } catch (IllegalArgumentException e) {
+          throw new ImportException(place, String.valueOf(e.getMessage()));
+        }
+      }
+    }
+    return rows;
+  }
+
+  private static boolean isData(List<String> cells) {
+    return cells.get(0).equalsIgnoreCase("DATA");
+  }
+
+  private static RowDraft row(String place, List<String> cells, Operation operation, int group) {
+    List<Matcher> runs =
+        cells.stream().skip(FIRST_RUN).filter(cell -> !cell.isEmpty()).map(RUN::matcher).toList();
+    if (!isData(cells)
+        || runs.isEmpty()
+        || !runs.stream().allMatch(Matcher::matches)
+        || !cells.get(1).matches("\\d{0,6}\\.?\\d{1,6}")) {
+      throw new IllegalArgumentException(
+          "a row must be like DATA,.1250,32,256,610.4:4880.1, with decimal points");
+    }
+    RowDraft row = new RowDraft(place);
+    row.scenario().put(ScenarioKey.OPERATION, operation.label());
+    row.scenario().put(ScenarioKey.MIX, "txn-mixed");
+    // the script gives each client its own connection
+    row.scenario().put(ScenarioKey.CONNS, cells.get(2));
+    row.scenario().put(ScenarioKey.CLIENTS, cells.get(2));
+    row.scenario().put(ScenarioKey.VALUE_SIZE, cells.get(3));
+    row.scenario()
+        .addVariant(
+            "rw-ratio " + new BigDecimal(cells.get(1)).stripTrailingZeros().toPlainString());
+    row.figures().runs(runs.size());
+    double mean =
+        runs.stream()
+            .mapToDouble(run -> Double.parseDouble(run.group(group)))
+            .average()
+            .orElseThrow();
+    row.figures().okPerSec(new Quantity(mean, 0));
+    return row;
+  }
+}

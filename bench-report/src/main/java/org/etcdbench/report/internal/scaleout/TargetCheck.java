@@ -1,0 +1,75 @@
+package org.etcdbench.report.internal.scaleout;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.summary.Objective;
+
+/**
+ * Whether a predicted cluster meets a target. It is unknown if the interval includes the limit.
+ *
+ * @param figure the predicted value in the target's unit; empty if it was not predicted
+ */
+public record TargetCheck(Slo slo, Optional<Forecast.Range> figure) {
+  private static final Set<Slo.Figure> PREDICTED =
+      Set.of(Slo.Figure.MEAN, Slo.Figure.P99, Slo.Figure.QPS);
+
+  /** Checks a prediction against a target. */
+  public static TargetCheck of(Slo slo, Forecast.Size size) {
+    return of(slo, size.latencyMs(), size.p99Ms(), size.perSec());
+  }
+
+  /** Checks predicted figures against a target. */
+  public static TargetCheck of(
+      Slo slo,
+      Optional<Forecast.Range> meanMs,
+      Optional<Forecast.Range> p99Ms,
+      Optional<Forecast.Range> perSec) {
+    return new TargetCheck(
+        slo,
+        switch (predictable(slo).figure()) {
+          case MEAN -> meanMs;
+          case P99 -> p99Ms;
+          default -> perSec;
+        });
+  }
+
+  /**
+   * Returns the target if it can be predicted.
+   *
+   * @throws IllegalArgumentException otherwise
+   */
+  public static Slo predictable(Slo slo) {
+    if (!PREDICTED.contains(slo.figure()) || slo.only().orElse(Operation.PUT) != Operation.PUT) {
+      throw new IllegalArgumentException(
+          "only the mean, p99 and qps of puts are predicted, as in put.p99<50ms, got: "
+              + slo.text());
+    }
+    return slo;
+  }
+
+  public Objective.Verdict verdict() {
+    return figure
+        .filter(range -> slo.isMetBy(range.low()) == slo.isMetBy(range.high()))
+        .map(range -> slo.isMetBy(range.value()) ? Objective.Verdict.MET : Objective.Verdict.MISSED)
+        .orElse(Objective.Verdict.UNKNOWN);
+  }
+
+  /** The worst verdict over all targets, tests and outcomes. */
+  public static Objective.Verdict verdict(Forecast forecast, List<Slo> slos) {
+    Set<Objective.Verdict> all =
+        forecast.tests().stream()
+            .flatMap(test -> test.sizes().stream())
+            .flatMap(size -> slos.stream().map(slo -> of(slo, size).verdict()))
+            .collect(Collectors.toSet());
+    return Stream.of(Objective.Verdict.MISSED, Objective.Verdict.UNKNOWN)
+        .filter(all::contains)
+        .findFirst()
+        .orElse(Objective.Verdict.MET);
+  }
+}

@@ -1,0 +1,156 @@
+package org.etcdbench.report.internal.view.diagnosis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
+import org.etcdbench.core.internal.diagnosis.Conclusions;
+import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.Severity;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.view.logs.LogProblems;
+import org.etcdbench.report.internal.view.logs.LogView;
+import org.etcdbench.report.summary.LogAnswer;
+
+/** One ranked answer from all evidence, with what was checked and what is missing. */
+public final class DiagnosisView {
+  private static final int MAX_DETAILED = 4;
+  private static final int MAX_FACTS = 3;
+
+  private final ClusterDiagnosis diagnosis;
+  private final List<Problem> problems;
+
+  public DiagnosisView(ClusterDiagnosis diagnosis) {
+    this.diagnosis = diagnosis;
+    List<Problem> all = new ArrayList<>(logs().map(LogProblems::of).orElse(List.of()));
+    all.addAll(diagnosis.problems());
+    this.problems = Problem.ranked(all);
+  }
+
+  private Optional<LogAnalysis> logs() {
+    return Optional.ofNullable(diagnosis.logs());
+  }
+
+  /** The problems, most serious first. */
+  public List<Problem> problems() {
+    return problems;
+  }
+
+  /** The status word. Missing evidence and unrecognized warnings prevent an all-clear. */
+  public String status() {
+    Severity worst = problems.isEmpty() ? Severity.NOTE : problems.get(0).severity();
+    return worst != Severity.NOTE
+        ? worst.name()
+        : diagnosis.gaps().isEmpty() && warnings().isEmpty() ? "NO PROBLEM" : "INCOMPLETE";
+  }
+
+  public String headline() {
+    if (!problems.isEmpty()) {
+      Problem first = problems.get(0);
+      return first.severity() == Severity.NOTE
+          ? "Nothing serious or lasting in this evidence, but see the notes."
+          : RowWords.sentence(first.title());
+    }
+    String limit = diagnosis.gaps().isEmpty() ? "." : ", but it does not cover everything.";
+    return "No known problem in this evidence"
+        + (warnings().isEmpty() ? limit : ", but it has other warnings.");
+  }
+
+  private List<String> warnings() {
+    return logs().map(LogView::otherWarnings).orElse(List.of());
+  }
+
+  public Document document() {
+    Tone tone = problems.isEmpty() ? Tone.NEUTRAL : tone(problems.get(0));
+    Block answer = Block.Answer.of(tone, status(), List.of(headline()), "");
+    // each further variant gives the details of one problem fewer
+    Block body =
+        new Block.Fitted(
+            body(Integer.MAX_VALUE), MAX_DETAILED, variant -> body(MAX_DETAILED - variant));
+    return Document.of("", List.of(answer, body)).plus(this::sections);
+  }
+
+  private static Tone tone(Problem problem) {
+    return switch (problem.severity()) {
+      case CRITICAL -> Tone.BAD;
+      case WARNING -> Tone.WARN;
+      case NOTE -> Tone.NEUTRAL;
+    };
+  }
+
+  /** Every problem is at least named, however short the variant is. */
+  private List<Block> body(int detailed) {
+    boolean full = detailed == Integer.MAX_VALUE;
+    List<Block.Note> notes = new ArrayList<>();
+    for (int i = 0; i < problems.size(); i++) {
+      Problem problem = problems.get(i);
+      boolean headline = i == 0 && problem.severity() != Severity.NOTE;
+      boolean advised = full || (i < detailed && problem.severity() != Severity.NOTE);
+      String evidence =
+          String.join(
+              " ",
+              shortened(
+                  problem.evidence(), full ? Integer.MAX_VALUE : i < detailed ? MAX_FACTS : 1));
+      String word =
+          headline
+              ? "Evidence"
+              : RowWords.capitalized(problem.severity().name().toLowerCase(Locale.ROOT));
+      notes.add(
+          note(
+              tone(problem),
+              word,
+              headline ? evidence : RowWords.sentence(problem.title()) + " " + evidence));
+      if (advised) {
+        notes.add(note(Tone.NEUTRAL, "Advice", problem.advice()));
+      }
+    }
+    warnings().forEach(text -> notes.add(note(Tone.WARN, "Also logged", text)));
+    if (!diagnosis.facts().isEmpty()) {
+      notes.add(
+          note(
+              Tone.GOOD,
+              "Checked",
+              String.join(
+                  " ",
+                  shortened(diagnosis.facts(), full ? Integer.MAX_VALUE : MAX_FACTS + detailed))));
+    }
+    for (Conclusions.Gap gap : diagnosis.gaps()) {
+      notes.add(
+          note(Tone.NEUTRAL, "Not checked", RowWords.capitalized(gap.what()) + ". " + gap.how()));
+    }
+    String coverage =
+        logs()
+            .filter(any -> full)
+            .map(logs -> " " + String.join(" ", LogAnswer.of(logs).coverage()))
+            .orElse("");
+    notes.add(note(Tone.NEUTRAL, "Read", String.join(", ", diagnosis.inputs()) + "." + coverage));
+    return List.of(new Block.Notes(notes));
+  }
+
+  private static List<String> shortened(List<String> sentences, int most) {
+    return sentences.size() <= most
+        ? sentences
+        : Stream.concat(
+                sentences.stream().limit(most),
+                Stream.of("(" + (sentences.size() - most) + " more with --full)"))
+            .toList();
+  }
+
+  private static Block.Note note(Tone tone, String word, String text) {
+    return new Block.Note(tone, word, "", text, "");
+  }
+
+  private List<Section> sections() {
+    List<Section> sections = new ArrayList<>();
+    Optional.ofNullable(diagnosis.history()).flatMap(HistorySection::of).ifPresent(sections::add);
+    logs().map(LogView::details).ifPresent(sections::addAll);
+    return sections;
+  }
+}

@@ -1,0 +1,77 @@
+package org.etcdbench.report.internal.view.forecast;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.DoubleFunction;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.Forecast.Range;
+
+/**
+ * Tables of measured and predicted figures. Light loads show the p99, and others the throughput.
+ */
+final class ForecastTables {
+  private ForecastTables() {}
+
+  static boolean concurrent(ScenarioResult row) {
+    return row.clients().orElse(1) > 1;
+  }
+
+  /** A table whose lines come from {@link #measured} and {@link #predicted}. */
+  static Table table(String caption, ScenarioResult row, List<Table.Line> lines) {
+    return Table.plain(
+        caption,
+        "",
+        List.of(
+            Head.figures("members"),
+            Head.text("source"),
+            Head.figures("mean ms"),
+            Head.figures("interval"),
+            Head.figures(concurrent(row) ? "writes/s" : "p99 ms"),
+            Head.figures("interval")),
+        lines);
+  }
+
+  static Table.Line measured(ScenarioResult row) {
+    OptionalDouble p99Ms = Forecast.p99Ms(row);
+    return Table.Line.of(
+        Integer.toString(row.scenario().members()),
+        "measured",
+        row.verdict().withholds(Slo.Figure.MEAN)
+            ? "-"
+            : Units.ms(row.ok().meanNs() / Units.NS_PER_MS),
+        "",
+        concurrent(row)
+            ? Units.number(row.okPerSec())
+            : p99Ms.isPresent() ? Units.ms(p99Ms.getAsDouble()) : "-",
+        "");
+  }
+
+  static Table.Line predicted(ScenarioResult row, Forecast.Size size) {
+    Optional<Range> second = concurrent(row) ? size.perSec() : size.p99Ms();
+    DoubleFunction<String> digits = concurrent(row) ? Units::number : Units::ms;
+    return Table.Line.of(
+        Integer.toString(size.members()),
+        (size.latencyMs().isPresent() ? "predicted" : "withheld")
+            + (size.newMembers().isEmpty() ? "" : ", if " + size.newMembers()),
+        value(size.latencyMs(), Units::ms),
+        interval(size.latencyMs(), Units::ms),
+        value(second, digits),
+        interval(second, digits));
+  }
+
+  private static String value(Optional<Range> range, DoubleFunction<String> digits) {
+    return range.map(known -> digits.apply(known.value())).orElse("-");
+  }
+
+  private static String interval(Optional<Range> range, DoubleFunction<String> digits) {
+    return range
+        .map(known -> digits.apply(known.low()) + " to " + digits.apply(known.high()))
+        .orElse("");
+  }
+}

@@ -1,0 +1,171 @@
+package org.etcdbench.report.internal.view.summary;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.gate.Candidate;
+import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.gate.GatedFigure;
+import org.etcdbench.report.gate.GatedRow;
+import org.etcdbench.report.internal.MetricText;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Cell;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.view.gate.ExplanationText;
+import org.etcdbench.report.internal.view.gate.GateCells;
+import org.etcdbench.report.internal.view.gate.GateSentences;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.RatioEstimate;
+
+/**
+ * The decision on two variants that were loaded at the same time. It omits throughput, because the
+ * variants competed for CPUs.
+ *
+ * @param names the names of the baseline and of the other variant
+ * @param results their results, all of whose tests the decision covers
+ */
+public record SideBySideView(List<String> names, List<BenchResult> results, GateReport decision) {
+
+  /** The document has no title, so that the decision comes first. */
+  public Document document() {
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(new Block.Prose(GateSentences.decision(decision)));
+    blocks.add(new Block.Group(title(), List.of(table())));
+    blocks.addAll(ExplanationText.summary(decision, this::name));
+    if (decision.rows(GateVerdict.REGRESSION) > 0) {
+      blocks.addAll(GateView.problems(decision));
+    }
+    if (decision.verdict() == GateVerdict.INCONCLUSIVE) {
+      blocks.add(new Block.Prose(advice()));
+    }
+    GateSentences.actions(decision).forEach(text -> blocks.add(new Block.Prose(text)));
+    return Document.of("", blocks);
+  }
+
+  private String title() {
+    return names.get(1)
+        + " compared with "
+        + names.get(0)
+        + ", "
+        + Units.count(runs(), "run")
+        + " each";
+  }
+
+  private int runs() {
+    return results.get(1).scenarios().get(0).runCount();
+  }
+
+  private Table table() {
+    List<GatedFigure> memory = figures(Metrics.MEMORY_RESIDENT);
+    List<Table.Body> bodies =
+        Stream.of(
+                body("CPU time per request", figures(Metrics.CPU)),
+                body("Median latency", figures(Metrics.LATENCY_P50)),
+                body(
+                    "Resident memory, worst of " + Units.count(memory.size(), "test"),
+                    memory.stream().max(severity()).stream().toList()))
+            .filter(body -> !body.lines().isEmpty())
+            .toList();
+    List<Head> heads =
+        List.of(
+            Head.text(""),
+            Head.figures(names.get(0)).asOptional(),
+            Head.figures("change"),
+            Head.figures("95% interval"),
+            Head.figures("limit"),
+            Head.text(""));
+    return new Table("", "", heads, bodies);
+  }
+
+  private static Comparator<GatedFigure> severity() {
+    return Comparator.comparing((GatedFigure figure) -> figure.verdict() == GateVerdict.REGRESSION)
+        .thenComparing(figure -> figure.verdict() == GateVerdict.INCONCLUSIVE)
+        .thenComparingDouble(figure -> figure.candidate().estimate().ratio());
+  }
+
+  private List<GatedFigure> figures(Metric metric) {
+    return decision.figures().stream()
+        .filter(figure -> figure.candidate().difference().metric().equals(metric))
+        .toList();
+  }
+
+  private Table.Body body(String label, List<GatedFigure> figures) {
+    return new Table.Body(label, figures.stream().map(this::line).toList());
+  }
+
+  private Table.Line line(GatedFigure figure) {
+    Candidate candidate = figure.candidate();
+    Difference difference = candidate.difference();
+    RatioEstimate estimate = candidate.estimate();
+    Cell verdict =
+        switch (figure.verdict()) {
+          case REGRESSION -> new Cell("worse", "", Tone.BAD);
+          case IMPROVEMENT -> new Cell("better", "", Tone.GOOD);
+          case INCONCLUSIVE -> Cell.of("unclear");
+          case PASS -> Cell.EMPTY;
+        };
+    return new Table.Line(
+        false,
+        List.of(
+            Cell.of("  " + name(candidate.row())),
+            Cell.of(MetricText.of(difference.metric(), difference.base())),
+            Cell.of(change(estimate.ratio())),
+            Cell.of(
+                estimate
+                    .interval95()
+                    .map(of -> change(of.low()) + " to " + change(of.high()))
+                    .orElse("")),
+            Cell.of(GateCells.percent(candidate.tolerance())),
+            verdict));
+  }
+
+  private static String change(double ratio) {
+    return Units.signedPercent(100 * (ratio - 1), Math.abs(ratio - 1) < 0.2 ? 1 : 0);
+  }
+
+  /**
+   * Names only the settings in which a test differs from the first, the key space as a last resort.
+   */
+  private String name(GatedRow gated) {
+    List<ScenarioResult> rows = results.get(1).scenarios();
+    ScenarioResult row =
+        rows.stream()
+            .filter(one -> RowLabels.ofAllKeys().of(one).equals(gated.lasting()))
+            .findFirst()
+            .orElseThrow();
+    Set<ScenarioKey> same = EnumSet.allOf(ScenarioKey.class);
+    same.removeIf(key -> !row.key(key).equals(rows.get(0).key(key)));
+    if (same.size() < ScenarioKey.values().length - 1) {
+      same.add(ScenarioKey.KEY_SPACE);
+    }
+    RowWords words = RowWords.of(List.of(rows.get(0), row), same);
+    String load =
+        same.contains(ScenarioKey.CLIENTS) ? "" : RowWords.of(rows, Set.of()).loadAlone(row);
+    return Stream.of(RowWords.capitalized(RowWords.operation(row)), words.details(row), load)
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
+  private String advice() {
+    return "An unclear interval includes its limit. For a narrower one, add --runs "
+        + 2 * runs()
+        + ".";
+  }
+}

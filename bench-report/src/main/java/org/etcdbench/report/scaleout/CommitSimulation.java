@@ -1,0 +1,115 @@
+package org.etcdbench.report.scaleout;
+
+import static org.etcdbench.core.internal.Units.MS_PER_S;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.QuorumRun;
+import org.etcdbench.core.result.member.MemberTiming;
+import org.etcdbench.core.result.member.Quorum;
+
+/**
+ * Simulates how long writes wait for a cluster's disks and round trips. Each member syncs all
+ * entries that arrived during its previous sync together. The leader applies nothing while it
+ * commits its database.
+ */
+final class CommitSimulation {
+  private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
+  private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
+
+  /** The default of etcd's {@code --backend-batch-interval}. */
+  private static final double BATCH_INTERVAL_MS = 100;
+
+  /** Longer pauses and higher rates hardly change the waits, but would take long to simulate. */
+  private static final double MAX_PAUSE_MS = 100;
+
+  private static final double MAX_OTHERS_PER_SEC = 2_000;
+
+  private final SplittableRandom random;
+  private final Quorum cluster;
+  private final List<MemberTiming> members;
+  private final List<DiskDistribution> syncs;
+  private final DiskDistribution commits;
+  private final double[] syncStartMs;
+  private final double[] syncEndMs;
+  private double commitStartMs;
+  private double commitEndMs;
+
+  /** Takes the shapes of the distributions from the members of a run. */
+  CommitSimulation(QuorumRun run, Quorum cluster) {
+    List<MemberMetrics> measured =
+        Stream.concat(Stream.of(run.leader()), run.followers().stream()).toList();
+    this.random = new SplittableRandom(run.run().run());
+    this.cluster = cluster;
+    this.members = cluster.inOrder();
+    this.syncs =
+        members.stream()
+            .map(one -> DiskDistribution.like(measured, WAL_FSYNC, one.syncMs()))
+            .toList();
+    this.commits =
+        DiskDistribution.like(measured, BACKEND_COMMIT, cluster.leader().backendCommitMs());
+    this.syncStartMs = new double[members.size()];
+    this.syncEndMs = new double[members.size()];
+  }
+
+  /**
+   * The waits of consecutive writes.
+   *
+   * @param oneClient whether each write is sent when the previous one has completed
+   */
+  double[] waitsMs(int count, boolean oneClient) {
+    double evenPerSec = cluster.traffic().evenPerSec();
+    double othersPerSec = Math.min(MAX_OTHERS_PER_SEC, cluster.traffic().randomPerSec());
+    boolean allRandom = !oneClient && evenPerSec == 0;
+    double[] waitsMs = new double[count];
+    double nowMs = 1;
+    for (int i = 0; i < count; i++) {
+      waitsMs[i] = write(nowMs) - nowMs;
+      double pauseMs =
+          oneClient ? waitsMs[i] : allRandom ? gapMs(othersPerSec) : MS_PER_S / evenPerSec;
+      double nextMs = nowMs + (oneClient ? pauseMs : Math.min(MAX_PAUSE_MS, pauseMs));
+      for (nowMs += gapMs(othersPerSec);
+          !allRandom && nowMs < nextMs;
+          nowMs += gapMs(othersPerSec)) {
+        write(nowMs);
+      }
+      nowMs = nextMs;
+    }
+    return waitsMs;
+  }
+
+  private double gapMs(double perSec) {
+    return perSec > 0 ? random.nextExponential() * MS_PER_S / perSec : Double.POSITIVE_INFINITY;
+  }
+
+  /** Returns the time at which the leader applies a write. */
+  private double write(double arrivalMs) {
+    double leaderMs = sync(0, arrivalMs);
+    // the leader sends its entries when it starts to sync them
+    double[] acknowledgedMs =
+        IntStream.range(1, members.size())
+            .mapToDouble(i -> sync(i, syncStartMs[0]) + members.get(i).roundTripMs())
+            .sorted()
+            .toArray();
+    double committedMs =
+        cluster.size() == 1 ? leaderMs : Math.max(leaderMs, acknowledgedMs[cluster.size() - 2]);
+    while (commitEndMs < committedMs) {
+      // the jitter keeps evenly spaced writes from locking to the commits
+      commitStartMs = commitEndMs + BATCH_INTERVAL_MS + random.nextDouble();
+      commitEndMs = commitStartMs + commits.drawMs(random);
+    }
+    return commitStartMs < committedMs ? commitEndMs : committedMs;
+  }
+
+  /** Returns the time at which a member has synced an entry. */
+  private double sync(int member, double arrivalMs) {
+    if (arrivalMs > syncStartMs[member]) {
+      syncStartMs[member] = Math.max(arrivalMs, syncEndMs[member]);
+      syncEndMs[member] = syncStartMs[member] + syncs.get(member).drawMs(random);
+    }
+    return syncEndMs[member];
+  }
+}

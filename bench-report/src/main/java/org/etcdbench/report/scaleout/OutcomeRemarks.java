@@ -1,0 +1,184 @@
+package org.etcdbench.report.scaleout;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.member.MemberTiming;
+import org.etcdbench.core.result.member.Quorum;
+import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.report.compare.RowWords;
+
+/** Explains the outcomes of a plan, from the test that best reflects the members' timings. */
+record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
+  /** A change of the mean latency by this factor is explained. */
+  private static final double LARGE_FACTOR = 1.25;
+
+  private Quorum current() {
+    return model.typical().timings();
+  }
+
+  /** What the measured cluster would gain from a single step. */
+  Optional<String> aboutCurrent() {
+    return new Remedies(model, UnaryOperator.identity())
+        .sentence()
+        .map(
+            text ->
+                "With the current "
+                    + current().voters()
+                    + " members, "
+                    + RowWords.uncapitalized(text));
+  }
+
+  /** The causes, risks and remedies of an outcome; empty if there are none. */
+  Optional<String> about(Outcome outcome) {
+    Quorum after = outcome.of(current());
+    SlowMembers slow = SlowMembers.in(List.of(after));
+    double latencyMs = model.predictedMs(outcome::of);
+    QuorumText text = new QuorumText(after, slow, latencyMs);
+    boolean large = Math.abs(Math.log(latencyMs / model.measuredMs())) >= Math.log(LARGE_FACTOR);
+    List<String> sentences = new ArrayList<>();
+    if (large) {
+      sentences.add(causes(outcome));
+    }
+    if (text.delaysWrites() && !slow.includes(after.leader())) {
+      sentences.add(text.cause().orElseThrow());
+    } else if (large || text.delaysWrites()) {
+      sentences.add(waitsFor(after));
+    }
+    if (!text.delaysWrites()) {
+      text.risk().ifPresent(risk -> sentences.add(text.evidence() + " " + risk));
+    }
+    // the known weakness of the tail model; see docs/design/scale-out.md
+    if (large && latencyMs < model.measuredMs() && !model.typical().concurrent()) {
+      sentences.add("Long waits hide other delays, so the p99 may end up above its interval.");
+    }
+    new Remedies(model, outcome::of).sentence().ifPresent(sentences::add);
+    return sentences.isEmpty()
+        ? Optional.empty()
+        : Optional.of(name(outcome) + ": " + String.join(" ", sentences));
+  }
+
+  private static String name(Outcome outcome) {
+    return Units.count(outcome.members(), "member")
+        + (outcome.label().isEmpty() ? "" : ", if new ones are " + outcome.label());
+  }
+
+  /** Changes one thing at a time, as {@link LatencySplit} does for measurements. */
+  private String causes(Outcome outcome) {
+    double countMs = changeMs(outcome, (typical, member) -> typical);
+    double disksMs =
+        changeMs(outcome, (typical, member) -> member.withRoundTrip(typical.roundTripMs()))
+            - countMs;
+    double networkMs = model.predictedMs(outcome::of) - model.measuredMs() - countMs - disksMs;
+    return "The change comes from the member count ("
+        + LatencySplit.signed(countMs)
+        + " ms), disks ("
+        + LatencySplit.signed(disksMs)
+        + " ms) and the network ("
+        + LatencySplit.signed(networkMs)
+        + " ms).";
+  }
+
+  /** The change in latency if each member were replaced, given the typical current member. */
+  private double changeMs(Outcome outcome, BinaryOperator<MemberTiming> replacement) {
+    return model.mean(
+        run -> {
+          UnaryOperator<MemberTiming> replace =
+              member -> replacement.apply(run.timings().typical(), member);
+          return run.predictedMs(outcome.of(run.timings()).map(replace))
+              - run.predictedMs(run.timings().map(replace));
+        });
+  }
+
+  private static String waitsFor(Quorum cluster) {
+    MemberTiming last = cluster.inOrder().get(cluster.size() - 1);
+    return last.acknowledgementMs() > cluster.leader().syncMs()
+        ? "Writes wait for a quorum of "
+            + cluster.size()
+            + ", which "
+            + last.name()
+            + " completes ("
+            + times(List.of(last))
+            + ")."
+        : "Writes wait for the disk of the leader, "
+            + cluster.leader().name()
+            + " (sync "
+            + Units.ms(cluster.leader().syncMs())
+            + " ms).";
+  }
+
+  /** Everything that the prediction assumes about the members. */
+  List<String> assumptions() {
+    List<String> sentences = new ArrayList<>();
+    for (Outcome outcome : outcomes) {
+      List<String> surplus = outcome.surplus(current());
+      if (!surplus.isEmpty()) {
+        sentences.add(
+            "For "
+                + Units.count(outcome.members(), "member")
+                + ", the slowest leave: "
+                + SlowMembers.list(surplus)
+                + ".");
+      }
+    }
+    for (Outcome.Like like : Outcome.Like.values()) {
+      outcomes.stream()
+          .filter(outcome -> outcome.like() == like && !outcome.joining(current()).isEmpty())
+          .reduce((smaller, larger) -> larger)
+          .ifPresent(outcome -> sentences.add(newMembers(outcome)));
+    }
+    outcomes.stream().map(this::leader).forEach(sentences::add);
+    if (!model.typical().run().roundTripsKnown()) {
+      sentences.add(
+          "The result has no round-trip times, so the current members are assumed to be close together.");
+    }
+    return sentences.stream().distinct().toList();
+  }
+
+  private String newMembers(Outcome outcome) {
+    String times = times(outcome.joining(current()));
+    return switch (outcome.like()) {
+      case FASTEST -> "The current members differ, so new ones may be fast (" + times + ").";
+      case SLOWEST ->
+          "They may also be slow ("
+              + times
+              + "); to choose, use --sync and --round-trip, or --hosts.";
+      case TYPICAL ->
+          outcome.plan().joining().candidates().isEmpty()
+              ? "New members are assumed to be like the current ones (" + times + ")."
+              : "New members are assumed to have "
+                  + times
+                  + ", and syncs that vary as much as the current ones.";
+    };
+  }
+
+  private String leader(Outcome outcome) {
+    String after = outcome.of(current()).leader().name();
+    if (after.equals(current().leader().name())) {
+      return after + " stays the leader.";
+    }
+    return outcome.plan().leader().isPresent()
+        ? "The leadership moves from " + current().leader().name() + " to " + after + "."
+        : "The leader leaves, so move the leadership to "
+            + after
+            + " first; an election may choose a slower member.";
+  }
+
+  private static String times(List<MemberTiming> members) {
+    return "sync "
+        + list(members, MemberTiming::syncMs)
+        + ", round trip "
+        + list(members, MemberTiming::roundTripMs);
+  }
+
+  private static String list(List<MemberTiming> members, ToDoubleFunction<MemberTiming> ms) {
+    List<String> each = members.stream().map(member -> Units.ms(ms.applyAsDouble(member))).toList();
+    return String.join("/", Set.copyOf(each).size() == 1 ? each.subList(0, 1) : each) + " ms";
+  }
+}

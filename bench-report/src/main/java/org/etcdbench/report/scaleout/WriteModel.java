@@ -1,0 +1,199 @@
+package org.etcdbench.report.scaleout;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.QuorumRun;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.member.Quorum;
+import org.etcdbench.report.scaleout.Forecast.Range;
+import org.etcdbench.report.scaleout.RunModel.Resource;
+import org.etcdbench.report.stats.LogEstimate;
+
+/** The model of one test of writes to the leader, which combines those of its runs. */
+record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
+  /** The model must reproduce the measured latency this closely, and no interval is narrower. */
+  static final double MODEL_ERROR = 0.2;
+
+  static final int MIN_RUNS_FOR_INTERVAL = 3;
+
+  /** The allowance for members' processing time per write, which the model omits. */
+  private static final double UNMODELED_MS = 1;
+
+  /** The observed relative error in the model's leader CPU cost per follower. */
+  private static final double FOLLOWER_COST_ERROR = 0.6;
+
+  static WriteModel of(MeasuredWrites test, List<RunModel> runs) {
+    return new WriteModel(test, runs, modelOf(test.typicalRun(), runs));
+  }
+
+  private static RunModel modelOf(QuorumRun run, List<RunModel> runs) {
+    return runs.stream()
+        .filter(model -> model.run().run().run() == run.run().run())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** The mean over runs, weighted like the measured mean latency. */
+  double mean(ToDoubleFunction<RunModel> value) {
+    return test.mean(run -> value.applyAsDouble(modelOf(run, runs)));
+  }
+
+  double measuredMs() {
+    return test.mean(QuorumRun::latencyMs);
+  }
+
+  double modelMs() {
+    return mean(run -> run.modelMs(run.timings()));
+  }
+
+  /** The mean latency after a change of the measured cluster. */
+  double predictedMs(UnaryOperator<Quorum> change) {
+    return mean(run -> run.predictedMs(change.apply(run.timings())));
+  }
+
+  /** Why the model does not describe the measured cluster; empty if it does. */
+  Optional<String> misfit() {
+    return misfit(measuredMs());
+  }
+
+  /** Under a light load, the model's error adds to the latency, so a long one tolerates more. */
+  private Optional<String> misfit(double predictedMs) {
+    boolean concurrent = runs.get(0).concurrent();
+    if (test.throttled() && !concurrent) {
+      return Optional.of(
+          "A CPU quota paused the members, so their latency cannot be predicted; measure with -p member-cpus=shared.");
+    }
+    double measuredMs = measuredMs();
+    double modelMs = modelMs();
+    double referenceMs = concurrent ? measuredMs : Math.max(measuredMs, predictedMs);
+    if (Math.abs(modelMs - measuredMs)
+        <= MODEL_ERROR * referenceMs + (concurrent || modelMs > measuredMs ? 0 : UNMODELED_MS)) {
+      return Optional.empty();
+    }
+    boolean cpusMayExplain = concurrent && modelMs < measuredMs && runs.get(0).cpus().isEmpty();
+    return Optional.of(
+        "The model gives "
+            + Units.time(modelMs)
+            + " for "
+            + test.members()
+            + " members, but "
+            + Units.time(measuredMs)
+            + " was measured"
+            + (cpusMayExplain
+                ? "; if the leader's CPUs are the limit, give their number with --cpus."
+                : ", so it does not describe this test."));
+  }
+
+  /** The resource that is saturated in most runs; empty if there is none. */
+  private Optional<Resource> limit(Outcome outcome) {
+    List<Resource> limits =
+        runs.stream().flatMap(run -> run.limit(outcome.of(run.timings())).stream()).toList();
+    return limits.stream()
+        .filter(one -> 2 * Collections.frequency(limits, one) >= runs.size())
+        .findFirst();
+  }
+
+  private Optional<String> obstacle(Resource limit) {
+    if (test.row().clients().isEmpty()) {
+      return Optional.of(
+          limit == Resource.SHARED_MACHINE
+              ? "The members and other processes would keep the machine's CPUs busy, which the model does not cover; measure again when the machine is idle, or at a lower rate."
+              : "This rate would nearly saturate the cluster, so its latency cannot be predicted.");
+    }
+    return runs.get(0).concurrent() && limit == Resource.SHARED_MACHINE
+        ? Optional.of(
+            "The members would compete for the CPUs of one machine, which the model does not cover; measure that size instead.")
+        : Optional.empty();
+  }
+
+  /**
+   * Predicts an outcome.
+   *
+   * @param measured the same test at the outcome's size, if the result has it
+   */
+  Forecast.Size predict(Outcome outcome, Optional<ScenarioResult> measured) {
+    Optional<Resource> limit = limit(outcome);
+    Optional<String> withheld =
+        misfit(predictedMs(outcome::of)).or(() -> limit.flatMap(this::obstacle));
+    if (withheld.isPresent()) {
+      return new Forecast.Size(
+          outcome.members(),
+          Optional.empty(),
+          Optional.empty(),
+          withheld,
+          Optional.empty(),
+          outcome.label(),
+          Optional.empty(),
+          measured);
+    }
+    Range latency = latencyMs(outcome, limit);
+    // Little's law, scaled to the measured throughput
+    double scale = test.row().okPerSec() * measuredMs();
+    boolean closed = test.row().clients().isPresent();
+    return new Forecast.Size(
+        outcome.members(),
+        Optional.of(latency),
+        Optional.of(
+                new Range(scale / latency.value(), scale / latency.high(), scale / latency.low()))
+            .filter(any -> closed),
+        Optional.of(
+                "A test at a fixed rate does not show the highest throughput; measure with --saturate.")
+            .filter(any -> !closed),
+        Optional.of(
+            limit
+                .filter(one -> one != Resource.SHARED_MACHINE)
+                .map(one -> one == Resource.LEADER_CPU ? "leader CPU" : "leader's network link")
+                .orElse(Forecast.NO_LIMIT)),
+        outcome.label(),
+        p99Ms(outcome, latency),
+        measured);
+  }
+
+  private Range latencyMs(Outcome outcome, Optional<Resource> limit) {
+    double predictedMs = predictedMs(outcome::of);
+    double cpuError =
+        limit.equals(Optional.of(Resource.LEADER_CPU))
+            ? FOLLOWER_COST_ERROR * Math.log(predictedMs / measuredMs())
+            : 0;
+    // the time that the model omits may or may not shrink with the rest
+    double residualError =
+        Math.max(0, Math.log(predictedMs / mean(run -> run.scaledMs(outcome.of(run.timings())))));
+    double[] ofRuns =
+        runs.stream().mapToDouble(run -> run.predictedMs(outcome.of(run.timings()))).toArray();
+    return range(
+        predictedMs,
+        Math.hypot(
+            Math.hypot(Math.log1p(MODEL_ERROR), cpuError),
+            Math.hypot(residualError, runError(ofRuns))));
+  }
+
+  /** Empty for concurrent clients, and without a measured p99 that the model reproduces. */
+  private Optional<Range> p99Ms(Outcome outcome, Range mean) {
+    double logError =
+        Math.max(Math.log1p(TailModel.MODEL_ERROR), Math.log(mean.high() / mean.value()));
+    return Forecast.p99Ms(test.row()).stream()
+        .filter(any -> !runs.get(0).concurrent())
+        .flatMap(measuredMs -> new TailModel(this, measuredMs).p99Ms(outcome).stream())
+        .mapToObj(ms -> range(Math.max(ms, mean.value()), logError))
+        .findFirst();
+  }
+
+  /** Half of the 95% interval over runs, on a log scale. */
+  private static double runError(double[] ofRuns) {
+    // the t interval of two runs is 13 standard errors wide, so their own distance stands in for it
+    return ofRuns.length < MIN_RUNS_FOR_INTERVAL
+        ? Math.abs(Math.log(ofRuns[0] / ofRuns[ofRuns.length - 1]))
+        : LogEstimate.of(ofRuns)
+            .map(estimate -> estimate.interval95(ofRuns[0]))
+            .map(interval -> Math.log(interval.high() / interval.low()) / 2)
+            .orElseThrow();
+  }
+
+  private static Range range(double value, double logError) {
+    return new Range(value, value / Math.exp(logError), value * Math.exp(logError));
+  }
+}

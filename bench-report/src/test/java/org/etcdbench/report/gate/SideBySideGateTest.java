@@ -1,0 +1,199 @@
+package org.etcdbench.report.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.report.internal.view.summary.SideBySideView;
+import org.etcdbench.report.internal.write.TerminalWriter;
+import org.junit.jupiter.api.Test;
+
+class SideBySideGateTest {
+
+  private static final Scenario BUSY = Scenarios.put(1, 96);
+  private static final Scenario SINGLE = ResultSamples.put(3);
+  private static final int RUNS = 10;
+
+  /** Each factor scales one side's figure in every run. */
+  private record Build(double cpu, double memory, double latency, double sync) {
+    static final Build OLD = new Build(1, 1, 1, 1);
+  }
+
+  private final Random random = new Random(51);
+
+  /** The machine's speed varies by 20% between runs, and by 1% between the builds. */
+  private BenchResult result(Build build) {
+    ResultSamples samples = new ResultSamples();
+    for (Scenario test : List.of(BUSY, SINGLE)) {
+      List<RunResult> runs = new ArrayList<>();
+      for (int run = 1; run <= RUNS; run++) {
+        double noise = (1 + 0.2 * Math.sin(run)) * (1 + 0.01 * random.nextGaussian());
+        runs.add(observed(samples.run(test, run, 1.6 * build.latency() * noise, 0), build, noise));
+      }
+      samples.row(test, runs);
+    }
+    MemberCpus cpus = new MemberCpus(1.0, "on the same CPU", MemberCpus.Method.SIDE_BY_SIDE);
+    return samples.environment(ResultSamples.withMemberCpus(cpus)).build();
+  }
+
+  private static RunResult observed(RunResult run, Build build, double noise) {
+    double requests = run.measured().stream().mapToLong(IterationResult::requests).sum();
+    double bytes = 6e7 * build.memory() * noise;
+    Map<String, MetricReading> metrics =
+        Map.of(
+            MemberMetrics.CPU_RAN,
+            new MetricReading.Counter(1e-4 * requests * build.cpu() * noise),
+            "process_resident_memory_bytes",
+            new MetricReading.Gauge(bytes, bytes, bytes, bytes, bytes),
+            "etcd_debugging_mvcc_current_revision",
+            new MetricReading.Gauge(1, 9, 1, 9, 5),
+            "etcd_disk_wal_fsync_duration_seconds",
+            new MetricReading.Histogram(100, 0.03 * build.sync() * noise, List.of()));
+    Instant from = run.startedAt();
+    MemberMetrics member =
+        new MemberMetrics("m1", "", from, from.plusSeconds(1), 2, 0, null, false, metrics);
+    return new RunResult(
+        run.run(),
+        run.position(),
+        from,
+        "",
+        run.pinned(),
+        run.before(),
+        run.after(),
+        run.iterations(),
+        new Observations(List.of(member), List.of(), null, null, null),
+        run.findings());
+  }
+
+  private static GateRules rules(String... tolerances) {
+    return new GateRules(GateRules.DEFAULT_METRICS, Tolerances.parse(List.of(tolerances)), 0.001);
+  }
+
+  private GateReport judge(Build build, String... tolerances) {
+    return new Gate(result(Build.OLD), result(build), rules(tolerances), List.of()).judge();
+  }
+
+  private static List<String> worse(GateReport report) {
+    return report.figures().stream()
+        .filter(figure -> figure.verdict() == GateVerdict.REGRESSION)
+        .map(figure -> figure.candidate().difference().metric().name())
+        .toList();
+  }
+
+  @Test
+  void passesAnUnchangedBuildOnANoisyMachine() {
+    GateReport report = judge(Build.OLD);
+
+    assertThat(report.verdict()).isEqualTo(GateVerdict.PASS);
+    assertThat(report.figures())
+        .extracting(
+            one -> one.candidate().difference().metric().name(), one -> one.candidate().tolerance())
+        .containsExactly(
+            tuple("cpu", 0.04), tuple("memory.resident", 0.10), tuple("latency.p50", 0.30));
+  }
+
+  @Test
+  void findsFivePercentMoreCpuTime() {
+    assertThat(worse(judge(new Build(1.05, 1, 1, 1)))).containsExactly("cpu");
+  }
+
+  @Test
+  void findsAQuarterMoreMemory() {
+    assertThat(worse(judge(new Build(1, 1.25, 1, 1)))).containsExactly("memory.resident");
+  }
+
+  @Test
+  void aGivenToleranceReplacesEveryDefault() {
+    assertThat(judge(new Build(1.05, 1.25, 1, 1), "40%").verdict()).isEqualTo(GateVerdict.PASS);
+  }
+
+  @Test
+  void namesTheDiskIfSyncsSlowedDownAtLeastAsMuchAsTheTest() {
+    GateReport report = judge(new Build(1, 1, 2, 4));
+
+    assertThat(worse(report)).containsExactly("latency.p50");
+    GateExplanation explanation = report.explanations().get(0);
+    assertThat(explanation.cause()).isEqualTo(GateExplanation.Cause.DISK);
+    assertThat(explanation.changes())
+        .extracting(GateExplanation.Change::name)
+        .containsExactly("WAL sync");
+    assertThat(explanation.changes().get(0).value()).isCloseTo(1.2, within(0.06));
+  }
+
+  @Test
+  void doesNotBlameTheDiskForALargerSlowdown() {
+    assertThat(judge(new Build(1, 1, 3, 1.6)).explanations())
+        .extracting(GateExplanation::cause)
+        .containsExactly(GateExplanation.Cause.OTHER);
+  }
+
+  @Test
+  void namesTheMachineIfOtherProcessesUsedMoreOfItThanInEarlierResults() {
+    List<GatedFigure> figures = judge(new Build(1, 1, 2, 4)).figures();
+    GatedRow row = figures.get(2).candidate().row();
+    Explainer explainer = new Explainer(row, List.of(withOthers(2)), withOthers(50), false);
+
+    GateExplanation explanation = Explainer.explain(List.of(explainer), figures).get(0);
+
+    assertThat(explanation.cause()).isEqualTo(GateExplanation.Cause.MACHINE);
+    assertThat(explanation.changes().get(0).value()).isEqualTo(50);
+  }
+
+  private ScenarioResult withOthers(double busyPct) {
+    ScenarioResult row = result(Build.OLD).scenarios().get(1);
+    Cause cause =
+        new Cause(Cause.Kind.NONE, List.of(), "", "", Map.of(Indicator.OTHERS_BUSY_PCT, busyPct));
+    return new ScenarioResult(row.scenario(), row.runs(), row.verdict(), cause);
+  }
+
+  @Test
+  void refusesATestWithoutCpuTime() {
+    BenchResult old = result(Build.OLD);
+    BenchResult unobserved =
+        new ResultSamples()
+            .environment(old.environment())
+            .row(BUSY, RUNS, 1.6)
+            .row(SINGLE, RUNS, 1.6)
+            .build();
+
+    assertThat(new Gate(old, unobserved, rules(), List.of()).invalid())
+        .singleElement()
+        .asString()
+        .contains("cpu");
+  }
+
+  @Test
+  void theSummaryFitsATerminalAndOmitsThroughput() throws IOException {
+    List<BenchResult> results = List.of(result(Build.OLD), result(new Build(1.06, 1, 2, 4)));
+    GateReport report = new Gate(results.get(0), results.get(1), rules(), List.of()).judge();
+    StringBuilder text = new StringBuilder();
+
+    new TerminalWriter(80, false)
+        .writeSummary(new SideBySideView(List.of("a", "b"), results, report).document(), text);
+
+    assertThat(text.toString())
+        .startsWith("REGRESSION")
+        .contains("4%", "30%", "WAL sync")
+        .doesNotContain("requests/s");
+    assertThat(text.toString().lines()).hasSizeLessThan(20).allMatch(line -> line.length() <= 80);
+  }
+}
