@@ -26,9 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a cluster's life cycle from {@code cluster up} to {@code cluster down}. */
-@Timeout(value = 150, unit = TimeUnit.SECONDS)
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ClusterIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  /** Only guards against a hang. With TLS, a start runs four JVMs before the members. */
+  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   @TempDir private Path directory;
 
