@@ -350,7 +350,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.6</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.tags}</groups>
@@ -369,7 +369,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.6</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.tags}</groups>
@@ -528,6 +528,8 @@
         <tests.tags>lint</tests.tags>
         <tests.unitForks>1</tests.unitForks>
         <enforcer.skip>true</enforcer.skip>
+        <lint.javac>-Werror</lint.javac>
+        <lint.errorprone></lint.errorprone>
       </properties>
       <build>
         <plugins>
@@ -546,10 +548,10 @@
               <compilerArgs>
                 <!-- the processing and classfile warnings concern third-party annotations -->
                 <arg>-Xlint:all,-processing,-classfile,-serial</arg>
-                <arg>-Werror</arg>
+                <arg>${lint.javac}</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Option</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:ERROR ${lint.errorprone} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Option</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -571,10 +573,10 @@
                   <!-- NullAway would report fields that JUnit injects as uninitialized -->
                   <compilerArgs combine.self="override">
                     <arg>-Xlint:all,-processing,-classfile,-serial</arg>
-                    <arg>-Werror</arg>
+                    <arg>${lint.javac}</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF ${lint.errorprone} -XepOpt:NullAway:OnlyNullMarked=true</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -582,6 +584,14 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- with lint: reports findings as warnings, so that one run lists those of all modules -->
+      <id>lint-all</id>
+      <properties>
+        <lint.javac>-Xlint:deprecation</lint.javac>
+        <lint.errorprone>-XepAllErrorsAsWarnings</lint.errorprone>
+      </properties>
     </profile>
     <profile>
       <!-- tests with Docker, Slurm, a browser, packages and other etcd versions, and slow tests -->
@@ -598,6 +608,23 @@
       </properties>
     </profile>
     <profile>
+      <!-- the system tests of .ci/run -->
+      <id>system-quick</id>
+      <properties>
+        <tests.tier>system-quick</tests.tier>
+        <packages.skip>false</packages.skip>
+        <tests.tags>system-quick</tests.tags>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- with system: the system tests of .ci/full -->
+      <id>system-rest</id>
+      <properties>
+        <tests.tags>(system | versions) &amp; !timing &amp; !system-quick</tests.tags>
+      </properties>
+    </profile>
+    <profile>
       <!-- checks of timing accuracy: one at a time, and with the JIT compilers that users have -->
       <id>timing</id>
       <properties>
@@ -609,12 +636,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- compares the public classes with the release's jars, which .ci/api builds and names -->
+      <!-- with quick: compares the public classes with the release's jars, which .ci/api builds -->
       <id>api</id>
-      <properties>
-        <skipTests>true</skipTests>
-        <enforcer.skip>true</enforcer.skip>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -648,8 +671,6 @@
                 <excludes>
                   <!-- compiled from the HTML templates -->
                   <exclude>org.etcdbench.report.html.*Generated</exclude>
-                  <!-- implicitly public, but nested in an interface that the release did not make public -->
-                  <exclude>org.etcdbench.report.html.Block$*</exclude>
                   <!-- public only to cross a package boundary; includes their subpackages -->
                   <exclude>org.etcdbench.*.internal</exclude>
                 </excludes>

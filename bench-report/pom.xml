@@ -113,5 +113,11 @@
         <tests.jvm>-XX:+UseSerialGC</tests.jvm>
       </properties>
     </profile>
+    <profile>
+      <id>system-quick</id>
+      <properties>
+        <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+      </properties>
+    </profile>
   </profiles>
 </project>

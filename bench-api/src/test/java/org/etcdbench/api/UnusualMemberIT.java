@@ -12,7 +12,7 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.scenario.MemberMachine;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An existing member with a limit of 256 open files and an escape character in its name. */
-@SystemTest
+@QuickSystemTest
 class UnusualMemberIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private static Path workRoot;

@@ -23,7 +23,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -189,7 +189,7 @@ class DocsTest {
 
   @ParameterizedTest
   @MethodSource("runsWithoutMembers")
-  @SystemTest
+  @QuickSystemTest
   void documentedRunsSucceedInShortenedForm(List<String> args) {
     CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.OK);
   }

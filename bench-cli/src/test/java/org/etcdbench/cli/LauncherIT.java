@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -96,7 +96,7 @@ class LauncherIT {
 
   /** Combines several checks, because creating an archive is slow. */
   @Test
-  @SystemTest
+  @QuickSystemTest
   void preparesFasterStartsOnceUsesThemAndTriesAnewWhenAJarIsNewer() throws Exception {
     Started first = start();
     assertThat(first.err()).isEqualTo(PREPARING);
@@ -150,7 +150,7 @@ class LauncherIT {
   }
 
   @Test
-  @SystemTest
+  @QuickSystemTest
   void startsFromADirectoryWithBlanksInItsName() throws Exception {
     home = Files.move(home, directory.resolve("home with blanks"));
 
@@ -197,7 +197,7 @@ class LauncherIT {
   }
 
   @Test
-  @SystemTest
+  @QuickSystemTest
   void triesOnceOnlyWhenJavaCannotMakeOne() throws Exception {
     breakTheTrainingRun();
     assertThat(start().err()).isEqualTo(PREPARING);
@@ -216,7 +216,7 @@ class LauncherIT {
     "ETCD_BENCH_JAVA_OPTS, -XX:+UseG1GC, --version, G1",
     "JAVA_TOOL_OPTIONS, -Xms600m -XX:+UseGCOverheadLimit, --version, Serial"
   })
-  @SystemTest
+  @QuickSystemTest
   void startsWithTheCollectorAndHeapThatTheUserSelects(
       String variable, String options, String args, String collector) throws Exception {
     Map<String, String> environment =
@@ -232,7 +232,7 @@ class LauncherIT {
   /** The commands lack arguments, so they end before they connect to anything. */
   @ParameterizedTest
   @CsvSource({"predict --endpoints, Parallel", "predict, Serial"})
-  @SystemTest
+  @QuickSystemTest
   void startsPredictLikeRunOnlyIfItMeasures(String args, String collector) throws Exception {
     Started started =
         start(

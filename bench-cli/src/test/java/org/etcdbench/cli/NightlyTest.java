@@ -21,6 +21,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,7 +65,7 @@ class NightlyTest {
 
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
-  @SystemTest
+  @QuickSystemTest
   void theWorkflowJudgesTonightsResultAndNotTheReference() throws Exception {
     bench();
     Files.createDirectories(directory.resolve("results/reference/20991231T000000Z-cluster-size"));
@@ -115,7 +116,7 @@ class NightlyTest {
 
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
-  @SystemTest
+  @QuickSystemTest
   void jenkinsJudgesTonightsResultAndPublishesNoOlderDecision() throws Exception {
     bench();
     Path results = directory.resolve("results");

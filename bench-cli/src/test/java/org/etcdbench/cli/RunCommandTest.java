@@ -16,7 +16,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,7 +86,7 @@ class RunCommandTest {
   }
 
   @Test
-  @SystemTest
+  @QuickSystemTest
   void eachForkIsAProcessOfItsOwnAndAllMakeOneResult() throws Exception {
     // in a child process, because forks inherit the standard error stream
     try (Child run = Child.start(directory, arguments("--forks=2", "--out", results.toString()))) {

@@ -21,7 +21,7 @@ import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,7 +114,7 @@ class RunResumeTest {
   }
 
   @Test
-  @SystemTest
+  @QuickSystemTest
   void trendAndGateCountSharedRunsOnce() throws IOException {
     Path original = measure();
     resume(original, "--runs", "4").endsWith(ExitCode.OK);

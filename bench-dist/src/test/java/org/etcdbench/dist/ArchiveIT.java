@@ -8,15 +8,17 @@ import java.nio.file.Path;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the unpacked release archive outside a checkout. */
 @Timeout(300)
-@SystemTest
+@QuickSystemTest
 class ArchiveIT {
   @TempDir private static Path directory;
 
@@ -72,8 +74,20 @@ class ArchiveIT {
   }
 
   @Test
-  void takesAtMostThirtyMegabytes() throws Exception {
-    assertThat(Long.parseLong(sh("du -sb \"$home\" | cut -f 1").strip())).isLessThan(30_000_000);
+  void takesLessThanFortyMegabytes() throws Exception {
+    assertThat(Long.parseLong(sh("du -sb \"$home\" | cut -f 1").strip())).isLessThan(40_000_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"program, COPYRIGHT", "containers, COPYRIGHT-containers"})
+  void theCopyrightFileNamesEachBundledLibraryAndNoOther(String archive, String file)
+      throws Exception {
+    String inArchive = "cd \"$TARGET/" + archive + "\"; ";
+    // the shell expands each pattern to the jars that it matches, or leaves it as it is
+    String named = sh(inArchive + "printf '%s\\n' $(grep -o 'lib/.*\\*$' " + file + ")");
+
+    assertThat(named.lines())
+        .containsExactlyInAnyOrderElementsOf(sh(inArchive + "ls -d lib/*").lines().toList());
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +47,7 @@ class HostNamesTest {
   }
 
   @Test
-  @SystemTest
+  @QuickSystemTest
   void ignoresTheCommonName(@TempDir Path dir) throws Exception {
     OpenSsl.selfSigned(dir, "localhost", "-newkey", "rsa:2048");
     HostNames names =
@@ -58,7 +58,7 @@ class HostNamesTest {
   }
 
   @Test
-  @SystemTest
+  @QuickSystemTest
   void readsTheNamesOfACertificate(@TempDir Path dir) throws Exception {
     OpenSsl.selfSigned(
         dir,

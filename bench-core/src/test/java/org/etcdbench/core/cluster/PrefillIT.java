@@ -9,7 +9,7 @@ import java.util.List;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.workload.Keys;
 import org.etcdbench.core.workload.Values;
 import org.junit.jupiter.api.AfterAll;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Verifies prefilled data with an independent client. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SystemTest
+@QuickSystemTest
 class PrefillIT {
   private LocalClusters local;
   private Cluster cluster;

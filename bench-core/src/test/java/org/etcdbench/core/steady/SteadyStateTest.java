@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +36,7 @@ class SteadyStateTest {
 
   @ParameterizedTest
   @EnumSource(names = {"FLAT", "WARM_15", "WARM_45", "EARLY_STEP", "SAW_TOOTH", "SPIKES"})
-  @SystemTest
+  @QuickSystemTest
   void findsTheSteadyState(Series shape) {
     assertThat(steady(shape)).isGreaterThanOrEqualTo(REPETITIONS - 1);
   }
@@ -55,7 +55,7 @@ class SteadyStateTest {
   /** The 95th percentile of the error of the mean over repetitions. */
   @ParameterizedTest
   @CsvSource({"FLAT, 0.007", "WARM_15, 0.007", "WARM_45, 0.009", "EARLY_STEP, 0.007"})
-  @SystemTest
+  @QuickSystemTest
   void measuresTheLevel(Series shape, double bound) {
     double[] errors =
         IntStream.range(0, REPETITIONS)

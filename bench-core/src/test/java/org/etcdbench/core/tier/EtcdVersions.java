@@ -12,14 +12,14 @@ public final class EtcdVersions implements ArgumentsProvider {
   /** The only version that {@code mvn verify} needs. */
   public static final String DEFAULT = "3.5";
 
-  private static final List<String> OTHERS = List.of("3.4");
+  static final List<String> OTHERS = List.of("3.4");
   private static final List<String> ALL =
       Stream.concat(Stream.of(DEFAULT), OTHERS.stream()).toList();
 
   /** The versions for a test that runs in both tiers; all of them outside Maven. */
   public static List<String> ofThisTier() {
     return switch (System.getProperty("tests.tier", "")) {
-      case "first" -> List.of(DEFAULT);
+      case "first", "system-quick" -> List.of(DEFAULT);
       case "system" -> OTHERS;
       default -> ALL;
     };

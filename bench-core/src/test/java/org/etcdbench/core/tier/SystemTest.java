@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * A test that needs more than Java and one etcd, or is too slow for {@code mvn verify}. Runs with
- * {@code -Psystem}, and in CI.
+ * {@code -Psystem}, and in {@code .ci/full}.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

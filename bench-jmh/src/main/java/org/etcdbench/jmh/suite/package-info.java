@@ -1,4 +1,4 @@
-/** Reports the time that the project's tests take, from Maven's test reports. */
+/** Reports the outcomes and durations of the project's tests, from Maven's test reports. */
 @NullMarked
 package org.etcdbench.jmh.suite;
 

@@ -12,7 +12,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.imported.ImportedSamples;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
@@ -134,7 +134,7 @@ class AnswerOnPageTest {
   }
 
   @Test
-  @SystemTest
+  @QuickSystemTest
   void aFewTestsOfManyMakeTheFirstPage() throws Exception {
     for (int clients = 1; clients <= 40; clients++) {
       samples.row(put(3, clients), 4, 1.6).row(put(7, clients), 4, 3.2);

@@ -27,7 +27,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,7 +171,7 @@ class HtmlFormatTest {
   }
 
   @Test
-  @SystemTest
+  @QuickSystemTest
   void staysBelowAMegabyteWithAHundredScenarios() throws Exception {
     BenchResult large = large();
     List<SeriesEntry> series = new ArrayList<>();

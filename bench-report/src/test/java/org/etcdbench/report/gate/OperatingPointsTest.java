@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Simulates the gate's error rates, as quoted in {@code docs/design/statistics.md}, with 5 runs per
  * side, 4% variation between runs and a 5% tolerance.
  */
-@SystemTest
+@QuickSystemTest
 class OperatingPointsTest {
   private static final int NIGHTS = 4000;
   private static final int RUNS = 5;

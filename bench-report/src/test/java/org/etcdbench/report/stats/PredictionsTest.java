@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.TDistribution;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 class PredictionsTest {
@@ -94,7 +94,7 @@ class PredictionsTest {
 
   /** The family-wise false alarm rate must be close to 5%, and not above it. */
   @Test
-  @SystemTest
+  @QuickSystemTest
   void keepsTheNominalFalseAlarmRate() {
     int nights = 400;
     long found = IntStream.range(0, nights).filter(night -> findsAny(6)).count();

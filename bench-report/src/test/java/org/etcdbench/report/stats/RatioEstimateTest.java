@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.function.DoubleUnaryOperator;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,7 +141,7 @@ class RatioEstimateTest {
   /** Simulates 4000 experiments with a fixed seed, for a sampling error within 1%. */
   @ParameterizedTest
   @CsvSource({"5,0", "10,0", "10,0.1", "20,0.1"})
-  @SystemTest
+  @QuickSystemTest
   void theIntervalCoversTheTrueRatioAsOftenAsItSays(int runs, double badRuns) {
     Random random = new Random(20_260_131);
     int experiments = 4000;

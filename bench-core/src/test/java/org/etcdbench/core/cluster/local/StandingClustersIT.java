@@ -19,14 +19,14 @@ import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.StandingClusters.Life;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.PeerDelay;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests clusters that keep running until explicitly stopped. */
-@SystemTest
+@QuickSystemTest
 class StandingClustersIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path workRoot;

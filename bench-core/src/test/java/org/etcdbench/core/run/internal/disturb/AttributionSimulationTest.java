@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * time of at least 10 ms. With the exponent 1.5, the longest stall in 20 s is typically 100 ms, and
  * over 1 s in 2% of the cases. The generator notices none of them, which is the worst case.
  */
-@SystemTest
+@QuickSystemTest
 class AttributionSimulationTest {
 
   private static final int TRIALS = Integer.getInteger("attribution.trials", 200);
