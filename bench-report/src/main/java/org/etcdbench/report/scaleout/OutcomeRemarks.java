@@ -23,7 +23,7 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
     return model.typical().timings();
   }
 
-  /** What the measured cluster would gain from a single step. */
+  /** Suggests a single change that would speed up the measured cluster. */
   Optional<String> aboutCurrent() {
     return new Remedies(model, UnaryOperator.identity())
         .sentence()
