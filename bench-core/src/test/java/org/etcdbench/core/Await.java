@@ -8,10 +8,10 @@ import org.etcdbench.core.time.Time;
 /** Waits for something that another thread or process does. */
 public final class Await {
   /**
-   * Long enough that only a hang times out. The system tier runs three test JVMs for each CPU,
-   * where starting members over SSH can take more than a minute.
+   * Long enough that only a hang times out. On a busy machine, starting members over SSH can take
+   * more than a minute.
    */
-  private static final Duration LIMIT = Duration.ofSeconds(170);
+  public static final Duration LIMIT = Duration.ofSeconds(170);
 
   private static final Duration POLL = Duration.ofMillis(20);
 

@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.stub.AbstractStub;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Credentials;
@@ -19,11 +20,18 @@ final class Calls implements AutoCloseable {
   /** The timeout for expensive calls and those that must not be repeated on another member. */
   static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
 
+  /** Shorter than the time that a rejected call waits for a new token. */
+  private static final Duration ACCEPTANCE_LIMIT = Duration.ofSeconds(3);
+
+  private static final Duration ACCEPTANCE_POLL = Duration.ofMillis(50);
+
+  private final Time time;
   private final @Nullable TokenKeeper keeper;
   private final MemberLinks members;
 
   /** Connects lazily to the members. */
   Calls(List<MemberAddress> addresses, Access access, Time time) {
+    this.time = time;
     this.keeper = access.user().map(user -> new TokenKeeper(() -> token(user), time)).orElse(null);
     this.members = MemberLinks.open(addresses, access, tokens(), time);
   }
@@ -60,10 +68,35 @@ final class Calls implements AutoCloseable {
   private String token(Credentials user) throws ClusterException {
     String what = "authenticate user " + user.user();
     try {
-      return members.first(what, member -> member.logIn(user)).getToken();
+      String token = members.first(what, member -> member.logIn(user)).getToken();
+      if (tokens().current() != null && JwtExpiry.of(token).isEmpty()) {
+        awaitAcceptance(token);
+      }
+      return token;
     } catch (InterruptedException e) {
       throw interrupted(what, e);
     }
+  }
+
+  /**
+   * Waits until no member rejects a new simple token. A member rejects it until it has applied the
+   * login (etcd issue 18437), so on a slow follower each rejection would cause another login and
+   * another rejection. The first token is used at once, so that a silent member does not delay
+   * every command.
+   */
+  private void awaitAcceptance(String token) throws InterruptedException {
+    long deadlineNs = time.nanoTime() + ACCEPTANCE_LIMIT.toNanos();
+    for (Duration left = ACCEPTANCE_LIMIT;
+        !left.isNegative() && anyRejects(token, left);
+        left = Duration.ofNanos(deadlineNs - time.nanoTime())) {
+      time.sleep(ACCEPTANCE_POLL);
+    }
+  }
+
+  private boolean anyRejects(String token, Duration limit) {
+    List<CompletableFuture<Boolean>> replies =
+        members.links().stream().map(member -> member.rejects(token, limit)).toList();
+    return replies.stream().anyMatch(CompletableFuture::join);
   }
 
   /**

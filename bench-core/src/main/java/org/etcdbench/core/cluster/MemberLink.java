@@ -1,5 +1,6 @@
 package org.etcdbench.core.cluster;
 
+import com.google.common.base.Suppliers;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.MoreExecutors;
@@ -51,6 +52,8 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.driver.AccessFailures;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.GrpcLoop;
+import org.etcdbench.core.driver.TokenHeader;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.time.Time;
 
@@ -71,9 +74,12 @@ public final class MemberLink implements AutoCloseable {
   /** The key that etcdctl reads as a health check; it need not exist. */
   private static final ByteString HEALTH_KEY = ByteString.copyFromUtf8("health");
 
+  private static final CompletableFuture<Void> CONNECTED = CompletableFuture.completedFuture(null);
+
   private final MemberAddress address;
   private final ManagedChannel channel;
   private final Caller caller;
+  private final Supplier<CompletableFuture<Void>> firstConnection;
 
   /** Whether the member has ever responded, which means connection setup is complete. */
   private volatile boolean answered;
@@ -89,11 +95,25 @@ public final class MemberLink implements AutoCloseable {
     }
   }
 
-  /** Takes ownership of the channel. */
-  MemberLink(MemberAddress address, ManagedChannel channel, Caller caller) {
+  /** Connects on first use, through the given loop. */
+  static MemberLink open(MemberAddress address, GrpcLoop loop, Caller caller) {
+    ManagedChannel channel = loop.open(address.endpoint());
+    return new MemberLink(
+        address,
+        channel,
+        caller,
+        Suppliers.memoize(() -> FirstConnection.of(channel, loop.scheduler(), ASKED)));
+  }
+
+  private MemberLink(
+      MemberAddress address,
+      ManagedChannel channel,
+      Caller caller,
+      Supplier<CompletableFuture<Void>> firstConnection) {
     this.address = address;
     this.channel = channel;
     this.caller = caller;
+    this.firstConnection = firstConnection;
   }
 
   /** Wraps a channel without checking the member ID or renewing tokens. */
@@ -101,7 +121,8 @@ public final class MemberLink implements AutoCloseable {
     this(
         new MemberAddress(endpoint, null),
         channel,
-        new Caller(access, Tokens.NONE, time, Map.of()));
+        new Caller(access, Tokens.NONE, time, Map.of()),
+        () -> CONNECTED);
   }
 
   /** The member's name, as far as it is known, and its URL. */
@@ -167,6 +188,14 @@ public final class MemberLink implements AutoCloseable {
               }
             });
     return login;
+  }
+
+  /** Whether the member rejects a token that is not yet in use. Any other failure gives false. */
+  CompletableFuture<Boolean> rejects(String token, Duration limit) {
+    RangeRequest request =
+        RangeRequest.newBuilder().setKey(HEALTH_KEY).setSerializable(true).build();
+    return future(kv(limit).withOption(TokenHeader.INSTEAD, token).range(request))
+        .handle((response, failure) -> failure != null && AccessFailures.tokenRefused(failure));
   }
 
   /** A linearizable read: it needs the leader and a majority. */
@@ -295,7 +324,17 @@ public final class MemberLink implements AutoCloseable {
 
   /** Runs a blocking call on the current thread. */
   public <T> CompletableFuture<Answer<T>> blocking(Function<ManagedChannel, T> call) {
-    return timed(
+    long startedNs = caller.time().nanoTime();
+    try {
+      connecting().get();
+    } catch (ExecutionException e) {
+      return CompletableFuture.completedFuture(refused(e, caller.time().nanoTime() - startedNs));
+    } catch (InterruptedException e) {
+      // the call then fails as cancelled
+      Thread.currentThread().interrupt();
+    }
+    return timedAfter(
+        CONNECTED,
         () -> {
           try {
             return Futures.immediateFuture(call.apply(channel));
@@ -320,15 +359,29 @@ public final class MemberLink implements AutoCloseable {
     return KVGrpc.newFutureStub(channel).withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
+  /** Returns what a call must wait for. Only calls during the first connection attempt wait. */
+  private CompletableFuture<Void> connecting() {
+    CompletableFuture<Void> attempt = firstConnection.get();
+    return attempt.isDone() ? CONNECTED : attempt;
+  }
+
+  private <T> CompletableFuture<Answer<T>> timed(
+      Supplier<ListenableFuture<T>> call, Function<T, ResponseHeader> header) {
+    return timedAfter(connecting(), call, header);
+  }
+
   /**
    * Times a call, and retries once if its token was rejected, which means it had no effect. The
    * retry runs asynchronously so that it cannot block the token renewal thread.
    */
-  private <T> CompletableFuture<Answer<T>> timed(
-      Supplier<ListenableFuture<T>> call, Function<T, ResponseHeader> header) {
+  private <T> CompletableFuture<Answer<T>> timedAfter(
+      CompletableFuture<Void> connection,
+      Supplier<ListenableFuture<T>> call,
+      Function<T, ResponseHeader> header) {
     String token = caller.tokens().current();
     long startedNs = caller.time().nanoTime();
-    return future(call.get())
+    return connection
+        .thenCompose(connected -> future(call.get()))
         .exceptionallyCompose(
             failure ->
                 token != null && AccessFailures.tokenRefused(failure)

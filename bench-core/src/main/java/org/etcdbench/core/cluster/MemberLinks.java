@@ -47,7 +47,7 @@ public final class MemberLinks implements AutoCloseable {
     MemberLink.Caller caller = new MemberLink.Caller(access, tokens, time, names);
     List<MemberLink> links = new ArrayList<>();
     for (MemberAddress address : addresses) {
-      links.add(new MemberLink(address, loop.open(address.endpoint()), caller));
+      links.add(MemberLink.open(address, loop, caller));
     }
     return new MemberLinks(links, loop);
   }

@@ -3,6 +3,7 @@ package org.etcdbench.core.driver;
 import io.grpc.ManagedChannel;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,6 +27,11 @@ public final class GrpcLoop implements AutoCloseable {
         .eventLoopGroup(group)
         .channelType(LeanDriver.channelType())
         .build();
+  }
+
+  /** Returns the loop's thread, to schedule tasks that must not block. */
+  public ScheduledExecutorService scheduler() {
+    return group;
   }
 
   /** Returns immediately. Tasks submitted within the next second still run. */

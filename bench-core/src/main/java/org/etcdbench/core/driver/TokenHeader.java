@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds the auth token to each grpc-java call, and reports rejected tokens. */
 public final class TokenHeader implements ClientInterceptor {
+  /** A token for one call, which replaces the current one. */
+  public static final CallOptions.Key<String> INSTEAD = CallOptions.Key.create("token");
+
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -28,9 +31,14 @@ public final class TokenHeader implements ClientInterceptor {
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
     // etcd 3.4 rejects an Authenticate call that carries an expired token.
-    String token = method.getFullMethodName().equals(AUTHENTICATE) ? null : tokens.current();
+    String token = method.getFullMethodName().equals(AUTHENTICATE) ? null : tokenOf(options);
     ClientCall<Q, R> call = next.newCall(method, options);
     return token == null ? call : new Authenticated<>(call, token);
+  }
+
+  private @Nullable String tokenOf(CallOptions options) {
+    String instead = options.getOption(INSTEAD);
+    return instead == null ? tokens.current() : instead;
   }
 
   private final class Authenticated<Q, R> extends SimpleForwardingClientCall<Q, R> {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.etcdbench.core.time.Time;
@@ -25,6 +26,7 @@ public final class SlowLink implements AutoCloseable {
   private final URI member;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
+  private volatile CountDownLatch hold = new CountDownLatch(0);
   private volatile Duration connectDelay = Duration.ZERO;
   private volatile Duration responseDelay = Duration.ZERO;
 
@@ -59,6 +61,18 @@ public final class SlowLink implements AutoCloseable {
     connectDelay = delay;
   }
 
+  /** Holds new connections until the returned action runs. */
+  public Runnable holdConnections() {
+    CountDownLatch released = new CountDownLatch(1);
+    hold = released;
+    return released::countDown;
+  }
+
+  /** Whether any client has connected. */
+  public boolean used() {
+    return !sockets.isEmpty();
+  }
+
   /** Holds everything that the member sends for this long, on all connections. */
   public void delayResponses(Duration delay) {
     responseDelay = delay;
@@ -79,6 +93,7 @@ public final class SlowLink implements AutoCloseable {
   private void serve(Socket client) {
     ExecutorService inOrder = Executors.newSingleThreadExecutor();
     try {
+      hold.await();
       Time.SYSTEM.sleep(connectDelay);
       Socket upstream = new Socket(member.getHost(), member.getPort());
       sockets.add(upstream);
