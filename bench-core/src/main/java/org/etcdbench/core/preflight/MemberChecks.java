@@ -83,9 +83,13 @@ public final class MemberChecks {
     boolean near =
         offset.atMost().compareTo(CLOCK_LIMIT) <= 0
             && offset.atLeast().compareTo(CLOCK_LIMIT.negated()) >= 0;
+    // slow responses widen the bounds, and say nothing about the clock
+    boolean mayBeExact =
+        !offset.atMost().isNegative() && offset.atLeast().compareTo(Duration.ZERO) <= 0;
+    Verdict otherwise = mayBeExact ? Verdict.UNKNOWN : Verdict.WARN;
     return clock(
         member,
-        near ? Verdict.PASS : Verdict.WARN,
+        near ? Verdict.PASS : otherwise,
         String.format(
             Locale.ROOT,
             "%+.0f ms from the generator's clock (± %.0f ms)",

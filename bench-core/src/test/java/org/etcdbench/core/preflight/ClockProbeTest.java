@@ -4,14 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.preflight.ClockProbe.Offset;
+import org.etcdbench.core.result.member.Check.Verdict;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClockProbeTest {
   private static final Instant NOON = Instant.parse("2026-01-31T12:00:00Z");
   private static final String NOON_DATE = "Sat, 31 Jan 2026 12:00:00 GMT";
+
+  @ParameterizedTest
+  @CsvSource({
+    "-20, 30, PASS",
+    "950, 1000, PASS",
+    "990, 1030, WARN",
+    "-2100, -2050, WARN",
+    "-300, 1400, UNKNOWN",
+    "-1400, 300, UNKNOWN"
+  })
+  void warnsOnlyIfTheBoundsShowAnOffset(long atLeastMs, long atMostMs, Verdict expected) {
+    Offset offset = new Offset(Duration.ofMillis(atLeastMs), Duration.ofMillis(atMostMs));
+
+    assertThat(
+            MemberChecks.clock(new Endpoint("m1", URI.create("http://m1.example.org")), offset)
+                .verdict())
+        .isEqualTo(expected);
+  }
 
   @Test
   void boundsTheOffsetByOneAnswer() throws IOException {
