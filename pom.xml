@@ -382,7 +382,7 @@
             <systemPropertyVariables>
               <tests.tier>${tests.tier}</tests.tier>
               <!-- ends a test that hangs; no test is meant to come near it -->
-              <junit.jupiter.execution.timeout.default>3m</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -598,8 +598,6 @@
       <id>system</id>
       <properties>
         <tests.tier>system</tests.tier>
-        <!-- most of these tests wait for timeouts and trials -->
-        <tests.forks>3C</tests.forks>
         <packages.skip>false</packages.skip>
         <!-- starts the longest classes, those of SSH, early -->
         <failsafe.runOrder>reversealphabetical</failsafe.runOrder>

@@ -10,11 +10,6 @@
   <name>bench-cli</name>
   <description>The etcd-bench command</description>
 
-  <properties>
-    <!-- the tests of capacity, capture and disturb each wait for half a minute -->
-    <tests.forks>2.5C</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>

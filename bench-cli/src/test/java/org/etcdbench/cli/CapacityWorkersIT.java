@@ -8,20 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.SlowLink;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code capacity} with two workers, of which only the second may be slow. */
 @SystemTest
-@Timeout(300)
 class CapacityWorkersIT {
   private static final Duration LIMIT = Duration.ofMinutes(4);
   private static final String PROFILE =
@@ -32,18 +30,21 @@ class CapacityWorkersIT {
 
   @Test
   void aCapacityIsJudgedByTheRequestsOfAll() throws Exception {
-    // both checks mostly wait, so they run at the same time
-    FutureTask<CapacityResult> prompt =
-        new FutureTask<>(() -> withTheSecondWorkerDelayedBy(Duration.ZERO));
-    new Thread(prompt).start();
+
     CapacityResult delayed = withTheSecondWorkerDelayedBy(Duration.ofMillis(2100));
 
-    assertThat(prompt.get().askedVerdict()).isEqualTo(TrialVerdict.HOLDS);
     assertThat(delayed.askedVerdict()).isNotEqualTo(TrialVerdict.HOLDS);
     // the second worker sends every other request
     assertThat(delayed.trials())
         .isNotEmpty()
         .allSatisfy(trial -> assertThat(trial.latePct()).isBetween(30.0, 70.0));
+  }
+
+  @Test
+  @TimingTest
+  void aCapacityHoldsIfNoWorkerIsSlow() throws Exception {
+    assertThat(withTheSecondWorkerDelayedBy(Duration.ZERO).askedVerdict())
+        .isEqualTo(TrialVerdict.HOLDS);
   }
 
   /** Workers must name the same endpoints, so the second resolves the host name to a slow link. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,13 +13,10 @@ import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a profile, captures its traffic, and runs the captured profile. */
-@Timeout(150)
 class CaptureRunIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private static final String KNOWN =
       """
@@ -87,14 +83,14 @@ class CaptureRunIT {
     };
     try (Child running = Child.start(directory, load)) {
       // these keys are not prefilled, so they show that the load has started
-      Await.until("the load", () -> keysOf(member, "/users/") == 50, LIMIT);
+      Await.until("the load", () -> keysOf(member, "/users/") == 50);
 
       CliRun.run(
               "capture", "--endpoints", member.url(), "--time", "6s", "--out", captured.toString())
           .endsWith(ExitCode.OK);
 
       running.signal("TERM");
-      assertThat(running.exitWithin(LIMIT)).as(running.err()).isEqualTo(ExitCode.INTERRUPTED);
+      assertThat(running.exitWithin(Await.LIMIT)).as(running.err()).isEqualTo(ExitCode.INTERRUPTED);
     }
     return captured;
   }

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.docker.EngineForTests;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Finding;
@@ -20,11 +19,9 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs against members in containers. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SystemTest
 class DockerRunIT {
   private static String image;
@@ -158,7 +155,7 @@ class DockerRunIT {
 
       child.pressCtrlC();
 
-      assertThat(child.exitWithin(Duration.ofSeconds(30))).isEqualTo(ExitCode.INTERRUPTED);
+      assertThat(child.exitWithin(Await.LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(child.err()).doesNotContain("Exception", "cannot remove");
       assertThat(child.out()).doesNotContain("dockerjava", "docker-java", "estcontainers");
     }

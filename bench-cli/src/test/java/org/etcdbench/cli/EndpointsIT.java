@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.FreePorts;
@@ -14,11 +13,9 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests endpoint selection and proxy detection. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class EndpointsIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private static Path directory;

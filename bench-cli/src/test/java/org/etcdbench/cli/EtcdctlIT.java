@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
@@ -21,12 +20,10 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Compares the tables of etcd-bench and etcdctl for the same members. */
-@Timeout(value = 150, unit = TimeUnit.SECONDS)
 @SystemTest
 class EtcdctlIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)

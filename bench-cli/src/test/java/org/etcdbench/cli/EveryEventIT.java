@@ -3,7 +3,6 @@ package org.etcdbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
@@ -15,7 +14,6 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +24,7 @@ class EveryEventIT {
 
   private static final String EVENTS =
       "upgrade=3.5.16@1s move-leader@+0s defragment@+0s compact@+0s snapshot@+0s pause-follower@+0s resume@+3s"
-          + " kill-follower@+0s restart@+3s stop-follower@+0s restart@+0s cut-off-follower@+0s reconnect@+0s"
+          + " kill-follower@+0s restart@+6s stop-follower@+0s restart@+0s cut-off-follower@+0s reconnect@+0s"
           + " add-member@+0s promote@caught-up remove-m4@+0s replace-follower@+0s"
           + " list@+0s paged-list@+0s";
 
@@ -50,7 +48,6 @@ class EveryEventIT {
   }
 
   @Test
-  @Timeout(value = 6, unit = TimeUnit.MINUTES)
   void succeedsAndTheWritesAreAudited() throws Exception {
     EtcdForTests.version("3.5");
     assertThat(Stream.of(EVENTS.split(" ")).map(event -> DisturbEvent.parse(event).action()))

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.cli.console.PasswordPrompt;
@@ -21,11 +20,9 @@ import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the notice and the confirmation before a run on an existing cluster. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 class ExistingClusterRunIT {
   private static final List<String> SHORT =
       List.of("--runs", "1", "-p", "generator-warmup=0s", "-p", "warmup.iterations=0");

@@ -50,8 +50,11 @@ abstract class GuardContract {
   private static final long QUOTA_BYTES = 12 << 20;
   private static final String SMALL_QUOTA = "--quota-backend-bytes=" + QUOTA_BYTES;
 
-  /** Only a guard can end a load this long before the test times out. */
+  /** Long enough that a guard always ends the load first. */
   private static final Duration ENDLESS = Duration.ofMinutes(5);
+
+  /** No guard ends an observation. A fault takes about 3 s to inject and detect. */
+  private static final Duration OBSERVED = Duration.ofSeconds(12);
 
   /** The guards of an existing cluster, with the kinds of trouble that each reports. */
   enum Guard {
@@ -205,7 +208,7 @@ abstract class GuardContract {
   private void yieldsToSlowClients() throws Exception {
     start(1);
     try (SlowLink link = slowLink()) {
-      Duration length = observes ? Duration.ofSeconds(6) : ENDLESS;
+      Duration length = observes ? OBSERVED : ENDLESS;
 
       EntryPoint.Outcome outcome = call("operation: put, target: all", 50, length);
 
@@ -229,7 +232,7 @@ abstract class GuardContract {
     EntryPoint.Outcome outcome =
         duringTheLoad(
             "operation: put, target: all",
-            observes ? Duration.ofSeconds(6) : ENDLESS,
+            observes ? OBSERVED : ENDLESS,
             () -> cluster.changes().orElseThrow().moveLeader(follower));
 
     requireStopUnlessObserving(outcome, "leader");
@@ -250,7 +253,7 @@ abstract class GuardContract {
     EntryPoint.Outcome outcome =
         duringTheLoad(
             "operation: put, target: " + leader,
-            observes ? Duration.ofSeconds(7) : ENDLESS,
+            observes ? OBSERVED : ENDLESS,
             () -> cluster.memberControl().orElseThrow().kill(follower));
 
     requireStopUnlessObserving(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
@@ -17,13 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the process ends after Ctrl-C or SIGTERM. */
 class InterruptionIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   @TempDir private Path directory;
 
   private Child start(String... leftovers) throws Exception {
     Child child = Child.start(IgnoresInterrupts.class, directory, Map.of(), leftovers);
-    Await.until("it", () -> child.err().contains(IgnoresInterrupts.READY), LIMIT);
+    Await.until("it", () -> child.err().contains(IgnoresInterrupts.READY));
     return child;
   }
 
@@ -33,7 +31,7 @@ class InterruptionIT {
     try (Child child = start("keys may be left under /etcd-bench/x/")) {
       child.signal("INT");
 
-      assertThat(child.exitWithin(LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
+      assertThat(child.exitWithin(Await.LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(child.err().lines())
           .containsExactly(
               "ready",
@@ -48,7 +46,7 @@ class InterruptionIT {
     try (Child child = start()) {
       child.signal("TERM");
 
-      assertThat(child.exitWithin(LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
+      assertThat(child.exitWithin(Await.LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(child.err().lines()).endsWith("forced exit: the command did not stop within 1 s");
     }
   }

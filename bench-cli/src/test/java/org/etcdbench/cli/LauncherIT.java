@@ -12,17 +12,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the launcher and its class data sharing archive on a copy of the build. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
 class LauncherIT {
   private static final String PREPARING =
       "# Creating a class archive for faster startup (first run only) ...\n";

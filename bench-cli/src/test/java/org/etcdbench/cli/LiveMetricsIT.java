@@ -19,11 +19,9 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scrapes a run and its member with a real Prometheus. */
-@Timeout(180)
 @SystemTest
 class LiveMetricsIT {
   @TempDir private Path directory;

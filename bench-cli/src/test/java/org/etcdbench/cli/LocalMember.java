@@ -5,9 +5,9 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.GetOption;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.BinaryRequest;
@@ -19,7 +19,6 @@ import org.etcdbench.core.time.Time;
 
 /** A single member that acts as an existing cluster, with an independent client. */
 final class LocalMember implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
 
   private final LocalClusters clusters;
   private final Cluster cluster;
@@ -48,7 +47,10 @@ final class LocalMember implements AutoCloseable {
   }
 
   void put(String key) throws Exception {
-    client.getKVClient().put(bytes(key), bytes("theirs")).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    client
+        .getKVClient()
+        .put(bytes(key), bytes("theirs"))
+        .get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** All keys that the member holds. */
@@ -56,7 +58,7 @@ final class LocalMember implements AutoCloseable {
     return client
         .getKVClient()
         .get(bytes("\0"), GetOption.builder().withRange(bytes("\0")).withKeysOnly(true).build())
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS)
+        .get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)
         .getKvs()
         .stream()
         .map(entry -> entry.getKey().toString(StandardCharsets.UTF_8))

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.result.BenchResult;
@@ -20,15 +18,12 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests saving and cleanup when a run is interrupted or killed during an iteration. */
-@Timeout(value = 150, unit = TimeUnit.SECONDS)
 class ProcessIT {
-  private static final Duration END = Duration.ofSeconds(15);
 
   @TempDir private Path directory;
   private Path results;
@@ -69,7 +64,7 @@ class ProcessIT {
 
       child.signal(signal);
 
-      assertThat(child.exitWithin(END)).isEqualTo(ExitCode.INTERRUPTED);
+      assertThat(child.exitWithin(Await.LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(Child.processesOf(work)).isEmpty();
       assertThat(Repo.names(work)).containsExactly(".etcd-bench.lock");
       interruptedInItsSecondRun(ResultStore.load(result()));
@@ -91,7 +86,7 @@ class ProcessIT {
 
       child.pressCtrlC();
 
-      assertThat(child.exitWithin(END)).as(child.err()).isEqualTo(ExitCode.INTERRUPTED);
+      assertThat(child.exitWithin(Await.LIMIT)).as(child.err()).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(Child.processesOf(work)).isEmpty();
       assertThat(Repo.names(work)).containsExactly(".etcd-bench.lock");
       interruptedInItsSecondRun(ResultStore.load(result()));
@@ -116,12 +111,11 @@ class ProcessIT {
     try (Child child = start("-p", "generator-warmup=5m")) {
       Await.until(
           "its members",
-          () -> child.err().contains("# Warming up") && !Child.processesOf(work).isEmpty(),
-          Duration.ofSeconds(60));
+          () -> child.err().contains("# Warming up") && !Child.processesOf(work).isEmpty());
 
       child.signal("INT");
 
-      assertThat(child.exitWithin(END)).isEqualTo(ExitCode.INTERRUPTED);
+      assertThat(child.exitWithin(Await.LIMIT)).isEqualTo(ExitCode.INTERRUPTED);
       assertThat(child.err()).contains("interrupted").doesNotContain("\tat ");
       assertThat(child.out()).isEmpty();
       assertThat(Child.processesOf(work)).isEmpty();
@@ -139,8 +133,8 @@ class ProcessIT {
 
       child.signal("KILL");
 
-      child.exitWithin(END);
-      Await.until("the members' end", () -> Child.processesOf(work).isEmpty(), END);
+      child.exitWithin(Await.LIMIT);
+      Await.until("the members' end", () -> Child.processesOf(work).isEmpty());
       partialAfterItsFirstRun();
       assertThat(Repo.names(work)).hasSize(2).contains(".etcd-bench.lock");
       theNextRunRemovesWhatWasLeft();
@@ -179,8 +173,8 @@ class ProcessIT {
 
       child.signal("KILL");
 
-      child.exitWithin(END);
-      Await.until("the members' end", () -> Child.processesOf(work).isEmpty(), END);
+      child.exitWithin(Await.LIMIT);
+      Await.until("the members' end", () -> Child.processesOf(work).isEmpty());
       assertThat(Repo.names(result())).doesNotContain("run.json");
       CliRun report = CliRun.run("report", result().toString()).endsWith(ExitCode.USAGE);
       assertThat(report.err()).contains(result().toString(), "before its first checkpoint");

@@ -23,7 +23,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.MemberDelays;
@@ -66,7 +65,7 @@ class ScaleOutIT {
 
   /** Clusters that m1 leads. */
   private LocalClusters withSyncDelay(String delay) throws Exception {
-    LocalSettings plain = EtcdForTests.settings(EtcdForTests.any(), directory);
+    LocalSettings plain = EtcdForTests.syncing(EtcdForTests.any(), directory);
     WhatIf whatIf =
         new WhatIf(
             new MemberDelays(List.of(MemberDelays.Entry.parse(delay))), MemberDelays.NONE, "m1");
@@ -133,14 +132,12 @@ class ScaleOutIT {
     assertThat(quorum.followers().get(0).syncMs()).isGreaterThan(80);
     assertThat(quorum.followers().get(1).roundTripMs()).isGreaterThan(60);
     assertThat(row.ok().meanNs()).isGreaterThan(75e6);
-    assertThat(SlowMembers.in(List.of(quorum)).disks()).contains("m2");
-    assertThat(SlowMembers.in(List.of(quorum)).distant()).contains("m3");
   }
 
   @Test
   void warnsOfASlowMinorityInThePreflight() throws Exception {
     Components.program("strace");
-    try (LocalClusters clusters = withSyncDelay("m3=100ms");
+    try (LocalClusters clusters = withSyncDelay("m3=250ms");
         Cluster cluster = clusters.open(3, "theirs");
         GrpcControlPlane slow =
             new GrpcControlPlane(

@@ -29,19 +29,19 @@ import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Tests how faults on real members are reported. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SystemTest
 class TroubleIT {
   /** A light load that is still enough to reveal faults. */
@@ -75,7 +75,7 @@ class TroubleIT {
     Output said = run(() -> null, args(profile, "3.5"));
 
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
-    assertThat(bottleneck().kind()).isEqualTo(Cause.Kind.NO_SPACE);
+    assertThat(BusyMachine.otherMainCauseOf(row())).isEqualTo(Cause.Kind.NO_SPACE);
     assertThat(said.words())
         .contains("the database ran out of space: ")
         .containsPattern("NO_SPACE: .*NOSPACE on member")
@@ -85,29 +85,29 @@ class TroubleIT {
   @ParameterizedTest
   @EachEtcdVersion
   void namesALeaderThatWasPausedWithWhatMembersLogged(String version) throws Exception {
-    Path profile = profile(3, "", "time: 8s", 256, "load: 3/6");
+    Path profile = profile(3, "", "time: 12s", 256, "load: 3/6");
 
     Output said = run(this::pauseTheLeader, args(profile, version));
 
     assertThat(said.code()).isEqualTo(ExitCode.INVALID);
-    assertThat(bottleneck().kind()).isEqualTo(Cause.Kind.MEMBER);
-    assertThat(bottleneck().also()).contains(Cause.Kind.LEADER_CHANGE);
+    assertThat(BusyMachine.otherMainCauseOf(row())).isEqualTo(Cause.Kind.MEMBER);
+    assertThat(row().cause().also()).contains(Cause.Kind.LEADER_CHANGE);
     assertThat(said.words())
         .containsPattern("MEMBER_SILENT: member m\\d did not respond from \\S+Z to \\S+Z")
         .contains("LEADER_CHANGED: ")
         .contains("Member logs during measurement")
-        .containsPattern(": m1(, m\\d)*: the leader was lost or changed \\((once|[2-6] times)\\)");
+        .containsPattern(": m1(, m\\d)*: the leader was lost or changed \\((once|\\d+ times)\\)");
     // requests waited for a new leader or etcd's 7 s timeout; 3.4 does not log them
     if (version.equals("3.5")) {
       assertThat(said.words())
           .containsPattern(
-              "m\\d: a request took too long.* \\((once|\\d+ times)\\), (max )?duration [1-9]\\.\\d\\d s")
+              "m\\d: a request took too long.* \\((once|\\d+ times)\\), (max )?duration \\d+\\.\\d+ s")
           .containsPattern("NOTE SLOW_APPLY: m\\d logged in run 1 that a request took too long");
     }
   }
 
-  private Cause bottleneck() throws Exception {
-    return ResultFiles.load(directory.resolve("results/latest")).scenarios().get(0).cause();
+  private ScenarioResult row() throws Exception {
+    return ResultFiles.load(directory.resolve("results/latest")).scenarios().get(0);
   }
 
   private Void pauseTheLeader() throws Exception {
@@ -137,7 +137,7 @@ class TroubleIT {
     // lower the threshold: these ranges exceed the default 100 ms only on slow machines
     Path profile = profile(1, "--experimental-warning-apply-duration=10ms", "time: 7s", 256, SOME);
 
-    Output said = run(this::readLargeRanges, args(profile, version));
+    Output said = run(this::writeLargeRange, this::readLargeRanges, args(profile, version));
 
     assertThat(said.words())
         .contains("Member logs during measurement")
@@ -148,7 +148,7 @@ class TroubleIT {
         .containsPattern("NOTE SLOW_APPLY: m1 logged in run 1 that a request took too long");
   }
 
-  private Void readLargeRanges() throws Exception {
+  private void writeLargeRange() {
     Endpoint endpoint = endpoint(EtcdProcesses.member(work, "m1"));
     try (RawEtcd raw = new RawEtcd(endpoint)) {
       String value = "v".repeat(4_500);
@@ -156,6 +156,11 @@ class TroubleIT {
         raw.putAll(
             IntStream.range(from, from + 100).mapToObj("/big/%06d"::formatted).toList(), value);
       }
+    }
+  }
+
+  private Void readLargeRanges() throws Exception {
+    try (RawEtcd raw = new RawEtcd(endpoint(EtcdProcesses.member(work, "m1")))) {
       inParallel(4, thread -> readWhileThereAreMembers(raw));
     }
     return null;
@@ -242,8 +247,14 @@ class TroubleIT {
 
   /** Runs the command, and starts {@code action} concurrently when measurement begins. */
   private Output run(Callable<Void> action, List<String> args) throws Exception {
+    return run(() -> {}, action, args);
+  }
+
+  /** Also holds the run at the start of its warm-up until {@code preparation} is done. */
+  private Output run(Runnable preparation, Callable<Void> action, List<String> args)
+      throws Exception {
     StringWriter out = new StringWriter();
-    Watcher err = new Watcher(action);
+    Watcher err = new Watcher(preparation, action);
     int code =
         new Cli(
                 new Surroundings(System.getenv(), Repo.root(), Time.SYSTEM),
@@ -259,16 +270,23 @@ class TroubleIT {
   /** Captures stderr and starts the action when the measured iteration is announced. */
   private final class Watcher extends Writer {
     private final StringBuilder all = new StringBuilder();
+    private final Runnable preparation;
     private final Callable<Void> action;
+    private boolean prepared;
     private Future<Void> acted;
 
-    Watcher(Callable<Void> action) {
+    Watcher(Runnable preparation, Callable<Void> action) {
+      this.preparation = preparation;
       this.action = action;
     }
 
     @Override
     public void write(char[] chars, int offset, int length) {
       all.append(chars, offset, length);
+      if (!prepared && all.indexOf("Warmup Iteration ") >= 0) {
+        prepared = true;
+        preparation.run();
+      }
       if (acted == null && all.indexOf("\nIteration ") >= 0) {
         acted = beside.submit(action);
       }

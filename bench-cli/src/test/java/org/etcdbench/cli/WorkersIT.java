@@ -20,13 +20,11 @@ import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Several workers, as threads of this process, on a real member. */
-@Timeout(180)
 class WorkersIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private static Path work;

@@ -11,13 +11,11 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the unpacked release archive outside a checkout. */
-@Timeout(300)
 @QuickSystemTest
 class ArchiveIT {
   @TempDir private static Path directory;

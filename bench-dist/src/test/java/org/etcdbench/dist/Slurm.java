@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.tier.Components;
 
 /** A real Slurm cluster of four nodes, w1 to w4, on loopback. */
@@ -26,8 +28,10 @@ final class Slurm implements AutoCloseable {
     this.directory = directory;
     String host =
         Files.readString(Path.of("/proc/sys/kernel/hostname")).strip().replaceFirst("\\..*", "");
-    // stay below the ephemeral port range
-    long port = 20_000 + ProcessHandle.current().pid() % 1000 * (NODES + 1);
+    StringJoiner nodePorts = new StringJoiner(",");
+    for (int node = 1; node <= NODES; node++) {
+      nodePorts.add(Integer.toString(FreePorts.next()));
+    }
     Files.writeString(
         directory.resolve("slurm.conf"),
         String.format(
@@ -50,15 +54,14 @@ final class Slurm implements AutoCloseable {
     SlurmctldPidFile=%3$s/controller.pid
     SlurmdPidFile=%3$s/%%n.pid
     SlurmdSpoolDir=%3$s/%%n
-    NodeName=w[1-4] NodeHostname=%1$s NodeAddr=127.0.0.1 Port=[%5$d-%6$d] CPUs=2
+    NodeName=w[1-4] NodeHostname=%1$s NodeAddr=127.0.0.1 Port=[%5$s] CPUs=2
     PartitionName=all Nodes=ALL Default=YES
     """,
             host,
             System.getProperty("user.name"),
             directory,
-            port,
-            port + 1,
-            port + NODES));
+            FreePorts.next(),
+            nodePorts));
     daemons.add(start("/usr/sbin/slurmctld", "-D"));
     for (int node = 1; node <= NODES; node++) {
       daemons.add(start("/usr/sbin/slurmd", "-D", "-N", "w" + node));

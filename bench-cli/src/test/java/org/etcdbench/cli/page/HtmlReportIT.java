@@ -15,7 +15,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.tier.SystemTest;
@@ -24,13 +23,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the HTML report's rendering and network requests in a real browser. */
-@Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SystemTest
 class HtmlReportIT {
   /** The Content-Security-Policy that Jenkins applies to artifacts. */

@@ -30,7 +30,6 @@ import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.ParameterizedTest;
  * Captures a known load on real members. The load starts with the capture and ends it, so that no
  * figure depends on the machine's speed.
  */
-@Timeout(120)
 @SystemTest
 class CaptureIT {
   private static final Percentage TOLERANCE = Percentage.withPercentage(5);

@@ -12,18 +12,15 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Contract tests for every provider of managed clusters. */
-@Timeout(value = 120, unit = TimeUnit.SECONDS)
 public abstract class ClusterProviderContract {
 
   /** A new provider; several may be open at a time. */

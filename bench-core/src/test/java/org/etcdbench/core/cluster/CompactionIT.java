@@ -21,11 +21,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests compaction on real members that are slowed down to mimic millions of revisions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Timeout(120)
 @SystemTest
 class CompactionIT {
   private static final List<String> KEYS = IntStream.range(0, 100).mapToObj(i -> "k" + i).toList();

@@ -93,8 +93,18 @@ public final class EtcdForTests {
     return Path.of("target", "its", name).toAbsolutePath();
   }
 
-  /** Returns settings for members with this binary and work root. */
+  /**
+   * Returns settings for members that do not sync, because a disk that stalls for a second causes
+   * an election. Their data survives a killed process. They report no WAL syncs in their metrics.
+   */
   public static LocalSettings settings(EtcdBinary etcd, Path workRoot, String... etcdArgs) {
+    List<String> args = new ArrayList<>(List.of("--unsafe-no-fsync"));
+    args.addAll(List.of(etcdArgs));
+    return syncing(etcd, workRoot, args.toArray(String[]::new));
+  }
+
+  /** Returns settings for members that sync, for tests of disks and their metrics. */
+  public static LocalSettings syncing(EtcdBinary etcd, Path workRoot, String... etcdArgs) {
     return new LocalSettings(
         etcd.path(),
         "etcd " + etcd.version() + ", " + etcd.origin(),

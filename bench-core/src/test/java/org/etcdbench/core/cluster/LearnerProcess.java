@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
@@ -19,7 +20,6 @@ import org.etcdbench.core.time.Time;
 
 /** A real learner, added to a cluster without TLS. */
 public final class LearnerProcess implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(100);
   private static final String NAME = "learner";
 
@@ -85,7 +85,7 @@ public final class LearnerProcess implements AutoCloseable {
     try (GrpcControlPlane control =
         new GrpcControlPlane(List.of(endpoint), Access.OPEN, Time.SYSTEM)) {
       while (!control.statuses().get(0).answered()) {
-        if (Time.SYSTEM.nanoTime() - startedNs > LIMIT.toNanos()) {
+        if (Time.SYSTEM.nanoTime() - startedNs > Await.LIMIT.toNanos()) {
           throw new AssertionError("the learner does not answer");
         }
         Time.SYSTEM.sleep(POLL);

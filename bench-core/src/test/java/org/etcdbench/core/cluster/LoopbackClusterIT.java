@@ -19,11 +19,9 @@ import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Timeout(30)
 class LoopbackClusterIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
 

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests simultaneous lease expiry. etcd expires up to 500 leases every 500 ms. */
 @SystemTest
 class MassExpiryIT {
-  private static final Duration TTL = Duration.ofSeconds(3);
+  /** Long enough that renewals survive a stall of the machine. */
+  private static final Duration TTL = Duration.ofSeconds(9);
 
   private static LocalClusters clusters;
   private static Cluster cluster;
@@ -46,13 +47,8 @@ class MassExpiryIT {
     LocalSettings settings =
         EtcdForTests.settings(EtcdForTests.any(), EtcdForTests.workRoot("MassExpiryIT"));
     clusters = LocalClusters.prepare(settings, Time.SYSTEM);
-    cluster = clusters.open(3, "expiry");
-    String name = cluster.control().leadership().leader();
-    leader =
-        cluster.endpoints().stream()
-            .filter(member -> member.member().equals(name))
-            .findFirst()
-            .orElseThrow();
+    cluster = clusters.open(1, "expiry");
+    leader = cluster.endpoints().get(0);
   }
 
   @AfterAll

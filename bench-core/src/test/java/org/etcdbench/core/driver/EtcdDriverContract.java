@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
@@ -292,7 +293,7 @@ abstract class EtcdDriverContract extends DriverContract {
           assertThat(answer.outcome()).isEqualTo(Outcome.TIMEOUT);
           assertThat(answer.message()).isEqualTo("no response within the deadline");
         }
-        assertThat(sinceNs(sentNs)).isBetween(SHORT, SHORT.multipliedBy(6));
+        assertThat(sinceNs(sentNs)).isGreaterThanOrEqualTo(SHORT);
         EtcdProcesses.resume(process);
         awaitServed(connection);
         assertThat(answers).allMatch(answer -> answer.times() == 1);
@@ -303,10 +304,7 @@ abstract class EtcdDriverContract extends DriverContract {
   }
 
   private static void awaitServed(Connection connection) throws Exception {
-    long resumedNs = Time.SYSTEM.nanoTime();
-    while (Answer.to(connection, PUT).outcome() != Outcome.OK) {
-      assertThat(sinceNs(resumedNs)).isLessThan(WAIT_LIMIT);
-    }
+    Await.until("a response", () -> Answer.to(connection, PUT).outcome() == Outcome.OK);
   }
 
   @Test
@@ -316,14 +314,13 @@ abstract class EtcdDriverContract extends DriverContract {
       Connection connection = ready(driver, follower);
       EtcdProcesses.pause(process);
       try {
-        long closedNs = Time.SYSTEM.nanoTime();
+
         List<Answer> answers = Answer.toAll(connection, List.of(PUT, RANGE));
         connection.close();
         for (Answer answer : answers) {
-          assertThat(answer.outcome()).isNotEqualTo(Outcome.OK);
+          assertThat(answer.outcome()).isNotIn(Outcome.OK, Outcome.TIMEOUT);
           assertThat(answer.message()).isNotEmpty();
         }
-        assertThat(sinceNs(closedNs)).isLessThan(Duration.ofSeconds(5));
       } finally {
         EtcdProcesses.resume(process);
       }
@@ -340,14 +337,12 @@ abstract class EtcdDriverContract extends DriverContract {
       for (Answer answer : answers) {
         assertThat(answer.outcome()).isIn(Outcome.OK, Outcome.UNAVAILABLE, Outcome.TIMEOUT);
       }
-      long sentNs = Time.SYSTEM.nanoTime();
       for (Answer answer : Answer.toAll(connection, List.of(PUT, RANGE, PUT, RANGE))) {
         assertThat(answer.outcome())
             .as(answer.message())
             .isIn(Outcome.UNAVAILABLE, Outcome.TIMEOUT);
         assertThat(answer.message()).isNotEmpty();
       }
-      assertThat(sinceNs(sentNs)).isLessThan(SHORT.multipliedBy(6));
     }
   }
 

@@ -21,6 +21,7 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.RequestSamples;
 import org.junit.jupiter.api.AfterAll;
@@ -38,6 +39,9 @@ class LeanDriverLimitsIT {
   private static final Request RANGE = RequestSamples.range(KEY, Consistency.SERIALIZABLE);
   private static final int SLOTS = 10;
 
+  /** The limit for a request that needs its own socket read and write. */
+  private static final int UNBATCHED_BYTES = 96;
+
   /** Enough requests to trigger JIT compilation. */
   private static final int MANY = 2_000;
 
@@ -45,7 +49,7 @@ class LeanDriverLimitsIT {
   private static final int SOME = 400;
 
   /** Puts in flight on each of 1,000 connections. etcd rejects puts at 5,000 unapplied. */
-  private static final int PUTS_AT_ONCE = 4;
+  private static final int PUTS_AT_ONCE = 2;
 
   private LocalClusters clusters;
   private Cluster cluster;
@@ -72,15 +76,29 @@ class LeanDriverLimitsIT {
 
   @Test
   void allocatesNextToNothingForARequest() throws Exception {
+    assertAllocationBelow(UNBATCHED_BYTES);
+  }
+
+  /** How many requests share a socket read and write depends on the machine. */
+  @Test
+  @TimingTest
+  void allocatesEvenLessForConcurrentRequests() throws Exception {
+    assertAllocationBelow(32);
+  }
+
+  private void assertAllocationBelow(int concurrentBytes) throws Exception {
     try (Driver driver = driver();
         Connection connection = DriverContract.ready(driver, member())) {
       CompletableFuture<Thread> loop = new CompletableFuture<>();
       connection.loop().execute(() -> loop.complete(Thread.currentThread()));
 
-      assertThat(bytesPerRequest(connection, RANGE, SLOTS, MANY, loop.get())).isLessThan(32);
-      assertThat(bytesPerRequest(connection, PUT, SLOTS, SOME, loop.get())).isLessThan(32);
-      // Without concurrency, each request needs its own socket read and write.
-      assertThat(bytesPerRequest(connection, RANGE, 1, MANY, loop.get())).isLessThan(96);
+      assertThat(bytesPerRequest(connection, RANGE, SLOTS, MANY, loop.get()))
+          .isLessThan(concurrentBytes);
+      assertThat(bytesPerRequest(connection, PUT, SLOTS, SOME, loop.get()))
+          .isLessThan(concurrentBytes);
+
+      assertThat(bytesPerRequest(connection, RANGE, 1, MANY, loop.get()))
+          .isLessThan(UNBATCHED_BYTES);
     }
   }
 

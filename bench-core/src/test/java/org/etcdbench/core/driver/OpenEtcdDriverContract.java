@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.scenario.Consistency;
@@ -85,7 +86,7 @@ abstract class OpenEtcdDriverContract extends EtcdDriverContract {
         Connection connection = driver.connect(nobody)) {
       CompletableFuture<Void> ready = connection.ready().toCompletableFuture();
 
-      assertThatThrownBy(() -> ready.get(3, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> ready.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS))
           .isInstanceOf(ExecutionException.class)
           .cause()
           .isInstanceOf(ConnectFailedException.class)

@@ -32,7 +32,7 @@ class TokenLifetimeIT {
   private static final Duration BETWEEN = Duration.ofMillis(20);
 
   /** Renewal leaves a third of this, which exceeds any pause on a busy machine. */
-  private static final Duration TTL = Duration.ofSeconds(6);
+  private static final Duration TTL = Duration.ofSeconds(12);
 
   private static final Duration SERVED = TTL.plusSeconds(3);
 

@@ -10,8 +10,6 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
@@ -33,12 +32,10 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the requests that imitate an API server with those of a real one. */
 @SystemTest
-@Timeout(240)
 class RequestShapesIT {
   private static final String TOKEN = "test-token";
 
@@ -87,10 +84,7 @@ class RequestShapesIT {
     run(Components.program("openssl").toString(), "genrsa", "-out", key.toString(), "2048");
     Path tokens =
         Files.writeString(directory.resolve("tokens.csv"), TOKEN + ",admin,admin,system:masters\n");
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     Process server =
         new ProcessBuilder(
                 program.toString(),

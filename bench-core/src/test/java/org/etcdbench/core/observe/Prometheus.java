@@ -19,13 +19,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.cluster.binary.PackagesForTests;
 import org.etcdbench.core.time.Time;
 
 /** A real Prometheus server that scrapes members every second, as a reference. */
 public final class Prometheus implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final Process process;
@@ -79,7 +79,7 @@ public final class Prometheus implements AutoCloseable {
 
   /** Waits until all members have been read again after this moment. */
   public void awaitReadingAfter(Instant moment) throws IOException, InterruptedException {
-    long deadlineNs = Time.SYSTEM.nanoTime() + LIMIT.toNanos();
+    long deadlineNs = Time.SYSTEM.nanoTime() + Await.LIMIT.toNanos();
     while (membersReadAfter(moment) < members) {
       if (!process.isAlive() || Time.SYSTEM.nanoTime() - deadlineNs > 0) {
         throw new AssertionError("Prometheus does not read all members: see its log");
@@ -136,7 +136,7 @@ public final class Prometheus implements AutoCloseable {
   public JsonNode query(String query) throws IOException, InterruptedException {
     URI ask =
         url.resolve("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
-    HttpRequest request = HttpRequest.newBuilder(ask).timeout(Duration.ofSeconds(5)).build();
+    HttpRequest request = HttpRequest.newBuilder(ask).timeout(Await.LIMIT).build();
     try {
       HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
       return new ObjectMapper().readTree(answer.body()).at("/data/result");

@@ -29,10 +29,8 @@ import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 
-@Timeout(180)
 class RunObserverIT {
   private static final int PUTS = 500;
   private static final String FSYNC = "etcd_disk_wal_fsync_duration_seconds";
@@ -43,7 +41,7 @@ class RunObserverIT {
   void seesWhatMembersDid(String version) throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(
-                EtcdForTests.settings(
+                EtcdForTests.syncing(
                     EtcdForTests.version(version), EtcdForTests.workRoot("observe-" + version)),
                 Time.SYSTEM);
         Cluster cluster = clusters.open(3, "observed")) {
@@ -87,7 +85,7 @@ class RunObserverIT {
   void seesWhenMembersCompactedHistory(String version) throws Exception {
     try (LocalClusters clusters =
             LocalClusters.prepare(
-                EtcdForTests.settings(
+                EtcdForTests.syncing(
                     EtcdForTests.version(version), EtcdForTests.workRoot("compacted-" + version)),
                 Time.SYSTEM);
         Cluster cluster = clusters.open(3, "compacted");

@@ -91,10 +91,11 @@ class ClusterChecksIT {
         .noneMatch(check -> check.verdict() == Verdict.FAIL);
     for (Endpoint member : cluster.endpoints()) {
       String name = member.member();
-      for (Topic topic : List.of(Topic.HEALTH, Topic.QUOTA, Topic.CLOCK, Topic.MEMBER_FILES)) {
+      for (Topic topic : List.of(Topic.HEALTH, Topic.QUOTA, Topic.MEMBER_FILES)) {
         Check check = one(checks, topic, name);
         assertThat(check.verdict()).as("%s", check).isEqualTo(Verdict.PASS);
       }
+      requireNoClockOffset(checks, name);
       assertThat(one(checks, Topic.WAL_FSYNC, name).found())
           .contains("syncs since the member started");
       assertThat(one(checks, Topic.BACKEND_COMMIT, name).found())
@@ -167,6 +168,13 @@ class ClusterChecksIT {
     }
   }
 
+  /** On a busy machine, the offset can be too imprecise to pass. */
+  private static void requireNoClockOffset(List<Check> checks, String member) {
+    Check clock = one(checks, Topic.CLOCK, member);
+    assertThat(clock.verdict()).isIn(Verdict.PASS, Verdict.UNKNOWN);
+    assertThat(clock.found()).contains("from the generator's clock");
+  }
+
   private static void requireHurt(List<Check> checks, String hurt, String why) {
     Check failed = one(checks, Topic.HEALTH, hurt);
     assertThat(failed.verdict()).isEqualTo(Verdict.FAIL);
@@ -176,7 +184,7 @@ class ClusterChecksIT {
     others.remove(hurt);
     for (String other : others) {
       assertThat(one(checks, Topic.HEALTH, other).verdict()).isEqualTo(Verdict.PASS);
-      assertThat(one(checks, Topic.CLOCK, other).verdict()).isEqualTo(Verdict.PASS);
+      requireNoClockOffset(checks, other);
       assertThat(one(checks, Topic.QUOTA, other).verdict()).isEqualTo(Verdict.PASS);
     }
     assertThat(one(checks, Topic.LEADER, "cluster").verdict()).isEqualTo(Verdict.PASS);

@@ -26,10 +26,8 @@ import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Loads that imitate Kubernetes API servers, on a real member. */
-@Timeout(120)
 @SystemTest
 class ApiServersIT {
   private static final String PROFILE =

@@ -30,11 +30,9 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks a single rate on real members. */
-@Timeout(180)
 @SystemTest
 class CapacityBenchmarkIT {
   private static final IterationLength SECOND = new IterationLength.Time(Duration.ofSeconds(1));

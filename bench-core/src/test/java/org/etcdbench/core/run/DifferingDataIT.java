@@ -21,12 +21,10 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Detects a value that was corrupted on one member's disk. */
-@Timeout(180)
 @SystemTest
 class DifferingDataIT {
   private static final String VALUE = "what-all-members-agreed-on";

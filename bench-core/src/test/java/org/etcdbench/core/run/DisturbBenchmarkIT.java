@@ -43,16 +43,15 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Adds members, changes the leader and kills members under a write load. */
-@Timeout(180)
 @SystemTest
 class DisturbBenchmarkIT {
   private static final IterationLength SECOND = new IterationLength.Time(Duration.ofSeconds(1));
@@ -111,15 +110,30 @@ class DisturbBenchmarkIT {
       assertThat(killed.seen())
           .anyMatch(seen -> seen.kind() == DisturbStep.SeenChange.Kind.BECAME_LEADER);
       RequestImpact noticed = killed.impacts().get(0);
-      // an election takes 1 to 2 s, or longer on a busy machine
-      assertThat(noticed.gapMs()).isBetween(500.0, 8000.0);
+      // an election takes at least 1 s, less the time since the last heartbeat
+      assertThat(noticed.gapMs()).isGreaterThan(500);
       assertThat(noticed.failed()).isPositive();
-      assertThat(disturbed.steps().get(0).impacts().get(0).gapMs()).isLessThan(noticed.gapMs());
 
       WriteAudit audit = disturbed.audited().orElseThrow();
       assertThat(audit.clean()).as(audit.toString()).isTrue();
       assertThat(audit.acknowledged()).isGreaterThan(100);
       assertThat(audit.asked()).containsExactly("m1", "m2", "m3", "m4");
+    }
+  }
+
+  @Test
+  @TimingTest
+  void measuresAnOutageForAnElectionAndNoneForAJoin() throws Exception {
+    try (LocalClusters clusters = clusters()) {
+      List<DisturbStep> steps =
+          disturb(clusters, "add-member@5s", "promote@caught-up", "kill-leader@+3s")
+              .disturbed()
+              .orElseThrow()
+              .steps();
+
+      assertThat(steps.get(0).impacts().get(0).gapMs()).isLessThan(500);
+      // an election takes 1 to 2 s, and is repeated after a split vote
+      assertThat(steps.get(2).impacts().get(0).gapMs()).isBetween(500.0, 8000.0);
     }
   }
 

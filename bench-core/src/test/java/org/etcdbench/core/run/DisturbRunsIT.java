@@ -23,11 +23,9 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Repeated and alternating runs of a script, on real members. */
-@Timeout(120)
 @SystemTest
 class DisturbRunsIT {
 

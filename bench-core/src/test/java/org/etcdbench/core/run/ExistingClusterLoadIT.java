@@ -44,11 +44,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the load on an existing cluster, and the rules that stop it. */
-@Timeout(120)
 @SystemTest
 class ExistingClusterLoadIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
@@ -69,12 +67,8 @@ class ExistingClusterLoadIT {
     local.close();
   }
 
-  private static Scenario puts(Duration length) {
-    return scenario(Operation.PUT, null, length);
-  }
-
   private static Scenario scenario(
-      Operation operation, @Nullable Consistency consistency, Duration length) {
+      Operation operation, @Nullable Consistency consistency, IterationLength length) {
     return new Scenario(
         3,
         DriverKind.LEAN,
@@ -84,17 +78,8 @@ class ExistingClusterLoadIT {
         new ClosedLoad(1, 1),
         new Data(8, 100, 100, KeyOrder.SEQUENTIAL, 42),
         new Iterations(0, new IterationLength.Requests(1)),
-        new Iterations(1, new IterationLength.Time(length)),
+        new Iterations(1, length),
         Duration.ofSeconds(5));
-  }
-
-  private static Benchmark.End run(
-      Duration length,
-      Duration generatorWarmup,
-      int runs,
-      StopRules stopRules,
-      RunListener listener) {
-    return run(puts(length), generatorWarmup, runs, stopRules, listener);
   }
 
   private static Benchmark.End run(
@@ -194,7 +179,7 @@ class ExistingClusterLoadIT {
 
       Benchmark.End end =
           run(
-              Duration.ofSeconds(2),
+              scenario(Operation.PUT, null, new IterationLength.Requests(200)),
               Duration.ofSeconds(1),
               1,
               StopRules.NEVER,
@@ -202,8 +187,9 @@ class ExistingClusterLoadIT {
 
       assertThat(end.failed()).isEmpty();
       long shown = onlyRun(end).ok().count();
-      // each put makes a revision, and so does the deletion of all keys
-      assertThat(raw.revision() - before).isBetween(shown, Math.round(1.2 * shown));
+      assertThat(shown).isEqualTo(200);
+      // the put that opens the window makes a revision too, and so does the deletion of all keys
+      assertThat(raw.revision() - before).isEqualTo(shown + 2);
       assertThat(raw.count()).isZero();
     }
   }
@@ -223,7 +209,9 @@ class ExistingClusterLoadIT {
     // a busy machine can exceed the default of 100 ms before the member is paused
     StopRules rules = new StopRules(true, List.of(LatencyLimit.parse("p99>1s")));
 
-    Benchmark.End end = run(Duration.ofSeconds(20), Duration.ZERO, 3, rules, listener);
+    Duration planned = Duration.ofSeconds(50);
+    Scenario puts = scenario(Operation.PUT, null, new IterationLength.Time(planned));
+    Benchmark.End end = run(puts, Duration.ZERO, 3, rules, listener);
 
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
     assertThat(end.failed())
@@ -241,21 +229,24 @@ class ExistingClusterLoadIT {
         .startsWith("2 of the last ")
         .contains(" exceeded stop-if p99>1s: max ");
     assertThat(run.ok().count()).isPositive();
-    assertThat(Duration.ofNanos(run.iterations().get(0).windowNs()))
-        .isLessThan(Duration.ofSeconds(10));
+    assertThat(Duration.ofNanos(run.iterations().get(0).windowNs())).isLessThan(planned);
   }
 
   @Test
   void countsItsSeparateReadsAmongThoseThatMembersServed() throws Exception {
     StopRules patient = new StopRules(true, List.of(LatencyLimit.parse("max>9s")));
-    Scenario reads = scenario(Operation.RANGE, Consistency.SERIALIZABLE, Duration.ofSeconds(4));
+    Scenario reads =
+        scenario(
+            Operation.RANGE,
+            Consistency.SERIALIZABLE,
+            new IterationLength.Time(Duration.ofSeconds(4)));
 
     RunResult run = onlyRun(run(reads, Duration.ZERO, 1, patient, new RunListener() {}));
 
     ServerCount counted = run.observations().orElseThrow().countedByServer().orElseThrow();
-    assertThat(counted.client()).isGreaterThan(run.ok().count());
-    // probe reads continue while the counters are scraped, so allow a small difference
-    assertThat(counted.server() - counted.client()).isBetween(-6L, 6L);
-    assertThat(counted.client() - run.ok().count()).isGreaterThan(6);
+    long probeReads = counted.client() - run.ok().count();
+    // the probe also reads while the counters are scraped, and the load may end with one in flight
+    assertThat(probeReads).isGreaterThan(1);
+    assertThat(Math.abs(counted.server() - counted.client())).isLessThan(probeReads);
   }
 }

@@ -33,7 +33,7 @@ class ExpiryRenewalIT {
     Plan plan =
         Profiles.parse(
             "expiry.yaml",
-            "{ warmup: { iterations: 0 }, measurement: { iterations: 1 }, scenarios: [{ operation: expiry, target: followers, key-space: 200, ttl: 3s, rate: 10 }] }",
+            "{ warmup: { iterations: 0 }, measurement: { iterations: 1 }, scenarios: [{ operation: expiry, target: followers, key-space: 200, ttl: 9s, rate: 10 }] }",
             List.of(),
             MemberNames.ours());
     Scenario test = plan.scenarios().get(0);
@@ -67,9 +67,9 @@ class ExpiryRenewalIT {
         }
       }
     }
-    assertThat(LeaseChecks.of(test, Duration.ofMillis(600)).code())
+    assertThat(LeaseChecks.of(test, Duration.ofMillis(1800)).code())
         .isEqualTo(Finding.Code.LEASE_DEADLINES);
-    assertThat(LeaseChecks.of(test, Duration.ofMillis(601)).code())
+    assertThat(LeaseChecks.of(test, Duration.ofMillis(1801)).code())
         .isEqualTo(Finding.Code.LEASES_STAGGERED);
   }
 }

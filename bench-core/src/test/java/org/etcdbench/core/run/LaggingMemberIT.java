@@ -21,11 +21,9 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Detects a member that still responds but is partitioned from its peers after the load. */
-@Timeout(180)
 @SystemTest
 class LaggingMemberIT {
   private static final int WRITES = 5;

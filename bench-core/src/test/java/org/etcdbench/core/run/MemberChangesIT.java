@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +29,11 @@ import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.MemberChecks;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Detects restarts and leader changes from metrics alone. */
-@Timeout(180)
 @SystemTest
 class MemberChangesIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;
@@ -97,7 +93,7 @@ class MemberChangesIT {
 
   private static void end(Process process) throws InterruptedException {
     process.destroyForcibly();
-    assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

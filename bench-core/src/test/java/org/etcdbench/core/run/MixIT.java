@@ -17,17 +17,16 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mixes on real members. */
-@Timeout(120)
 @SystemTest
 class MixIT {
   private static final String PROFILE =
       """
+      members: 1
       runs: 2
       generator-warmup: 0s
       warmup: { iterations: 0 }

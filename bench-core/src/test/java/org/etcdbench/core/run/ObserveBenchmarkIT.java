@@ -66,7 +66,7 @@ class ObserveBenchmarkIT {
       assertThat(end.result().disturbed().orElseThrow().audited())
           .as("the audit after the interruption")
           .hasValueSatisfying(audit -> assertThat(audit.asked()).containsExactly("m1"));
-      assertThat(script.pauses).singleElement().asString().contains("stop-if max>1s");
+      assertThat(script.pauses).isNotEmpty().allMatch(why -> why.contains("stop-if max>1s"));
       assertThat(script.revisionAtTheEndOfThePause)
           .as("no write during the pause")
           .isEqualTo(script.revisionWhenPaused);

@@ -30,11 +30,9 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares counter increases with those that a real Prometheus measures. */
-@Timeout(180)
 @SystemTest
 class PrometheusIT {
   private static final String PUTS = "etcd_mvcc_put_total";
@@ -86,7 +84,7 @@ class PrometheusIT {
   void agreesWithPrometheusWithinAPerCent() throws Exception {
     try (LocalClusters local =
             LocalClusters.prepare(
-                EtcdForTests.settings(EtcdForTests.version("3.5"), workRoot), Time.SYSTEM);
+                EtcdForTests.syncing(EtcdForTests.version("3.5"), workRoot), Time.SYSTEM);
         WatchedClusters clusters = new WatchedClusters(local, cluster -> {})) {
       IdleEdges edges = new IdleEdges(clusters, workRoot.resolve("prometheus"));
       RunResult run = run(clusters, new LineRecorder(edges));

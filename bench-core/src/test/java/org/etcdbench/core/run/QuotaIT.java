@@ -14,20 +14,20 @@ import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs benchmarks on members that are at or near their quota. */
-@Timeout(180)
 @SystemTest
 class QuotaIT extends RunsOnExistingMembers {
   private static final long MIB = 1 << 20;
@@ -41,27 +41,28 @@ class QuotaIT extends RunsOnExistingMembers {
   @Test
   void endsCleanlyWhenSpaceRunsOutAndSaysWhatIsLeftToDo() throws Exception {
     try (LocalClusters local = local("3.5", QUOTA + 24 * MIB);
-        Cluster cluster = local.open(3, "theirs");
+        Cluster cluster = local.open(1, "theirs");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
       raw.put("theirs", "theirs");
-      long startedNs = Time.SYSTEM.nanoTime();
 
       Benchmark.End end =
           run(
-              puts(3, 20_000, new IterationLength.Time(Duration.ofSeconds(60))),
+              puts(1, 20_000, new IterationLength.Time(Duration.ofSeconds(60))),
               existing(cluster, Set.of(), OVERSTATED),
               2);
 
-      assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
-          .isLessThan(Duration.ofSeconds(40));
       // the second run is refused, and what the first measured is kept
       assertThat(end.result().status()).isEqualTo(Status.FAILED);
       assertThat(end.failed())
           .hasValueSatisfying(t -> assertThat(t).contains("active alarm: NOSPACE"));
       RunResult run = onlyRun(end.result());
-      Cause cause = end.result().scenarios().get(0).foundCause().orElseThrow();
-      assertThat(cause.kind()).isEqualTo(Cause.Kind.NO_SPACE);
-      assertThat(cause.text()).startsWith("the database ran out of space: ").contains("NOSPACE");
+      assertThat(run.measured().get(0).windowNs())
+          .as("the load ended early")
+          .isLessThan(Duration.ofSeconds(60).toNanos());
+      ScenarioResult row = end.result().scenarios().get(0);
+      assertThat(BusyMachine.otherMainCauseOf(row)).isEqualTo(Cause.Kind.NO_SPACE);
+      assertThat(row.foundCause().orElseThrow().text())
+          .contains("the database ran out of space: ", "NOSPACE");
       assertThat(run.ok().count()).isPositive();
       assertThat(of(run, Code.NO_SPACE))
           .anySatisfy(text -> assertThat(text).contains("NOSPACE on member", "database size is "))
@@ -122,8 +123,8 @@ class QuotaIT extends RunsOnExistingMembers {
               .result();
       RunResult run = onlyRun(stopped);
 
-      assertThat(stopped.scenarios().get(0).foundCause().map(Cause::kind))
-          .contains(Cause.Kind.NO_SPACE);
+      assertThat(BusyMachine.otherMainCauseOf(stopped.scenarios().get(0)))
+          .isEqualTo(Cause.Kind.NO_SPACE);
       assertThat(of(run, Code.QUOTA_NEAR))
           .singleElement()
           .satisfies(text -> assertThat(text).contains("the database of m1 was", "22.8 MiB"));

@@ -49,10 +49,8 @@ import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Workers coordinate through a real member and load a server with known delays. */
-@Timeout(120)
 class SharedScheduleIT {
   private static LocalClusters clusters;
   private static Cluster meeting;

@@ -29,18 +29,17 @@ import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.run.internal.scenario.ScenarioRuns;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Watchers, and the reads that Kubernetes fills its caches with, on real members. */
-@Timeout(120)
 @SystemTest
 class WatchIT {
   private static LocalClusters clusters;
@@ -120,6 +119,23 @@ class WatchIT {
 
   @Test
   void aClientThatReadsNothingForASecondGetsAllEventsOfThatSecondLate() throws Exception {
+    Latency events = eventsWithAPauseOfASecond();
+
+    assertThat(events.count()).isEqualTo(200);
+    assertThat(events.maxNs() / 1e9).isGreaterThan(1);
+    assertThat(events.percentileNs(75) / 1e9).isGreaterThan(0.48);
+  }
+
+  @Test
+  @TimingTest
+  void eventsThatWaitedForAClientKeepTheirOwnDelays() throws Exception {
+    Latency events = eventsWithAPauseOfASecond();
+
+    assertThat((events.maxNs() - events.percentileNs(75)) / 1e9).isBetween(0.2, 0.8);
+  }
+
+  /** Half of the events fall in the pause, with delays uniform from 0 to 1 s. */
+  private static Latency eventsWithAPauseOfASecond() throws Exception {
     Plan plan = plan("operation: put, watchers: 1, rate: 100" + seconds(2));
 
     MeasuredRun measured =
@@ -135,18 +151,13 @@ class WatchIT {
                   tell.run();
                 }));
 
-    Latency events = measured.parts().get(0).ok();
     assertThat(brokenPromises(measured)).isEmpty();
-    assertThat(events.count()).isEqualTo(200);
-    // half of the events fall in that second, with delays uniform from 0 to 1 s
-    assertThat(events.maxNs() / 1e9).isGreaterThan(1);
-    assertThat(events.percentileNs(75) / 1e9).isGreaterThan(0.48);
-    assertThat((events.maxNs() - events.percentileNs(75)) / 1e9).isBetween(0.2, 0.8);
+    return measured.parts().get(0).ok();
   }
 
   @Test
   void eventsThatAreMissingDoubledOrOutOfOrderAreCounted() throws Exception {
-    Plan plan = plan("operation: put, watchers: 1, rate: 50, timeout: 3s" + seconds(1));
+    Plan plan = plan("operation: put, watchers: 1, rate: 50, timeout: 10s" + seconds(1));
     List<Runnable> held = new ArrayList<>();
 
     MeasuredRun measured =

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Allowance;
@@ -24,6 +25,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.MemberFacts;
+import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
@@ -35,6 +37,7 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
+import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,7 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 /** Starts real members and passes only their URLs to the product, as an existing cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExistingClustersIT {
-  private static final Duration SOON = Duration.ofSeconds(5);
+
   private static final String FOREIGN = "/etcd-bench0";
 
   private LocalClusters local;
@@ -190,13 +193,23 @@ class ExistingClustersIT {
     fails(() -> clusters.open(3, "refused"), words);
   }
 
-  /** Asserts that the call fails promptly with a message containing these words. */
+  /** Asserts that the call fails with a message containing these words. */
   private static void fails(ThrowingCallable call, String... words) {
-    long startedNs = Time.SYSTEM.nanoTime();
     assertThatThrownBy(call)
         .isExactlyInstanceOf(ClusterException.class)
         .hasMessageContainingAll(words);
-    assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs)).isLessThan(SOON);
+  }
+
+  @Test
+  @TimingTest
+  void refusesAClosedPortWithoutWaitingForATimeout() throws Exception {
+    ExistingClusters clusters =
+        existing(List.of(URI.create("http://127.0.0.1:" + FreePorts.next())));
+    long startedNs = Time.SYSTEM.nanoTime();
+
+    refuses(clusters, "refused");
+
+    assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs)).isLessThan(MemberLink.ASKED);
   }
 
   @Test
@@ -214,7 +227,6 @@ class ExistingClustersIT {
     try (ServerSocket socket = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       URI silent = URI.create("http://127.0.0.1:" + socket.getLocalPort());
 
-      // no time limit here: each attempt allows 5 s for a busy member
       assertThatThrownBy(existing(List.of(silent))::size)
           .hasMessageContainingAll(silent.toString(), "no response within the deadline");
     }
@@ -275,13 +287,9 @@ class ExistingClustersIT {
   }
 
   /** The surviving member keeps reporting the old leader for one election timeout. */
-  private static void awaitNoLeader(Endpoint last) {
-    long startedNs = Time.SYSTEM.nanoTime();
+  private static void awaitNoLeader(Endpoint last) throws InterruptedException {
     try (RawEtcd member = new RawEtcd(last)) {
-      while (member.knowsLeader()) {
-        assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
-            .isLessThan(Duration.ofSeconds(30));
-      }
+      Await.until("the loss of the leader", () -> !member.knowsLeader());
     }
   }
 
@@ -343,12 +351,11 @@ class ExistingClustersIT {
   /** Peers notice a lost member only when they next send to it. */
   private static void awaitLost(List<Endpoint> endpoints, String victim) throws Exception {
     FactsFromMetrics facts = new FactsFromMetrics(Access.OPEN, Time.SYSTEM);
-    long startedNs = Time.SYSTEM.nanoTime();
     for (Endpoint endpoint : endpoints) {
-      while (!endpoint.member().equals(victim)
-          && !facts.of(endpoint).orElseThrow().peers().containsValue(false)) {
-        assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
-            .isLessThan(Duration.ofSeconds(30));
+      if (!endpoint.member().equals(victim)) {
+        Await.until(
+            "the loss of a peer",
+            () -> facts.of(endpoint).orElseThrow().peers().containsValue(false));
       }
     }
   }

@@ -21,11 +21,9 @@ import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests administrative operations on real local members. */
-@Timeout(120)
 @SystemTest
 class LocalChangesIT {
 

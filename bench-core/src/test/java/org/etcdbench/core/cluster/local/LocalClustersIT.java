@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.Await;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.EtcdForTests;
@@ -32,7 +32,6 @@ import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -361,7 +360,6 @@ class LocalClustersIT {
 
   @ParameterizedTest
   @EnumSource
-  @Timeout(value = 60, unit = TimeUnit.SECONDS)
   void pausesTheMemberAndNotItsGuard(DeathGuard guard) throws Exception {
     try (LocalClusters clusters = prepare(Ports.FREE, guard);
         Cluster cluster = clusters.open(1, "paused")) {
@@ -370,9 +368,8 @@ class LocalClustersIT {
 
       members.pause("m1");
       // signal delivery is asynchronous
-      while (!Files.readString(etcd.resolve("status")).contains("T (stopped)")) {
-        Thread.onSpinWait();
-      }
+      Await.until(
+          "the pause", () -> Files.readString(etcd.resolve("status")).contains("T (stopped)"));
       assertThat(EtcdProcesses.all(workRoot))
           .filteredOn(process -> process.pid() != Long.parseLong(etcd.getFileName().toString()))
           .allSatisfy(

@@ -36,12 +36,10 @@ import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** Tests the order and revision of hash requests to real members. */
-@Timeout(180)
 class HashCheckIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path workRoot;

@@ -113,7 +113,8 @@ class PasswordSecrecyIT {
             "cannot authenticate user bench", "no response within the deadline");
 
     assertThat(Duration.ofNanos(Time.SYSTEM.nanoTime() - startedNs))
-        .isBetween(Duration.ofSeconds(4), Duration.ofSeconds(10));
+        .as("less than the 30 s that a responsive member has for a login")
+        .isBetween(Duration.ofSeconds(4), Duration.ofSeconds(29));
     assertThat(eavesdropper.heard()).contains(PASSWORD);
   }
 }

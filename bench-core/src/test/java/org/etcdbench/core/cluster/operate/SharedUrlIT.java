@@ -26,11 +26,9 @@ import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real members that all advertise one URL first, as etcd does by default, and then their own. */
-@Timeout(120)
 @SystemTest
 class SharedUrlIT {
   private static final DefragListener NO_LISTENER =
