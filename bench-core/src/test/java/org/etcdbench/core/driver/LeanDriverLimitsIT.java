@@ -58,6 +58,8 @@ class LeanDriverLimitsIT {
   void openCluster() throws Exception {
     clusters = EtcdForTests.clusters("lean-limits");
     cluster = clusters.open(1, "limits");
+    // a range fails if its key is missing
+    cluster.control().prefill(1, index -> KEY, index -> new byte[256]);
   }
 
   @AfterAll
