@@ -31,7 +31,7 @@ class ClockProbeTest {
     Offset offset = new Offset(Duration.ofMillis(atLeastMs), Duration.ofMillis(atMostMs));
 
     assertThat(
-            MemberChecks.clock(new Endpoint("m1", URI.create("http://m1.example.org")), offset)
+            MemberChecks.clock(new Endpoint("m1", URI.create("http://m1.example.org:2379")), offset)
                 .verdict())
         .isEqualTo(expected);
   }
