@@ -149,7 +149,8 @@ public final class Result {
   }
 
   /**
-   * Returns the largest number of acknowledged writes that are missing on any one member.
+   * Returns the largest number of acknowledged writes that are missing on any one member that was
+   * checked. {@link WriteAudit#notChecked()} names the others, such as members that were down.
    *
    * @throws InconclusiveException if no audit ran; only {@link Bench#disturb} and {@link
    *     Bench#observe} audit their writes

@@ -35,7 +35,7 @@ class CaptureCommandTest {
         "--time 2d | --time: a duration must be a number and a unit",
         "--max-bytes much | --max-bytes: must be a number of bytes like",
         "--max-bytes 0MB | --max-bytes: must be at least 1 byte, got: 0MB",
-        "--metrics-urls nowhere | --metrics-urls: metrics-urls: metrics URL must be of the form",
+        "--metrics-urls nowhere | --metrics-urls: a URL must start with http",
         "--name mine | --endpoints and --name are mutually exclusive",
       })
   void refusesWhatItCannotDo(String options, String why) {

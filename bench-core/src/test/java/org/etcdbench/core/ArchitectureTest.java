@@ -128,6 +128,7 @@ class ArchitectureTest {
             "access..",
             "cluster",
             "cluster.existing..",
+            "cluster.internal",
             "cluster.operate..",
             "driver..",
             "observe..",
@@ -233,7 +234,7 @@ class ArchitectureTest {
   private static Stream<ArchRule> clusterArrows() {
     return Stream.of(
         knows("quota..", "cluster", "observe", "result", "scenario..", "time.."),
-        knows("cluster.internal", "cluster"),
+        knows("cluster.internal", "cluster", "access..", "driver", "time.."),
         knows("cluster.binary..", "time.."),
         knows("cluster", "access..", "driver..", "result", "time..", "scenario.."),
         knows("cluster.relay..", "time..", "scenario.."),
@@ -451,6 +452,7 @@ class ArchitectureTest {
             ".observe",
             ".observe.metrics",
             ".observe.metrics.internal",
+            ".observe.metrics.internal.match",
             ".observe.logs",
             ".observe.probe",
             ".run",

@@ -2,9 +2,10 @@ package org.etcdbench.api.runner;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
@@ -19,9 +20,11 @@ import org.etcdbench.core.cluster.existing.RunPrefix;
 import org.etcdbench.core.cluster.operate.MemberUrls;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.observe.metrics.FactsFromMetrics;
+import org.etcdbench.core.observe.metrics.MetricsTarget;
+import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.Growth;
+import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.time.Time;
 
@@ -92,40 +95,48 @@ record ExistingMembers(
     return listed.size();
   }
 
+  /**
+   * Matches the plan's metrics URLs to the members. They also supply the quota, so this applies
+   * even if the plan collects no metrics.
+   *
+   * @throws RunRefusedException if a URL does not belong to a member that has an endpoint
+   */
+  MemberPages pages(Plan plan) throws InterruptedException {
+    Map<String, URI> defaults = new LinkedHashMap<>();
+    for (int i = 0; i < urls.size(); i++) {
+      defaults.put(names.get(i), urls.get(i).resolve("/metrics"));
+    }
+    Map<String, String> ids = new HashMap<>();
+    listed.forEach(member -> ids.put(member.name(), member.id()));
+    try {
+      List<MetricsTarget> assumed =
+          new ObserveSettings(true, plan.observe().metricsUrls()).targets(defaults);
+      return MemberPages.match(assumed, defaults, ids, access, time);
+    } catch (ClusterException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  Endpoint endpoint(int member) {
+    return new Endpoint(names.get(member), urls.get(member));
+  }
+
   /** The members that report no quota, in their status or their metrics, if none was stated. */
-  List<String> withUnknownQuota(Plan plan) throws InterruptedException {
-    MemberFacts facts = facts(plan);
+  List<String> withUnknownQuota(MemberPages pages) throws InterruptedException {
+    MemberFacts facts = pages.facts(safety.quotaBytes(), access, time);
     List<String> unknown = new ArrayList<>();
     for (int i = 0; i < urls.size(); i++) {
       if (statuses.get(i).quota().isEmpty()
-          && !hasQuota(facts.of(new Endpoint(names.get(i), urls.get(i))))) {
+          && facts.of(endpoint(i)).filter(known -> known.quotaBytes().isPresent()).isEmpty()) {
         unknown.add(names.get(i));
       }
     }
     return unknown;
   }
 
-  private static boolean hasQuota(Optional<MemberFacts.Facts> facts) {
-    return facts.filter(known -> known.quotaBytes().isPresent()).isPresent();
-  }
-
-  private MemberFacts facts(Plan plan) {
-    MemberFacts metrics =
-        new FactsFromMetrics(
-            access,
-            time,
-            member -> plan.observe().urlOf(member.member(), urls.indexOf(member.uri())));
-    return member -> {
-      Optional<MemberFacts.Facts> reported = metrics.of(member);
-      return hasQuota(reported) || safety.quotaBytes().isEmpty()
-          ? reported
-          : Optional.of(
-              new MemberFacts.Facts(
-                  safety.quotaBytes(), reported.map(MemberFacts.Facts::peers).orElse(Map.of())));
-    };
-  }
-
-  ClusterProvider provider(Job job, String resultId, RunnerListener listener) {
+  ClusterProvider provider(Job job, String resultId, RunnerListener listener)
+      throws InterruptedException {
+    MemberFacts facts = pages(job.plan()).facts(safety.quotaBytes(), access, time);
     // the process ID and clock distinguish runs that start in the same second
     long mark = ProcessHandle.current().pid() * 31 ^ time.nanoTime();
     ExistingSettings settings =
@@ -147,7 +158,7 @@ record ExistingMembers(
     return new ExistingClusters(
         settings,
         access,
-        facts(job.plan()),
+        facts,
         time,
         new LeftoverCheck(safety.removeLeftovers(), listener::progress));
   }

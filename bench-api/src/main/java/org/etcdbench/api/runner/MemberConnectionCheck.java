@@ -1,11 +1,12 @@
 package org.etcdbench.api.runner;
 
 import java.io.IOException;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
+import org.etcdbench.core.observe.metrics.MetricsTarget;
+import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.preflight.internal.MemberFiles;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.LoadFootprint;
@@ -17,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Refuses a plan with more connections than an existing member's open-file limit allows. */
-record MemberConnectionCheck(ExistingMembers cluster) {
+record MemberConnectionCheck(ExistingMembers cluster, MemberPages pages) {
   private static final Logger log = LoggerFactory.getLogger(MemberConnectionCheck.class);
 
   /** The status requests have already shown that a member accepts a few connections. */
@@ -26,8 +27,7 @@ record MemberConnectionCheck(ExistingMembers cluster) {
   void require(Plan plan) throws InterruptedException {
     for (int member = 0; member < cluster.urls().size(); member++) {
       long needed = peakConnections(plan, member);
-      Optional<MemberFiles> files =
-          needed > FEW_CONNECTIONS ? files(plan, member) : Optional.empty();
+      Optional<MemberFiles> files = needed > FEW_CONNECTIONS ? files(member) : Optional.empty();
       if (files.isPresent() && needed > files.get().freeConnections()) {
         throw new RunRefusedException(
             needed
@@ -62,16 +62,13 @@ record MemberConnectionCheck(ExistingMembers cluster) {
         test.target(), cluster.names().get(member), status.leader(), status.learner());
   }
 
-  private Optional<MemberFiles> files(Plan plan, int member) throws InterruptedException {
-    URI page =
-        plan.observe()
-            .urlOf(cluster.names().get(member), member)
-            .orElseGet(() -> cluster.urls().get(member).resolve("/metrics"));
+  private Optional<MemberFiles> files(int member) throws InterruptedException {
+    MetricsTarget page = pages.of(cluster.endpoint(member));
     try {
       return MemberFiles.of(new LifetimeReader(cluster.access(), cluster.time()).read(page));
     } catch (IOException e) {
       // the run reports missing metrics
-      log.debug("no metrics at {}", page, e);
+      log.debug("no metrics at {}", page.url(), e);
       return Optional.empty();
     }
   }

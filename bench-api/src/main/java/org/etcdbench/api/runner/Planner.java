@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.Action;
+import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.CapacityBenchmark;
@@ -341,9 +342,11 @@ record Planner(
           "pairing: side-by-side applies only to a comparison on local members, such as --etcd OLD,NEW; the tests run one after the other");
     }
     if (existing.isPresent() && !notice.isEmpty()) {
-      new MemberConnectionCheck(existing.get()).require(jobs.get(0).plan());
+      MemberPages pages = existing.get().pages(jobs.get(0).plan());
+      all.addAll(pages.warnings());
+      new MemberConnectionCheck(existing.get(), pages).require(jobs.get(0).plan());
       new ReachableTargets(existing.get()).warning(options.profile()).ifPresent(all::add);
-      List<String> unknown = existing.get().withUnknownQuota(jobs.get(0).plan());
+      List<String> unknown = existing.get().withUnknownQuota(pages);
       if (!unknown.isEmpty()) {
         all.add(LoadNotice.unknownQuota(unknown));
       }

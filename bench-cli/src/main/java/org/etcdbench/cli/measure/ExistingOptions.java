@@ -11,6 +11,7 @@ import org.etcdbench.cli.options.AccessOptions;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.LeftoverOptions;
+import org.etcdbench.cli.options.MetricsUrlsOption;
 import org.etcdbench.cli.options.Options;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,15 +46,7 @@ final class ExistingOptions {
 
   @Mixin private SafetyOptions safety = new SafetyOptions();
 
-  @Heading(Heading.Group.METRICS)
-  @Option(
-      names = "--metrics-urls",
-      paramLabel = "URL",
-      split = Options.COMMA,
-      splitSynopsisLabel = ",",
-      description =
-          "Metrics URLs of the members, in member order or as member=URL. Default: the client URLs.")
-  private List<String> metricsUrls = new ArrayList<>();
+  @Mixin private MetricsUrlsOption metricsUrls = new MetricsUrlsOption();
 
   boolean given() {
     return !endpoints.isEmpty();
@@ -115,7 +108,7 @@ final class ExistingOptions {
   }
 
   List<String> metricsUrls() {
-    return List.copyOf(metricsUrls);
+    return metricsUrls.urls();
   }
 
   SafetyOptions safety() {

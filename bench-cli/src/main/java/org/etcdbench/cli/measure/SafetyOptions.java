@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.options.FitnessOptions;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.cluster.Allowance;
@@ -14,13 +15,12 @@ import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that limit or permit actions on an existing cluster. */
 @Heading(Heading.Group.EXISTING)
 final class SafetyOptions {
-
-  private static final long MIN_QUOTA_BYTES = 1 << 20;
 
   @Option(
       names = "--saturate",
@@ -49,23 +49,7 @@ final class SafetyOptions {
           "With --endpoints: largest database size for which the members' data hashes are compared before and after each run. Hashing makes each member read all its data. Use 0B to disable it. Default: 256MiB.")
   private @Nullable String hashUpTo;
 
-  @Option(
-      names = "--quota",
-      paramLabel = "SIZE",
-      description =
-          "With --endpoints: the members' --quota-backend-bytes, such as 8GiB (at least 1MiB), for members that do not report it. If the quota is unknown, a database may grow by only 8 MiB or 5%%, whichever is more.")
-  private @Nullable String quota;
-
-  @Option(
-      names = "--allow-unreachable",
-      description =
-          "With --endpoints: start even if a member is unreachable and no other member reports it as active.")
-  private boolean unreachable;
-
-  @Option(
-      names = "--allow-mixed-versions",
-      description = "With --endpoints: start even if members run different etcd versions.")
-  private boolean mixedVersions;
+  @Mixin private FitnessOptions fitness = new FitnessOptions();
 
   @Option(
       names = "--allow-growth",
@@ -154,13 +138,12 @@ final class SafetyOptions {
   Set<Allowance> allowed() {
     Map<Allowance, Boolean> given =
         Map.of(
-            Allowance.UNREACHABLE, unreachable,
-            Allowance.MIXED_VERSIONS, mixedVersions,
             Allowance.GROWTH, growth,
             Allowance.COMPACT, compact,
             Allowance.DEFRAG, defrag,
             Allowance.DISARM, disarm);
     Set<Allowance> allowed = EnumSet.noneOf(Allowance.class);
+    allowed.addAll(fitness.allowed());
     given.forEach(
         (allowance, is) -> {
           if (is) {
@@ -178,17 +161,7 @@ final class SafetyOptions {
         : Options.read("--hash-up-to", () -> ByteSizes.parse(text));
   }
 
-  /** The stated quota; empty if there is none. */
   OptionalLong quotaBytes() {
-    String text = quota;
-    if (text == null) {
-      return OptionalLong.empty();
-    }
-    long bytes = Options.read("--quota", () -> ByteSizes.parse(text));
-    if (bytes < MIN_QUOTA_BYTES) {
-      throw new UsageException(
-          "--quota must be at least 1MiB and include a unit, such as 8GiB, got: '" + text + "'");
-    }
-    return OptionalLong.of(bytes);
+    return fitness.quotaBytes();
   }
 }

@@ -31,11 +31,11 @@ public final class AlarmsCommand extends MemberCommand {
   }
 
   @Override
-  Outcome ask(Operator operator) throws ClusterException, InterruptedException {
+  Outcome ask(Operator operator, Target target) throws ClusterException, InterruptedException {
     if (disarm) {
-      return new Outcome(OperatorTables.alarms(operator.disarm(), true), true);
+      return Outcome.of(OperatorTables.alarms(operator.disarm(), true), true);
     }
     List<ActiveAlarm> alarms = operator.alarms();
-    return new Outcome(OperatorTables.alarms(alarms, false), alarms.isEmpty());
+    return Outcome.of(OperatorTables.alarms(alarms, false), alarms.isEmpty());
   }
 }

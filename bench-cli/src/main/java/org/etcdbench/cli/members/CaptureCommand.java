@@ -3,8 +3,6 @@ package org.etcdbench.cli.members;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
@@ -12,14 +10,17 @@ import java.util.regex.Pattern;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.MetricsUrlsOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.capture.Capture;
 import org.etcdbench.core.capture.CaptureSettings;
 import org.etcdbench.core.capture.Captured;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.observe.metrics.internal.match.ForeignPageException;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Durations;
@@ -77,14 +78,7 @@ public final class CaptureCommand implements Callable<Integer> {
           "Stop watching writes once clients have written this much data. A single member sends all of it to etcd-bench. Default: ${DEFAULT-VALUE}.")
   private String maxBytes;
 
-  @Option(
-      names = "--metrics-urls",
-      paramLabel = "URL",
-      split = Options.COMMA,
-      splitSynopsisLabel = ",",
-      description =
-          "Metrics URLs of the members, in member order or as member=URL. Default: the client URLs.")
-  private List<String> metricsUrls = new ArrayList<>();
+  @Mixin private MetricsUrlsOption metricsUrls = new MetricsUrlsOption();
 
   @Option(
       names = OUT,
@@ -99,8 +93,7 @@ public final class CaptureCommand implements Callable<Integer> {
   @Override
   public Integer call() throws ClusterException, InterruptedException {
     SideFiles.checkFile(OUT, file);
-    ObserveSettings observe =
-        Options.read("--metrics-urls", () -> new ObserveSettings(true, metricsUrls));
+    ObserveSettings observe = metricsUrls.settings();
     CaptureSettings settings =
         new CaptureSettings(
             Options.read(TIME, this::length),
@@ -108,8 +101,7 @@ public final class CaptureCommand implements Callable<Integer> {
             observe::targets);
     PrintWriter err = spec.commandLine().getErr();
     Target target = members.target(true, surroundings, err);
-    Captured captured =
-        new Capture(target.members(), target.access(), target.time(), this::progress).run(settings);
+    Captured captured = capture(target, settings);
     if (file != null || captured.profile().isEmpty()) {
       captured.summary().forEach(this::progress);
     }
@@ -120,6 +112,16 @@ public final class CaptureCommand implements Callable<Integer> {
     }
     int code = captured.profile().map(this::write).orElseGet(() -> noLoad(captured));
     return captured.interrupted() && code == ExitCode.OK ? ExitCode.INTERRUPTED : code;
+  }
+
+  private Captured capture(Target target, CaptureSettings settings)
+      throws ClusterException, InterruptedException {
+    try {
+      return new Capture(target.members(), target.access(), target.time(), this::progress)
+          .run(settings);
+    } catch (ForeignPageException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
   }
 
   private Duration length() {

@@ -1,13 +1,26 @@
 package org.etcdbench.cli.members;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.MemberAddress;
+import org.etcdbench.core.cluster.MemberFacts;
+import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.cluster.operate.DefragListener;
 import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.core.cluster.operate.Snapshots;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.observe.metrics.FactsFromMetrics;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.DefragReport;
 import org.etcdbench.core.result.member.DefragStep;
+import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
@@ -36,13 +49,48 @@ public final class DefragCommand extends MemberCommand {
   }
 
   @Override
-  Outcome ask(Operator operator) throws ClusterException, InterruptedException {
+  Outcome ask(Operator operator, Target target) throws ClusterException, InterruptedException {
     if (!allowed && !TestClusters.ownsAll(surroundings(), operator.urls())) {
       throw new UsageException(
           "members do not serve requests during defragmentation, and not all of these are running members started by 'cluster up'; use --allow-defrag to defragment them anyway");
     }
+    requireOthersUp(target);
     DefragReport report = operator.defragment(new DefragProgress());
-    return new Outcome(OperatorTables.defrag(report), report.complete());
+    return Outcome.of(OperatorTables.defrag(report), report.complete())
+        .withCoverage(operator, "defragmented");
+  }
+
+  /** Blocking one member while a voter without an endpoint is down could cost the quorum. */
+  private void requireOthersUp(Target target) throws ClusterException, InterruptedException {
+    List<Endpoint> endpoints = target.members().stream().map(MemberAddress::endpoint).toList();
+    MemberFacts facts = new FactsFromMetrics(target.access(), target.time());
+    ClusterSnapshot cluster =
+        new Snapshots(endpoints, target.access(), target.time(), facts, 0).take(false);
+    if (!cluster.members().stream().allMatch(MemberStatus::answered)) {
+      // the defragmentation stops at these itself
+      return;
+    }
+    Fitness fitness = Fitness.of(cluster, endpoints, facts, Set.of(Allowance.UNREACHABLE));
+    Fitness strict = Fitness.of(cluster, endpoints, facts, Set.of());
+    List<MemberEntry> voters =
+        cluster.listed().orElse(List.of()).stream()
+            .filter(one -> !one.learner() && !one.proxy())
+            .toList();
+    for (MemberEntry voter : voters) {
+      Optional<String> down = fitness.missing(voter);
+      if (down.isPresent()) {
+        throw new ClusterException(
+            down.get()
+                + "; nothing was defragmented, because that could leave the cluster without a quorum");
+      }
+      if (strict.missing(voter).isPresent()) {
+        err()
+            .println(
+                "# WARNING: the health of member "
+                    + voter.id()
+                    + " is unknown; if it is down, defragmenting another member may interrupt writes");
+      }
+    }
   }
 
   /** Prints each step immediately, because an interrupted command prints no table. */

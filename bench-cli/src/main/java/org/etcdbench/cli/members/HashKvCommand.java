@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Check that all members have the same data at one revision. Exit with 1 if the data differs or cannot be compared.")
+        "Check that all voting members have the same data at one revision. Exit with 1 if the data differs or cannot be compared, as when a member has no endpoint.")
 public final class HashKvCommand extends MemberCommand {
 
   public HashKvCommand(Surroundings surroundings) {
@@ -21,8 +21,9 @@ public final class HashKvCommand extends MemberCommand {
   }
 
   @Override
-  Outcome ask(Operator operator) throws InterruptedException {
+  Outcome ask(Operator operator, Target target) throws InterruptedException {
     DataHashes hashes = operator.hashes();
-    return new Outcome(OperatorTables.hashes(hashes), hashes.verdict() == DataHashes.Verdict.EQUAL);
+    return Outcome.of(OperatorTables.hashes(hashes), hashes.verdict() == DataHashes.Verdict.EQUAL)
+        .withCoverage(operator, "checked");
   }
 }

@@ -3,6 +3,8 @@ package org.etcdbench.cli.members;
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.result.member.MemberHealth;
 import org.etcdbench.report.operator.OperatorTables;
@@ -22,9 +24,27 @@ public final class HealthCommand extends MemberCommand {
   }
 
   @Override
-  Outcome ask(Operator operator) throws InterruptedException {
+  Outcome ask(Operator operator, Target target) throws InterruptedException {
     List<MemberHealth> health = operator.health();
+    boolean healthy = health.stream().allMatch(MemberHealth::healthy);
+    boolean denied = health.stream().anyMatch(MemberHealth::healthy) && alarmsDenied(operator);
     return new Outcome(
-        OperatorTables.health(health), health.stream().allMatch(MemberHealth::healthy));
+            OperatorTables.health(health).withFact("alarmsDenied", denied),
+            healthy,
+            denied
+                ? List.of(
+                    "alarms were not checked, because listing them requires a login; add --user")
+                : List.of())
+        .withCoverage(operator, "checked");
+  }
+
+  /** A member that denies a read counts as healthy, as in etcdctl, even if it hides its alarms. */
+  private static boolean alarmsDenied(Operator operator) throws InterruptedException {
+    try {
+      var unused = operator.alarms();
+      return false;
+    } catch (ClusterException e) {
+      return e instanceof NotPermittedException;
+    }
   }
 }

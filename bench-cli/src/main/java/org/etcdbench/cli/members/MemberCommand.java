@@ -1,12 +1,20 @@
 package org.etcdbench.cli.members;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.operate.MemberCoverage;
 import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.report.operator.Listing;
+import org.etcdbench.report.operator.OperatorFormat;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -23,15 +31,52 @@ abstract class MemberCommand implements Callable<Integer> {
     this.surroundings = surroundings;
   }
 
-  /** The listing to print, and whether the command should exit successfully. */
-  record Outcome(Listing<?> listing, boolean good) {}
+  /**
+   * The listing to print, and whether the command should exit successfully.
+   *
+   * @param caveats what the command could not check
+   */
+  record Outcome(Listing<?> listing, boolean good, List<String> caveats) {
+    static Outcome of(Listing<?> listing, boolean good) {
+      return new Outcome(listing, good, List.of());
+    }
+
+    /**
+     * Names the members that the listing does not cover, in words and in the JSON.
+     *
+     * @param verb what was not done to them, such as {@code checked}
+     */
+    Outcome withCoverage(Operator operator, String verb) throws InterruptedException {
+      Optional<MemberCoverage> coverage = operator.coverage();
+      Optional<List<String>> skipped =
+          coverage.map(known -> known.withoutEndpoint().stream().map(MemberEntry::name).toList());
+      List<String> all = new ArrayList<>(caveats);
+      if (skipped.isEmpty() && good) {
+        all.add("the member list is unavailable, so there may be members that were not " + verb);
+      }
+      List<String> names = skipped.orElse(List.of());
+      if (!names.isEmpty()) {
+        all.add(
+            String.format(
+                Locale.ROOT,
+                "%d of %d members %s not %s (%s); add --cluster-members, or list them in --endpoints",
+                names.size(),
+                coverage.orElseThrow().members(),
+                names.size() == 1 ? "was" : "were",
+                verb,
+                String.join(", ", names)));
+      }
+      return new Outcome(listing.withFact("withoutEndpoint", skipped.orElse(null)), good, all);
+    }
+  }
 
   /** Whether the command leaves the cluster unchanged. */
   boolean readOnly() {
     return true;
   }
 
-  abstract Outcome ask(Operator operator) throws ClusterException, InterruptedException;
+  abstract Outcome ask(Operator operator, Target target)
+      throws ClusterException, InterruptedException;
 
   @Override
   public final Integer call() throws ClusterException, InterruptedException {
@@ -40,13 +85,26 @@ abstract class MemberCommand implements Callable<Integer> {
     Target target = members.target(readOnly(), surroundings, err());
     Outcome outcome = ask(target);
     output.print(outcome.listing(), spec);
+    for (String caveat : outcome.caveats()) {
+      // scripts read the other formats line by line
+      if (output.format() == OperatorFormat.TABLE) {
+        CommandOutput.print(spec, out -> out.append(printable(caveat)).append('\n'));
+      } else {
+        err().println("# WARNING: " + printable(caveat));
+      }
+    }
     return outcome.good() && target.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   private Outcome ask(Target target) throws ClusterException, InterruptedException {
     try (Operator operator = target.open()) {
-      return ask(operator);
+      return ask(operator, target);
     }
+  }
+
+  /** A member's name may contain control characters. */
+  private static String printable(String text) {
+    return text.replaceAll("\\p{Cntrl}", "?");
   }
 
   final Surroundings surroundings() {

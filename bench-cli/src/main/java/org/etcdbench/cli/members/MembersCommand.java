@@ -23,13 +23,13 @@ public final class MembersCommand extends MemberCommand {
   }
 
   @Override
-  Outcome ask(Operator operator) throws ClusterException, InterruptedException {
+  Outcome ask(Operator operator, Target target) throws ClusterException, InterruptedException {
     List<MemberEntry> listed = operator.members();
     if (listed.stream().anyMatch(MemberEntry::proxy)) {
       err()
           .println(
               "# WARNING: the endpoint is an etcd grpc-proxy, which lists proxies instead of members");
     }
-    return new Outcome(OperatorTables.members(listed), true);
+    return Outcome.of(OperatorTables.members(listed), true);
   }
 }

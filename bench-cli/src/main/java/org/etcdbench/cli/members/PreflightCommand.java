@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
@@ -19,9 +18,12 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
+import org.etcdbench.cli.options.FitnessOptions;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.cli.options.LeftoverOptions;
+import org.etcdbench.cli.options.MetricsUrlsOption;
 import org.etcdbench.cli.options.Options;
+import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ssh.SshClusters;
 import org.etcdbench.core.cluster.ssh.SshSettings;
@@ -29,6 +31,7 @@ import org.etcdbench.core.preflight.ClusterChecks;
 import org.etcdbench.core.preflight.JoinCheck;
 import org.etcdbench.core.preflight.LeftoversCheck;
 import org.etcdbench.core.preflight.MachineChecks;
+import org.etcdbench.core.preflight.internal.PreflightSettings;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.scenario.Durations;
@@ -62,6 +65,15 @@ public final class PreflightCommand implements Callable<Integer> {
 
   private static final int MAX_CONNS = 100_000;
 
+  /** The options that mean nothing without a cluster, apart from those that select one. */
+  private static final List<String> OF_CLUSTER =
+      List.of(
+          LeftoverOptions.REMOVE,
+          MetricsUrlsOption.NAME,
+          "--quota",
+          Allowance.UNREACHABLE.option(),
+          Allowance.MIXED_VERSIONS.option());
+
   private final Surroundings surroundings;
 
   @Spec private CommandSpec spec;
@@ -70,6 +82,10 @@ public final class PreflightCommand implements Callable<Integer> {
   @Mixin private OutputOption output;
   @Mixin private Detail detail;
   @Mixin private LeftoverOptions leftovers = new LeftoverOptions();
+
+  @Mixin private FitnessOptions fitness = new FitnessOptions();
+
+  @Mixin private MetricsUrlsOption metricsUrls = new MetricsUrlsOption();
 
   @Option(
       names = "--endpoints",
@@ -139,10 +155,8 @@ public final class PreflightCommand implements Callable<Integer> {
 
   private int checkHosts() throws ClusterException, InterruptedException {
     Optional<String> other =
-        Stream.of("--endpoints", "--for-join", "--conns", "--watch", LeftoverOptions.REMOVE)
-            .filter(spec.commandLine().getParseResult()::hasMatchedOption)
-            .findFirst()
-            .or(options::given);
+        firstGiven(List.of("--endpoints", "--for-join", "--conns", "--watch"))
+            .or(this::clusterOption);
     if (other.isPresent()) {
       throw new UsageException(
           "--hosts checks hosts without a cluster, so it cannot be used with " + other.get());
@@ -168,6 +182,14 @@ public final class PreflightCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
+  private Optional<String> clusterOption() {
+    return firstGiven(OF_CLUSTER).or(options::given);
+  }
+
+  private Optional<String> firstGiven(List<String> names) {
+    return names.stream().filter(spec.commandLine().getParseResult()::hasMatchedOption).findFirst();
+  }
+
   private Duration watched() {
     Duration duration = Options.read("--watch", () -> Durations.parse(watch));
     if (duration.compareTo(MAX_WATCH) > 0) {
@@ -177,6 +199,9 @@ public final class PreflightCommand implements Callable<Integer> {
   }
 
   private List<Check> checks(Duration watched) throws ClusterException, InterruptedException {
+    PreflightSettings settings =
+        new PreflightSettings(
+            metricsUrls.settings()::targets, fitness.quotaBytes(), fitness.allowed());
     Optional<Target> target = target();
     List<Check> checks = new ArrayList<>();
     // check the machine first, while this process is otherwise idle
@@ -194,7 +219,7 @@ public final class PreflightCommand implements Callable<Integer> {
               cluster.urls(), cluster.access(), cluster.time(), leftovers.check(this::progress)));
       checks.addAll(
           0,
-          new ClusterChecks(cluster.urls(), cluster.access(), cluster.time())
+          new ClusterChecks(cluster.urls(), cluster.access(), cluster.time(), settings)
               .run(watched, conns, this::progress));
     }
     if (forJoin) {
@@ -217,8 +242,7 @@ public final class PreflightCommand implements Callable<Integer> {
     if (forJoin) {
       throw new UsageException("--for-join requires a cluster; specify --endpoints");
     }
-    Optional<String> given =
-        leftovers.remove() ? Optional.of(LeftoverOptions.REMOVE) : options.given();
+    Optional<String> given = clusterOption();
     if (given.isPresent()) {
       throw new UsageException(
           given.get() + " requires a cluster; specify --endpoints, or start one with 'cluster up'");

@@ -25,13 +25,14 @@ public final class StatusCommand extends MemberCommand {
   }
 
   @Override
-  Outcome ask(Operator operator) throws InterruptedException {
+  Outcome ask(Operator operator, Target target) throws InterruptedException {
     List<MemberStatus> statuses = operator.statuses();
     for (Problem problem : StatusRules.problems(statuses)) {
       err().println("# WARNING: " + String.join(" ", problem.evidence()) + " " + problem.advice());
     }
-    return new Outcome(
-        OperatorTables.status(statuses),
-        statuses.stream().allMatch(status -> status.errors().isEmpty()));
+    return Outcome.of(
+            OperatorTables.status(statuses),
+            statuses.stream().allMatch(status -> status.errors().isEmpty()))
+        .withCoverage(operator, "checked");
   }
 }

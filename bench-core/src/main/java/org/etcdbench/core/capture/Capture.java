@@ -1,7 +1,9 @@
 package org.etcdbench.core.capture;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.etcdbench.core.access.Access;
@@ -13,6 +15,7 @@ import org.etcdbench.core.cluster.reading.MemberData;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.Scraper;
+import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -60,14 +63,16 @@ public final class Capture {
     try (Operator operator = Operator.openAt(members, access, time)) {
       survey = MemberSurvey.ask(operator);
     }
-    Scraper scraper =
-        new Scraper(
-            time, settings.metrics().of(survey.defaultMetricsUrls()), access.tls().sslContext());
+    Map<String, URI> defaults = survey.defaultMetricsUrls();
+    MemberPages pages =
+        MemberPages.match(settings.metrics().of(defaults), defaults, survey.ids(), access, time);
+    Scraper scraper = new Scraper(time, pages.targets(), access.tls().sslContext());
     Endpoint reader = survey.reader();
     progress.accept(
         survey.text() + "; reading keys from " + reader.member() + ", " + survey.role(reader));
     try (MemberData data = MemberData.open(reader, access, time)) {
       List<String> remarks = new ArrayList<>(survey.remarks());
+      remarks.addAll(pages.warnings());
       KeySets sets = new KeySets();
       remarks.addAll(readKeys(data, sets));
       Watched watched =

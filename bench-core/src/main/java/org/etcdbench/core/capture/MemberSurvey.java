@@ -3,6 +3,7 @@ package org.etcdbench.core.capture;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +23,19 @@ import org.etcdbench.core.result.member.MemberEntry;
  * @param endpoints the endpoints, named as in the member list
  * @param statuses in the order of {@code endpoints}
  * @param unnamed cluster members that the user did not specify
+ * @param ids the known member IDs, by name
  */
-record MemberSurvey(List<Endpoint> endpoints, List<MemberStatus> statuses, List<String> unnamed) {
+record MemberSurvey(
+    List<Endpoint> endpoints,
+    List<MemberStatus> statuses,
+    List<String> unnamed,
+    Map<String, String> ids) {
 
   MemberSurvey {
     endpoints = List.copyOf(endpoints);
     statuses = List.copyOf(statuses);
     unnamed = List.copyOf(unnamed);
+    ids = Map.copyOf(ids);
   }
 
   /**
@@ -57,10 +64,18 @@ record MemberSurvey(List<Endpoint> endpoints, List<MemberStatus> statuses, List<
           new Endpoint(entry.map(MemberEntry::name).orElse(Endpoint.of(url).member()), url));
     }
     Set<String> named = endpoints.stream().map(Endpoint::member).collect(Collectors.toSet());
+    Map<String, String> ids = new HashMap<>();
+    listed.forEach(member -> ids.put(member.name(), member.id()));
+    for (int i = 0; i < statuses.size(); i++) {
+      if (statuses.get(i).answered()) {
+        ids.put(endpoints.get(i).member(), statuses.get(i).id());
+      }
+    }
     return new MemberSurvey(
         endpoints,
         statuses,
-        listed.stream().map(MemberEntry::name).filter(name -> !named.contains(name)).toList());
+        listed.stream().map(MemberEntry::name).filter(name -> !named.contains(name)).toList(),
+        ids);
   }
 
   /** Finds a member by ID, or by client URL if it did not respond. */

@@ -56,6 +56,7 @@ import org.etcdbench.core.driver.GrpcLoop;
 import org.etcdbench.core.driver.TokenHeader;
 import org.etcdbench.core.driver.Tokens;
 import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to one member. If a member ID is expected, a response from any other member counts
@@ -83,6 +84,9 @@ public final class MemberLink implements AutoCloseable {
 
   /** Whether the member has ever responded, which means connection setup is complete. */
   private volatile boolean answered;
+
+  /** The ID in the latest response that had one. */
+  private volatile @Nullable String responderId;
 
   /**
    * The client state that all links share.
@@ -137,6 +141,11 @@ public final class MemberLink implements AutoCloseable {
   /** Returns a message prefix that names the expected member; empty if any is accepted. */
   String subject() {
     return address.id() == null ? "" : "member " + endpoint().member() + ": ";
+  }
+
+  /** The expected member's ID, or else that of the last responder; empty if neither is known. */
+  public Optional<String> memberId() {
+    return Optional.ofNullable(address.id() == null ? responderId : address.id());
   }
 
   boolean answered() {
@@ -419,6 +428,7 @@ public final class MemberLink implements AutoCloseable {
 
   private <T> Answer<T> given(T value, Optional<Responder> from, long tookNs) {
     answered = true;
+    from.ifPresent(one -> responderId = one.memberId());
     Optional<Responder> other = from.filter(one -> !address.accepts(one.memberId()));
     return other.isEmpty()
         ? new Answer.Given<>(value, from.orElse(null), tookNs)

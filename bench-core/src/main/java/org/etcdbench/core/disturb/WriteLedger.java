@@ -65,6 +65,7 @@ public final class WriteLedger {
         lost,
         ghosts.cardinality(),
         examples,
-        asked);
+        asked,
+        null);
   }
 }

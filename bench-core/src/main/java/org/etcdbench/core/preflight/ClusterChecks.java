@@ -1,14 +1,13 @@
 package org.etcdbench.core.preflight;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -21,14 +20,17 @@ import org.etcdbench.core.cluster.CaughtUp;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.GrpcProxies;
+import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.NotPermittedException;
+import org.etcdbench.core.cluster.internal.LoadBalancers;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
+import org.etcdbench.core.preflight.internal.PreflightSettings;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
@@ -46,12 +48,21 @@ public final class ClusterChecks {
   /** The prefix of all keys that etcd-bench writes. */
   private static final String PREFIX = "/etcd-bench/";
 
+  private static final String NO_METRICS = "no metrics; see the metrics check";
+
   private final List<URI> urls;
   private final Access access;
   private final Time time;
+  private final PreflightSettings settings;
 
   /** Creates checks for a cluster, given at least one member's client URL. */
   public ClusterChecks(List<URI> urls, Access access, Time time) {
+    this(urls, access, time, PreflightSettings.DEFAULT);
+  }
+
+  /** Creates checks with the metrics URLs, quota and allowances that a run would get. */
+  public ClusterChecks(List<URI> urls, Access access, Time time, PreflightSettings settings) {
+    this.settings = settings;
     this.urls = List.copyOf(urls);
     this.access = access;
     this.time = time;
@@ -69,7 +80,7 @@ public final class ClusterChecks {
     progress.accept("reading member status");
     try (GrpcControlPlane user = new GrpcControlPlane(unnamed(), access, time)) {
       user.authenticate();
-      return run(ClusterStatusSample.take(urls, access, time), watch, conns, progress);
+      return run(ClusterStatusSample.take(urls, settings, access, time), watch, conns, progress);
     } catch (ClusterException e) {
       String reason = e.getMessage() + "; remaining checks skipped";
       return List.of(StateChecks.health(CLUSTER, Verdict.FAIL, reason));
@@ -90,7 +101,7 @@ public final class ClusterChecks {
     // Skip unresponsive members, or every later request would wait for a timeout.
     try (GrpcControlPlane control = new GrpcControlPlane(sample.responding(), access, time)) {
       control.authenticate();
-      Optional<String> proxy = GrpcProxies.among(control.links());
+      Optional<String> proxy = proxy(sample, control);
       if (proxy.isPresent()) {
         return List.of(
             StateChecks.members(Verdict.FAIL, proxy.get() + "; remaining checks skipped"));
@@ -98,6 +109,21 @@ public final class ClusterChecks {
       checks.addAll(ask(sample, control, watch, conns, progress));
     }
     return checks;
+  }
+
+  /** Describes an endpoint that hides which member responds, so that no check can be trusted. */
+  private Optional<String> proxy(ClusterStatusSample sample, GrpcControlPlane control)
+      throws InterruptedException {
+    Optional<String> grpcProxy = GrpcProxies.among(control.links());
+    List<ListedMember> listed =
+        sample.snapshot().listed().orElse(List.of()).stream()
+            .map(
+                entry ->
+                    new ListedMember(entry.id(), entry.name(), entry.clientUrls(), entry.learner()))
+            .toList();
+    return grpcProxy.isPresent()
+        ? grpcProxy
+        : new LoadBalancers(access, control.tokens(), time).among(sample.responding(), listed);
   }
 
   private List<Check> ask(
@@ -110,17 +136,23 @@ public final class ClusterChecks {
     List<Check> checks = new ArrayList<>();
     Check permission = permission(control);
     checks.add(permission);
-    List<Check> lifeChecks = new ArrayList<>();
-    Map<String, Lifetime> lifetimes = lifetimes(sample, conns, lifeChecks);
+    MetricsCheck.Read metrics =
+        sample.metrics().read(sample.responding(), new LifetimeReader(access, time));
+    Map<String, Lifetime> lifetimes = metrics.lifetimes();
     progress.accept("watching the leader");
-    checks.add(new LeaderWatch(control, watch, time).check(lifetimes));
+    checks.add(
+        StateChecks.unlessSkipped(
+            new LeaderWatch(control, watch, time).check(lifetimes), sample.notQueried()));
     progress.accept("waiting for members to apply committed entries");
-    checks.add(lag(CaughtUp.await(control, time)));
+    checks.add(StateChecks.unlessSkipped(lag(CaughtUp.await(control, time)), sample.notQueried()));
     checks.add(new QuorumCheck(sample.snapshot(), lifetimes).check(control));
-    checks.addAll(lifeChecks);
+    checks.add(metrics.check());
+    sample
+        .responding()
+        .forEach(member -> checks.addAll(sinceStart(member.member(), lifetimes, conns)));
     boolean mayAsk = permission.verdict() != Verdict.FAIL;
     checks.addAll(
-        networkChecks(sample, control, progress).stream()
+        networkChecks(sample, lifetimes.keySet(), control, progress).stream()
             .map(networkCheck -> mayAsk ? networkCheck : unknownIfFailed(networkCheck))
             .toList());
     return checks;
@@ -173,32 +205,30 @@ public final class ClusterChecks {
         StateChecks.REFUSAL);
   }
 
-  /** Reads each member's metrics since startup, and adds the checks based on them. */
-  private Map<String, Lifetime> lifetimes(ClusterStatusSample sample, int conns, List<Check> checks)
-      throws InterruptedException {
-    LifetimeReader reader = new LifetimeReader(access, time);
-    Map<String, Lifetime> lifetimes = new LinkedHashMap<>();
-    for (Endpoint member : sample.responding()) {
-      String name = member.member();
-      try {
-        Lifetime lifetime = reader.read(member.uri().resolve("/metrics"));
-        lifetimes.put(name, lifetime);
-        checks.add(LifetimeChecks.walFsync(name, lifetime));
-        checks.add(LifetimeChecks.backendCommit(name, lifetime));
-        checks.add(LifetimeChecks.files(name, lifetime, conns));
-      } catch (IOException e) {
-        String why = "no metrics: " + e.getMessage();
-        checks.add(LifetimeChecks.walFsync(name, why));
-        checks.add(LifetimeChecks.backendCommit(name, why));
-        checks.add(LifetimeChecks.files(name, Verdict.UNKNOWN, why, conns));
-      }
-    }
-    return lifetimes;
+  /** Checks a member's metrics since startup. */
+  private static List<Check> sinceStart(String member, Map<String, Lifetime> lifetimes, int conns) {
+    Lifetime lifetime = lifetimes.get(member);
+    return lifetime == null
+        ? List.of(
+            LifetimeChecks.walFsync(member, NO_METRICS),
+            LifetimeChecks.backendCommit(member, NO_METRICS),
+            LifetimeChecks.files(member, Verdict.UNKNOWN, NO_METRICS, conns))
+        : List.of(
+            LifetimeChecks.walFsync(member, lifetime),
+            LifetimeChecks.backendCommit(member, lifetime),
+            LifetimeChecks.files(member, lifetime, conns));
   }
 
-  /** Checks the round trip and clock offset of each member. */
+  /**
+   * Checks the round trip and clock offset of each member.
+   *
+   * @param withMetrics the members whose metrics could be read
+   */
   private List<Check> networkChecks(
-      ClusterStatusSample sample, GrpcControlPlane control, Consumer<String> progress)
+      ClusterStatusSample sample,
+      Set<String> withMetrics,
+      GrpcControlPlane control,
+      Consumer<String> progress)
       throws InterruptedException {
     HttpClient client =
         HttpClient.newBuilder()
@@ -208,17 +238,37 @@ public final class ClusterChecks {
             .connectTimeout(MemberLink.ASKED)
             .build();
     List<Check> checks = new ArrayList<>();
-    DriverSettings settings = new DriverSettings(RoundTripProbe.TIMEOUT, access, control.tokens());
-    try (Driver driver = Drivers.open(DriverKind.LEAN, settings)) {
+    DriverSettings probes = new DriverSettings(RoundTripProbe.TIMEOUT, access, control.tokens());
+    try (Driver driver = Drivers.open(DriverKind.LEAN, probes)) {
       MemberChecks members = new MemberChecks(driver, client, time);
       for (Endpoint member : sample.responding()) {
         progress.accept("measuring the round trip to " + member.member());
         checks.add(members.roundTrip(member));
       }
       progress.accept("checking the members' clocks");
-      checks.addAll(clocks(members, sample.responding()));
+      checks.addAll(
+          clocks(
+              members,
+              sample.responding().stream()
+                  .map(
+                      member ->
+                          withMetrics.contains(member.member())
+                              ? atMetrics(sample, member)
+                              : member)
+                  .toList()));
     }
     return checks;
+  }
+
+  /**
+   * The clock is read over HTTP, which a member may serve only on its metrics port. Another host
+   * may be a proxy with a clock of its own.
+   */
+  private static Endpoint atMetrics(ClusterStatusSample sample, Endpoint member) {
+    URI page = sample.metrics().pages().of(member).url();
+    return page.getHost().equals(member.uri().getHost()) && page.getPort() > 0
+        ? new Endpoint(member.member(), page.resolve("/"))
+        : member;
   }
 
   /** Checks all clocks concurrently, because each check mostly waits for a second boundary. */

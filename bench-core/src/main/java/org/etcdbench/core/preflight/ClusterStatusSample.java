@@ -3,17 +3,17 @@ package org.etcdbench.core.preflight;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.Patience;
 import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.observe.metrics.FactsFromMetrics;
+import org.etcdbench.core.preflight.internal.PreflightSettings;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.MemberEntry;
@@ -27,12 +27,14 @@ import org.etcdbench.core.time.Time;
  * @param health in the order of {@code endpoints}
  * @param snapshot also covers members that the user did not specify
  * @param fitness whether a run would accept the cluster
+ * @param metrics where the members serve their metrics
  */
 record ClusterStatusSample(
     List<Endpoint> endpoints,
     List<MemberHealth> health,
     ClusterSnapshot snapshot,
-    Fitness fitness) {
+    Fitness fitness,
+    MetricsCheck metrics) {
 
   ClusterStatusSample {
     endpoints = List.copyOf(endpoints);
@@ -44,22 +46,30 @@ record ClusterStatusSample(
    *
    * @throws ClusterException if no member accepts the credentials
    */
-  static ClusterStatusSample take(List<URI> urls, Access access, Time time)
+  static ClusterStatusSample take(
+      List<URI> urls, PreflightSettings settings, Access access, Time time)
       throws ClusterException, InterruptedException {
     List<Endpoint> endpoints;
     List<MemberHealth> health;
+    MetricsCheck metrics;
     try (Operator operator = Operator.open(urls, access, time)) {
       // Retry as a run does, so that a briefly busy machine does not fail the check.
       List<MemberStatus> statuses =
           Patience.ask(
               time, operator::statuses, all -> all.stream().allMatch(MemberStatus::answered));
-      endpoints = named(urls, statuses, listed(operator));
+      List<MemberEntry> listed = listed(operator);
+      endpoints = named(urls, statuses, listed);
+      metrics = MetricsCheck.match(settings, endpoints, statuses, listed, access, time);
       health = Patience.ask(time, operator::health, all -> settled(statuses, all));
     }
-    FactsFromMetrics facts = new FactsFromMetrics(access, time);
+    MemberFacts facts = metrics.pages().facts(settings.quotaBytes(), access, time);
     ClusterSnapshot snapshot = new Snapshots(endpoints, access, time, facts, 0).take(false);
     return new ClusterStatusSample(
-        endpoints, health, snapshot, Fitness.of(snapshot, endpoints, facts, Set.of()));
+        endpoints,
+        health,
+        snapshot,
+        Fitness.of(snapshot, endpoints, facts, settings.allowed()),
+        metrics);
   }
 
   /** Whether all responsive members are healthy. The others have already been retried. */
@@ -106,5 +116,22 @@ record ClusterStatusSample(
       }
     }
     return responding;
+  }
+
+  /** The listed members that are not among the responding endpoints. */
+  List<String> notQueried() {
+    return listedExcept(snapshot.members());
+  }
+
+  /** The listed members that responded neither at an endpoint nor at an advertised URL. */
+  List<String> withoutStatus() {
+    return listedExcept(snapshot.answered());
+  }
+
+  private List<String> listedExcept(List<MemberStatus> members) {
+    return snapshot.listed().orElse(List.of()).stream()
+        .filter(entry -> members.stream().noneMatch(member -> member.id().equals(entry.id())))
+        .map(entry -> entry.started() ? entry.name() : entry.id())
+        .toList();
   }
 }

@@ -4,6 +4,7 @@ import static org.etcdbench.core.internal.Units.NS_PER_MS;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Locale;
@@ -74,6 +75,11 @@ public final class MemberChecks {
   public Check clock(Endpoint member) throws InterruptedException {
     try {
       return clock(member, clocks.measure(member.uri()));
+    } catch (ProtocolException e) {
+      return clock(
+          member,
+          Verdict.UNKNOWN,
+          "cannot be measured: the URL does not serve HTTP; set --metrics-urls to a port on the same host");
     } catch (IOException e) {
       return clock(member, Verdict.UNKNOWN, "cannot be measured: " + e.getMessage());
     }

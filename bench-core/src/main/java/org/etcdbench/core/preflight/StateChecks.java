@@ -35,12 +35,25 @@ record StateChecks(ClusterStatusSample sample) {
     List<Check> checks = new ArrayList<>(health());
     checks.add(members());
     checks.add(alarms());
-    checks.add(versions());
+    checks.add(unlessSkipped(versions(), sample.withoutStatus()));
     checks.addAll(quotas());
-    checks.add(sharedHost());
+    checks.add(unlessSkipped(sharedHost(), sample.notQueried()));
     StatusRules.problems(sample.snapshot().answered())
         .forEach(one -> warning(one).ifPresent(checks::add));
     return checks;
+  }
+
+  /** A check of all members cannot pass if it skipped some of them. */
+  static Check unlessSkipped(Check check, List<String> skipped) {
+    return check.verdict() != Verdict.PASS || skipped.isEmpty()
+        ? check
+        : new Check(
+            check.topic(),
+            check.subject(),
+            Verdict.UNKNOWN,
+            check.found() + "; not checked: " + String.join(", ", skipped),
+            check.limit(),
+            check.source());
   }
 
   /** Converts a problem of {@code diagnose}, unless another check covers it. */
@@ -102,11 +115,22 @@ record StateChecks(ClusterStatusSample sample) {
 
   /** Whether the endpoints and the member list name the same members. */
   Check members() {
+    Optional<String> learners = Fitness.onlyLearners(sample.snapshot().members());
+    if (learners.isPresent()) {
+      return members(Verdict.FAIL, learners.get());
+    }
     Optional<List<MemberEntry>> listed = sample.snapshot().listed();
     if (listed.isEmpty()) {
       return members(Verdict.UNKNOWN, "cannot retrieve the member list");
     }
     List<String> wrong = new ArrayList<>(invalidEndpoints(listed.orElseThrow()));
+
+    if (wrong.isEmpty()) {
+      sample
+          .snapshot()
+          .members()
+          .forEach(member -> sample.fitness().loadBalanced(member).ifPresent(wrong::add));
+    }
     List<String> unnamed = new ArrayList<>();
     Set<String> named =
         sample.endpoints().stream().map(Endpoint::member).collect(Collectors.toSet());
@@ -128,7 +152,9 @@ record StateChecks(ClusterStatusSample sample) {
             Verdict.PASS, "the endpoints cover all members (" + listed.orElseThrow().size() + ")")
         : members(
             Verdict.WARN,
-            String.join(", ", unnamed) + " would receive no load: missing from the endpoints");
+            "missing from the endpoints: "
+                + String.join(", ", unnamed)
+                + "; a member without an endpoint receives no load, and its health, disk and clock are not checked; add --cluster-members");
   }
 
   static Check members(Verdict verdict, String found) {
@@ -174,11 +200,14 @@ record StateChecks(ClusterStatusSample sample) {
     if (answered.isEmpty()) {
       return versions(Verdict.UNKNOWN, "no member is responding");
     }
+    List<String> versions =
+        answered.stream().map(MemberStatus::version).distinct().sorted().toList();
+    Verdict accepted = versions.size() == 1 ? Verdict.PASS : Verdict.WARN;
     return sample
         .fitness()
         .versions()
         .map(mixed -> versions(Verdict.FAIL, mixed))
-        .orElseGet(() -> versions(Verdict.PASS, "etcd " + answered.get(0).version()));
+        .orElseGet(() -> versions(accepted, "etcd " + String.join(", ", versions)));
   }
 
   private static Check versions(Verdict verdict, String found) {
@@ -204,7 +233,11 @@ record StateChecks(ClusterStatusSample sample) {
         member
             .quota()
             .map(use)
-            .orElseGet(() -> Units.bytes(member.dbSizeBytes()) + "; quota unknown"),
+            .orElseGet(
+                () ->
+                    Units.bytes(member.dbSizeBytes())
+                        + "; quota unknown: "
+                        + QuotaLimits.HOW_TO_STATE),
         "database <= " + QuotaLimits.START_PCT + "% of quota",
         REFUSAL);
   }

@@ -17,16 +17,43 @@ public final class Headroom {
    * filling the database is harmless and may be the purpose of the test.
    */
   public static Map<String, Long> stopAtBytes(Cluster cluster, ClusterSnapshot before) {
-    Map<String, Long> sizes = new HashMap<>(cluster.limitsWithoutQuota());
-    if (!cluster.managed()) {
-      for (MemberStatus member : before.members()) {
-        member
-            .quota()
-            .map(quota -> QuotaLimits.shareBytes(quota, QuotaLimits.STOP_PCT))
-            .ifPresent(bytes -> sizes.put(member.name(), bytes));
+    return cluster.managed()
+        ? new HashMap<>(cluster.limitsWithoutQuota())
+        : limits(cluster.limitsWithoutQuota(), before);
+  }
+
+  static Map<String, Long> limits(Map<String, Long> withoutQuota, ClusterSnapshot before) {
+    Map<String, Long> sizes = new HashMap<>(withoutQuota);
+    OptionalLong unwatched = unwatchedFreeBytes(before);
+    for (MemberStatus member : before.members()) {
+      member
+          .quota()
+          .map(quota -> QuotaLimits.shareBytes(quota, QuotaLimits.STOP_PCT))
+          .ifPresent(bytes -> sizes.put(member.name(), bytes));
+      if (member.answered() && unwatched.isPresent()) {
+        sizes.merge(member.name(), member.dbSizeBytes() + unwatched.getAsLong(), Math::min);
       }
     }
     return sizes;
+  }
+
+  /**
+   * The least space left on a member without an endpoint. It is not polled during a load, but it
+   * stores the same writes, so the other members may grow by no more than this.
+   */
+  private static OptionalLong unwatchedFreeBytes(ClusterSnapshot before) {
+    return before.others().stream()
+        .flatMap(
+            other ->
+                other
+                    .quota()
+                    .map(
+                        quota ->
+                            QuotaLimits.shareBytes(quota, QuotaLimits.STOP_PCT)
+                                - other.dbSizeBytes())
+                    .stream())
+        .mapToLong(free -> Math.max(0, free))
+        .min();
   }
 
   /** Returns the smallest remaining database space of any member; empty if unknown. */

@@ -16,8 +16,8 @@ import org.etcdbench.core.observe.metrics.MetricsTarget;
  * The settings for scraping member metrics.
  *
  * @param metrics whether to scrape metrics
- * @param metricsUrls overrides the client URLs: either URLs in member order, or {@code member=URL}
- *     pairs
+ * @param metricsUrls overrides the client URLs: either one URL for each member, or {@code
+ *     member=URL} pairs
  */
 public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
   /** Scrapes metrics from the client URLs. */
@@ -51,10 +51,16 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
 
   /** Parses a metrics URL; the path defaults to {@code /metrics}. */
   private static MetricsTarget target(String member, String url) {
+    if (!url.contains("://")) {
+      // the text before an @ may be a password
+      String address = url.substring(url.lastIndexOf('@') + 1).replaceFirst("^/+", "");
+      throw new IllegalArgumentException(
+          "metrics-urls: a URL must start with http:// or https://, as in http://" + address);
+    }
     try {
       URI full = URI.create(url);
       boolean bare = full.getPath() != null && full.getPath().matches("/?");
-      return new MetricsTarget(member, bare ? full.resolve(PATH) : full);
+      return new MetricsTarget(member, bare ? full.resolve(PATH) : full, null);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("metrics-urls: " + e.getMessage(), e);
     }
@@ -75,7 +81,7 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
   }
 
   /**
-   * Returns the metrics endpoints to scrape.
+   * Returns the metrics endpoints to scrape, without checking which member each one describes.
    *
    * @param discovered the default URL of each member
    * @throws ClusterException if the configured URLs do not match the members
@@ -85,7 +91,7 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
       return List.of();
     }
     Map<String, MetricsTarget> targets = new LinkedHashMap<>();
-    discovered.forEach((member, url) -> targets.put(member, new MetricsTarget(member, url)));
+    discovered.forEach((member, url) -> targets.put(member, new MetricsTarget(member, url, null)));
     if (discovered.isEmpty() || metricsUrls.isEmpty()) {
       return List.copyOf(targets.values());
     }

@@ -110,11 +110,17 @@ final class ConsistencyFindings {
                   + hashes.revision()
                   + ": "
                   + text(hashes));
-      case UNKNOWN ->
-          add(
-              Code.DATA_NOT_COMPARED,
-              "could not compare the members' data " + when + " the load: " + text(hashes));
+      case UNKNOWN -> add(Code.DATA_NOT_COMPARED, whyUnknown(hashes, when));
     }
+  }
+
+  /** A missing hash is reported without the others, which differ from run to run. */
+  private static String whyUnknown(DataHashes hashes, String when) {
+    List<MemberHash> missing = hashes.members().stream().filter(one -> one.hash() == null).toList();
+    return missing.isEmpty()
+        ? "could not compare the members' data " + when + " the load: " + text(hashes)
+        : "could not compare the data of all members: "
+            + text(new DataHashes(hashes.revision(), missing));
   }
 
   private static String text(DataHashes hashes) {

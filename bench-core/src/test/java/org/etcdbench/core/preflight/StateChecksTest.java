@@ -11,6 +11,7 @@ import java.util.Set;
 import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
@@ -26,6 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StateChecksTest {
   private static final Endpoint M1 = new Endpoint("m1", URI.create("http://203.0.113.1:2379"));
   private static final Endpoint M2 = new Endpoint("m2", URI.create("http://203.0.113.2:2379"));
+
+  private static final MetricsCheck NO_METRICS =
+      new MetricsCheck(MemberPages.atClientUrls(Map.of()), null);
 
   private static MemberStatus member(Endpoint endpoint, String version) {
     return member(endpoint, "id-" + endpoint.member(), version, 50);
@@ -54,7 +58,11 @@ class StateChecksTest {
             .toList();
     return new StateChecks(
         new ClusterStatusSample(
-            endpoints, health, snapshot, Fitness.of(snapshot, endpoints, facts, Set.of())));
+            endpoints,
+            health,
+            snapshot,
+            Fitness.of(snapshot, endpoints, facts, Set.of()),
+            NO_METRICS));
   }
 
   private static String error(MemberStatus member) {
@@ -128,7 +136,7 @@ class StateChecksTest {
     Fitness fitness = Fitness.of(snapshot, List.of(M1), MemberFacts.NONE, Set.of());
 
     Check check =
-        new StateChecks(new ClusterStatusSample(List.of(M1), health, snapshot, fitness))
+        new StateChecks(new ClusterStatusSample(List.of(M1), health, snapshot, fitness, NO_METRICS))
             .health()
             .get(0);
 
@@ -161,7 +169,7 @@ class StateChecksTest {
 
     Check unnamed = checks(there, MemberFacts.NONE).members();
     assertThat(unnamed.verdict()).isEqualTo(Verdict.WARN);
-    assertThat(unnamed.found()).isEqualTo("m2 would receive no load: missing from the endpoints");
+    assertThat(unnamed.found()).contains("m2", "--cluster-members");
     Check missing = checks(gone, apart).members();
     assertThat(missing.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(missing.found())
@@ -212,7 +220,8 @@ class StateChecksTest {
     assertThat(checks.alarms().verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(checks.members().verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(checks.quotas().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(checks.quotas().get(0).found()).isEqualTo("50 B; quota unknown");
+    assertThat(checks.quotas().get(0).found())
+        .contains("50 B; quota unknown", "--metrics-urls", "--quota");
   }
 
   @ParameterizedTest
@@ -231,7 +240,7 @@ class StateChecksTest {
     Check check =
         new StateChecks(
                 new ClusterStatusSample(
-                    List.of(here), away.health(), away.snapshot(), away.fitness()))
+                    List.of(here), away.health(), away.snapshot(), away.fitness(), NO_METRICS))
             .sharedHost();
 
     assertThat(check.verdict()).isEqualTo(Verdict.WARN);
@@ -255,5 +264,23 @@ class StateChecksTest {
                 listed))
         .extracting(Endpoint::member)
         .containsExactly("one", "two", "203.0.113.3:2379");
+  }
+
+  @Test
+  void versionsAreUnknownIfAListedMemberGaveNoStatus() throws Exception {
+    assertThat(checks(List.of(member(M1, "3.5.16")), entries("m1", "m2")).all())
+        .filteredOn(check -> check.topic() == Topic.VERSIONS || check.topic() == Topic.SHARED_HOST)
+        .hasSize(2)
+        .allMatch(check -> check.verdict() == Verdict.UNKNOWN && check.found().endsWith("m2"));
+  }
+
+  @Test
+  void membersFailIfEveryEndpointIsALearner() throws Exception {
+    MemberStatus learner =
+        new MemberStatus(
+            "m1", M1.uri().toString(), "id-m1", "3.5.16", false, true, 2, 9, 9, 50, 1, List.of());
+    ClusterSnapshot withoutList = ClusterSnapshot.of(List.of(learner));
+
+    assertThat(checks(withoutList, MemberFacts.NONE).members().verdict()).isEqualTo(Verdict.FAIL);
   }
 }

@@ -118,6 +118,7 @@ class DisturbBenchmarkIT {
       assertThat(audit.clean()).as(audit.toString()).isTrue();
       assertThat(audit.acknowledged()).isGreaterThan(100);
       assertThat(audit.asked()).containsExactly("m1", "m2", "m3", "m4");
+      assertThat(audit.skipped()).isEmpty();
     }
   }
 
@@ -150,6 +151,7 @@ class DisturbBenchmarkIT {
       WriteAudit audit = disturbed.audited().orElseThrow();
       assertThat(audit.clean()).as(audit.toString()).isTrue();
       assertThat(audit.asked()).hasSize(2).doesNotContain(leader);
+      assertThat(audit.skipped()).containsExactly(leader);
     }
   }
 

@@ -98,12 +98,12 @@ class ObserveSettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "c:2379 | must be of the form http://host:port/path, got: c:2379",
-        "//c:2379 | must be of the form http://host:port/path",
+        "c:2379 | must start with http:// or https://",
+        "//c:2379 | must start with http:// or https://",
         "ftp://c/ | must be of the form http://host:port/path",
         "http:// | http://",
         "http://c d/ | Illegal character",
-        "m1=c | must be of the form http://host:port/path, got: c",
+        "m1=c | must start with http:// or https://",
       })
   void namesTheOptionOfAnInvalidUrl(String url, String reason) {
     assertThatIllegalArgumentException()
@@ -121,5 +121,14 @@ class ObserveSettingsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new MetricsTarget("m1", URI.create("http://:secret@c:1/")))
         .withMessageNotContaining("secret");
+  }
+
+  @Test
+  void aUrlWithoutASchemeIsRefusedWithTheCorrectedUrl() {
+    for (String text :
+        List.of("127.0.0.1:2381", "m1=127.0.0.1:2381", "user:secret@127.0.0.1:2381")) {
+      assertThatThrownBy(() -> new ObserveSettings(true, List.of(text)))
+          .hasMessageEndingWith(" http://127.0.0.1:2381");
+    }
   }
 }

@@ -148,7 +148,7 @@ public final class SamplingBenchmark {
 
   private List<MetricsTarget> targets() {
     return cluster.metricsUrls().entrySet().stream()
-        .map(member -> new MetricsTarget(member.getKey(), member.getValue()))
+        .map(member -> new MetricsTarget(member.getKey(), member.getValue(), null))
         .toList();
   }
 

@@ -166,5 +166,10 @@ public final class DisturbJson {
     audit.lost().forEach(node.putObject("lost")::put);
     node.put("ghosts", audit.ghosts());
     audit.asked().forEach(node.putArray("asked")::add);
+    if (audit.skipped() == null) {
+      node.putNull("skipped");
+    } else {
+      audit.notChecked().forEach(node.putArray("skipped")::add);
+    }
   }
 }

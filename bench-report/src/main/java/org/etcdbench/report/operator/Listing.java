@@ -65,6 +65,17 @@ public final class Listing<R> {
     return new Listing<>(rowsName, fields, rows, line, new LinkedHashMap<>(more), inWords);
   }
 
+  /**
+   * Returns a copy with one more top-level JSON field.
+   *
+   * @param value null if unknown
+   */
+  public Listing<R> withFact(String name, @Nullable Object value) {
+    Map<String, @Nullable Object> all = new LinkedHashMap<>(facts);
+    all.put(name, value);
+    return new Listing<>(rowsName, fields, rows, line, all, remark);
+  }
+
   private static DefaultPrettyPrinter printer() {
     DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
     Separators separators =

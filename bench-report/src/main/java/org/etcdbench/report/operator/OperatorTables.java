@@ -126,12 +126,12 @@ public final class OperatorTables {
 
   private static String inWords(DataHashes hashes) {
     return switch (hashes.verdict()) {
-      case EQUAL -> "equal: all members hold the same data at revision " + hashes.revision();
+      case EQUAL -> "equal: all voting members hold the same data at revision " + hashes.revision();
       case DIFFERENT -> "different: members hold different data at revision " + hashes.revision();
       case UNKNOWN ->
           hashes.members().stream().allMatch(member -> member.hash() != null)
               ? "unknown: members compacted up to different revisions; try again"
-              : "unknown: some members did not return a hash";
+              : "unknown: some members have no hash";
     };
   }
 
@@ -172,7 +172,7 @@ public final class OperatorTables {
     if (report.trouble().isEmpty()) {
       return "";
     }
-    return (report.allDone() ? "all members were defragmented, but now " : "stopped: ")
+    return (report.allDone() ? "the members above were defragmented, but now " : "stopped: ")
         + report.trouble();
   }
 

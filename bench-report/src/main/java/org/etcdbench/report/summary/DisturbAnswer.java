@@ -318,13 +318,24 @@ public record DisturbAnswer(
         .toList();
   }
 
+  /** A member that one run skipped may have been checked in another. */
+  private static String skipped(WriteAudit audit) {
+    boolean sometimes = audit.notChecked().stream().anyMatch(audit.asked()::contains);
+    return audit.notChecked().isEmpty()
+        ? ""
+        : "; not checked"
+            + (sometimes ? " in every run: " : ": ")
+            + String.join(", ", audit.notChecked());
+  }
+
   private static String sentence(WriteAudit audit) {
     String audited =
         String.format(
             Locale.ROOT,
-            " (%,d checked on %s)",
+            " (%,d checked on %s%s)",
             audit.acknowledged(),
-            Units.count(audit.asked().size(), "member"));
+            Units.count(audit.asked().size(), "member"),
+            skipped(audit));
     if (audit.clean()) {
       return "No acknowledged write was lost" + audited + ".";
     }

@@ -3,6 +3,7 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.commons.math3.util.CombinatoricsUtils;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -104,15 +105,21 @@ public record DisturbComparison(List<Side> sides) {
             .forEach(target -> sentences.add(side.name() + ": " + target));
       }
     }
-    if (sides.stream()
-        .allMatch(
-            side ->
-                side.result()
-                    .disturbed()
-                    .flatMap(DisturbResult::audited)
-                    .filter(WriteAudit::clean)
-                    .isPresent())) {
-      sentences.add("No acknowledged write was lost.");
+    List<WriteAudit> clean =
+        sides.stream()
+            .flatMap(side -> side.result().disturbed().flatMap(DisturbResult::audited).stream())
+            .filter(WriteAudit::clean)
+            .toList();
+    if (clean.size() == sides.size()) {
+      String skipped =
+          clean.stream()
+              .flatMap(audit -> audit.notChecked().stream())
+              .distinct()
+              .sorted()
+              .collect(Collectors.joining(", "));
+      sentences.add(
+          "No acknowledged write was lost"
+              + (skipped.isEmpty() ? "." : " (not checked in every run: " + skipped + ")."));
     }
     return sentences;
   }

@@ -160,7 +160,7 @@ class OperatorTablesTest {
   @Test
   void reportsUnhealthyMembersAfterACompleteDefragmentation() throws IOException {
     assertThat(text(OperatorTables.defrag(defrag("x is not healthy")), OperatorFormat.TABLE))
-        .endsWith("all members were defragmented, but now x is not healthy\n");
+        .endsWith("the members above were defragmented, but now x is not healthy\n");
   }
 
   @Test

@@ -76,4 +76,13 @@ class DisturbAnswerTest {
     assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences())
         .contains("m4 caught up in at most 7.0 s; it first responded after 7.0 s.");
   }
+
+  @Test
+  void aCleanAuditNamesTheMembersThatItSkipped() {
+    DisturbAnswer answer =
+        answer(new DisturbResult(List.of(), CLEAN.among(List.of("m1", "m2", "m3"))));
+
+    assertThat(answer.standing()).isEqualTo(DisturbAnswer.Standing.RESULT);
+    assertThat(answer.sentences().get(0)).contains("not checked: m2, m3");
+  }
 }

@@ -23,6 +23,7 @@ import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.cluster.Patience;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.QuotaLimits;
+import org.etcdbench.core.cluster.internal.LoadBalancers;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.AccessFailures;
@@ -238,10 +239,7 @@ public final class ExistingClusters implements ClusterProvider {
   private List<Endpoint> named() throws ClusterException {
     try (GrpcControlPlane unnamed = connect(unnamed())) {
       List<MemberStatus> statuses = requireAnswers(unnamed);
-      if (statuses.stream().allMatch(MemberStatus::learner)) {
-        throw new ClusterException(
-            "the endpoints include only learners, which reject writes; add the client URL of a voting member");
-      }
+      require(Fitness.onlyLearners(statuses).stream().toList());
       unnamed.authenticate();
       GrpcProxies.refuse(unnamed.links());
       Map<String, Member> byId =
@@ -251,8 +249,22 @@ public final class ExistingClusters implements ClusterProvider {
       for (int i = 0; i < settings.urls().size(); i++) {
         named.add(new Endpoint(name(statuses.get(i), byId), settings.urls().get(i)));
       }
+      // first, because a load balancer can make any two endpoints look like one member
+      refuseLoadBalancer(unnamed, named);
       requireDistinct(named);
       return named;
+    }
+  }
+
+  private void refuseLoadBalancer(GrpcControlPlane control, List<Endpoint> endpoints)
+      throws ClusterException {
+    try {
+      require(
+          new LoadBalancers(access, control.tokens(), time)
+              .among(endpoints, control.listed()).stream().toList());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClusterException("interrupted while checking the endpoints", e);
     }
   }
 

@@ -147,7 +147,7 @@ public final class Fitness {
    * Returns an error message if an endpoint now leads to a different member, as with a load
    * balancer. Load could then not target a specific member.
    */
-  private Optional<String> loadBalanced(MemberStatus member) {
+  public Optional<String> loadBalanced(MemberStatus member) {
     return listed().stream()
         .filter(entry -> entry.id().equals(member.id()) && entry.started())
         .filter(entry -> !entry.name().equals(member.name()))
@@ -160,6 +160,14 @@ public final class Fitness {
                     + " and then by "
                     + entry.name()
                     + ", which suggests a load balancer; specify each member's own URL");
+  }
+
+  /** Returns an error message if all of these members are learners. */
+  public static Optional<String> onlyLearners(List<MemberStatus> members) {
+    return members.stream().allMatch(MemberStatus::learner)
+        ? Optional.of(
+            "the endpoints include only learners, which reject writes; add the client URL of a voting member")
+        : Optional.empty();
   }
 
   /** Returns an error message if a member does not run the required version. */

@@ -16,6 +16,7 @@ import org.etcdbench.core.cluster.Answer;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
 import org.etcdbench.core.result.member.DataHashes;
+import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHash;
 import org.etcdbench.core.time.Time;
 
@@ -57,7 +58,28 @@ record HashCheck(MemberLinks members, Time time) {
 
   DataHashes run() throws InterruptedException {
     DataHashes hashes = compare();
-    return hashes.verdict() == DataHashes.Verdict.DIFFERENT ? confirm(hashes) : hashes;
+    return withSkipped(hashes.verdict() == DataHashes.Verdict.DIFFERENT ? confirm(hashes) : hashes);
+  }
+
+  /** Hashing can delay writes, so a member that the user did not specify is not asked. */
+  private DataHashes withSkipped(DataHashes hashes) throws InterruptedException {
+    List<MemberHash> all = new ArrayList<>(hashes.members());
+    Optional<List<MemberEntry>> skipped =
+        MemberCoverage.of(members).map(MemberCoverage::withoutEndpoint);
+    for (MemberEntry member : skipped.orElse(List.of())) {
+      if (!member.learner()) {
+        String url = member.clientUrls().isEmpty() ? member.name() : member.clientUrls().get(0);
+        all.add(
+            new MemberHash(
+                url, null, null, "not checked: " + member.name() + " is not among the endpoints"));
+      }
+    }
+    if (skipped.isEmpty() && hashes.verdict() == DataHashes.Verdict.EQUAL) {
+      all.add(
+          new MemberHash(
+              "other members", null, null, "not checked: the member list is unavailable"));
+    }
+    return new DataHashes(hashes.revision(), all);
   }
 
   /**

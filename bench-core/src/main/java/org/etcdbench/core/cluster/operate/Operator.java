@@ -108,6 +108,19 @@ public final class Operator implements AutoCloseable {
    * @throws ClusterException if no member responds
    */
   public List<MemberEntry> members() throws ClusterException, InterruptedException {
+    return list(members);
+  }
+
+  /**
+   * Returns which members the queries so far did not cover, because no URL leads to them.
+   *
+   * @return empty if that is unknown, as when no member has responded
+   */
+  public Optional<MemberCoverage> coverage() throws InterruptedException {
+    return MemberCoverage.of(members);
+  }
+
+  static List<MemberEntry> list(MemberLinks members) throws ClusterException, InterruptedException {
     return members.first("list the members", MemberLink::members).getMembersList().stream()
         .map(Operator::entry)
         .toList();
@@ -208,7 +221,10 @@ public final class Operator implements AutoCloseable {
     }
   }
 
-  /** The hashes of the members' data at one revision, in the order of the URLs. */
+  /**
+   * The hashes of the members' data at one revision, in the order of the URLs. Voting members that
+   * no URL leads to follow with an error, so the data counts as equal only if all were compared.
+   */
   public DataHashes hashes() throws InterruptedException {
     return new HashCheck(members, time).run();
   }

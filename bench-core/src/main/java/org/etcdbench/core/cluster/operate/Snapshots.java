@@ -114,24 +114,23 @@ public final class Snapshots {
   private List<MemberStatus> members(List<MemberStatus> statuses) throws InterruptedException {
     List<MemberStatus> members = new ArrayList<>();
     for (int i = 0; i < endpoints.size(); i++) {
-      MemberStatus named = statuses.get(i).named(endpoints.get(i).member());
-      members.add(named.answered() && named.quota().isEmpty() ? withQuota(named, i) : named);
+      members.add(withQuota(statuses.get(i).named(endpoints.get(i).member()), endpoints.get(i)));
     }
     return members;
   }
 
   /** Looks up the quota separately, because status responses lack it before etcd 3.6. */
-  private MemberStatus withQuota(MemberStatus member, int index) throws InterruptedException {
+  private MemberStatus withQuota(MemberStatus member, Endpoint at) throws InterruptedException {
+    if (!member.answered() || member.quota().isPresent()) {
+      return member;
+    }
     OptionalLong quota =
-        facts
-            .of(endpoints.get(index))
-            .map(MemberFacts.Facts::quotaBytes)
-            .orElse(OptionalLong.empty());
+        facts.of(at).map(MemberFacts.Facts::quotaBytes).orElse(OptionalLong.empty());
     return quota.isPresent() ? member.withQuota(quota.getAsLong()) : member;
   }
 
   /** Queries the listed members that have no endpoint, at their advertised URLs. */
-  private static List<MemberStatus> others(
+  private List<MemberStatus> others(
       Operator operator, List<MemberEntry> listed, List<MemberStatus> members)
       throws InterruptedException {
     Set<String> known = members.stream().map(MemberStatus::id).collect(Collectors.toSet());
@@ -146,15 +145,14 @@ public final class Snapshots {
     return others;
   }
 
-  private static MemberStatus other(Operator operator, MemberEntry entry)
-      throws InterruptedException {
+  private MemberStatus other(Operator operator, MemberEntry entry) throws InterruptedException {
     MemberStatus answer =
         MemberStatus.silent(entry.name(), "", "it advertises no usable client URL");
     for (String url : entry.clientUrls()) {
       Optional<URI> uri = MemberSearch.usable(url);
       if (uri.isPresent() && !answer.answered()) {
         Endpoint endpoint = new Endpoint(entry.name(), uri.get());
-        answer = operator.statusAt(new MemberAddress(endpoint, entry.id()));
+        answer = withQuota(operator.statusAt(new MemberAddress(endpoint, entry.id())), endpoint);
       }
     }
     return answer;

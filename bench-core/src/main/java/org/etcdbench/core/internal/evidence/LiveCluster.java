@@ -19,6 +19,7 @@ import org.etcdbench.core.internal.diagnosis.MemberState;
 import org.etcdbench.core.internal.diagnosis.MetricsDump;
 import org.etcdbench.core.internal.diagnosis.StatusRules;
 import org.etcdbench.core.observe.metrics.internal.PageClient;
+import org.etcdbench.core.observe.metrics.internal.ServerIds;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHealth;
@@ -80,7 +81,9 @@ record LiveCluster(Operator operator, Access access, Time time) {
     for (int i = 0; i < members.size(); i++) {
       String name = members.get(i).name();
       try {
-        dumps.addAll(MetricsText.read(name, pages.get(i).get().text()));
+        dumps.addAll(
+            MetricsText.read(
+                name, ServerIds.require(pages.get(i).get().text(), members.get(i).id())));
       } catch (ExecutionException | IOException | EvidenceException e) {
         found.missing(
             "the metrics of " + name + " (" + Throwables.getRootCause(e) + ")",

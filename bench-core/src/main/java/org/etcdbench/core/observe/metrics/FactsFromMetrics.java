@@ -15,6 +15,7 @@ import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.internal.PageClient;
+import org.etcdbench.core.observe.metrics.internal.ServerIds;
 import org.etcdbench.core.time.Time;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ public final class FactsFromMetrics implements MemberFacts {
   private static final Set<String> WANTED = Set.of(QUOTA, ACTIVE_PEERS);
 
   private final PageClient client;
-  private final Function<Endpoint, Optional<URI>> elsewhere;
+  private final Function<Endpoint, MetricsTarget> targets;
 
   /** Reads metrics from the members' client URLs. */
   public FactsFromMetrics(Access access, Time time) {
@@ -45,17 +46,35 @@ public final class FactsFromMetrics implements MemberFacts {
    * @param elsewhere returns a member's metrics URL, or empty to use its client URL
    */
   public FactsFromMetrics(Access access, Time time, Function<Endpoint, Optional<URI>> elsewhere) {
-    this.elsewhere = elsewhere;
+    this(
+        member ->
+            new MetricsTarget(
+                member.member(),
+                elsewhere.apply(member).orElseGet(() -> member.uri().resolve("/metrics")),
+                null),
+        access,
+        time);
+  }
+
+  private FactsFromMetrics(Function<Endpoint, MetricsTarget> targets, Access access, Time time) {
+    this.targets = targets;
     this.client = new PageClient(time, MemberLink.ASKED, access.tls().sslContext());
+  }
+
+  /** Reads metrics from each member's target, and ignores a page that describes another member. */
+  public static FactsFromMetrics at(
+      Function<Endpoint, MetricsTarget> targets, Access access, Time time) {
+    return new FactsFromMetrics(targets, access, time);
   }
 
   @Override
   public Optional<Facts> of(Endpoint member) throws InterruptedException {
-    URI url = elsewhere.apply(member).orElseGet(() -> member.uri().resolve("/metrics"));
+    MetricsTarget target = targets.apply(member);
     try {
-      return Optional.of(facts(client.fetch(url).get().text()));
+      String page = client.fetch(target.url()).get().text();
+      return Optional.of(facts(ServerIds.require(page, target.memberId())));
     } catch (ExecutionException | IOException | PageFormatException e) {
-      log.debug("no metrics at {}", url, e);
+      log.debug("no metrics at {}", target.url(), e);
       return Optional.empty();
     }
   }

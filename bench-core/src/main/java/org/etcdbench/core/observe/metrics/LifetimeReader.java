@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.observe.metrics.internal.PageClient;
+import org.etcdbench.core.observe.metrics.internal.ServerIds;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -71,8 +72,22 @@ public final class LifetimeReader {
    * @throws IOException if the request fails or the response contains no etcd metrics
    */
   public Lifetime read(URI url) throws IOException, InterruptedException {
+    return read(url, null);
+  }
+
+  /**
+   * Scrapes a member's metrics.
+   *
+   * @throws IOException if the request fails or the response is not that member's metrics
+   */
+  public Lifetime read(MetricsTarget target) throws IOException, InterruptedException {
+    return read(target.url(), target.memberId());
+  }
+
+  private Lifetime read(URI url, @Nullable String memberId)
+      throws IOException, InterruptedException {
     try {
-      return lifetime(client.fetch(url).get().text(), time.now());
+      return lifetime(ServerIds.require(client.fetch(url).get().text(), memberId), time.now());
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new IOException(Scraper.reason(cause), e);

@@ -34,6 +34,10 @@ final class MemberSeries {
     this.target = target;
   }
 
+  MetricsTarget target() {
+    return target;
+  }
+
   /**
    * Adds a scrape.
    *

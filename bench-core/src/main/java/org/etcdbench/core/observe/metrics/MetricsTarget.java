@@ -2,9 +2,15 @@ package org.etcdbench.core.observe.metrics;
 
 import java.net.URI;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** A member's name and the full {@code http} or {@code https} URL of its metrics. */
-public record MetricsTarget(String member, URI url) {
+/**
+ * A member's name and the full {@code http} or {@code https} URL of its metrics.
+ *
+ * @param memberId the member's hexadecimal ID, so that a page of another member is rejected; null
+ *     to accept any page
+ */
+public record MetricsTarget(String member, URI url, @Nullable String memberId) {
 
   public MetricsTarget {
     Objects.requireNonNull(member, "member is null");
@@ -19,5 +25,10 @@ public record MetricsTarget(String member, URI url) {
           "metrics URL must not contain a user name or password, got one for host "
               + url.getHost());
     }
+  }
+
+  /** Accepts the page of any member. */
+  public MetricsTarget(String member, URI url) {
+    this(member, url, null);
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.etcdbench.core.access.UntrustedMemberException;
 import org.etcdbench.core.observe.metrics.internal.PageClient;
+import org.etcdbench.core.observe.metrics.internal.ServerIds;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.time.Time;
@@ -108,7 +109,7 @@ public final class Scraper {
   private void take(MemberSeries of, CompletableFuture<PageClient.Response> answer) {
     try {
       PageClient.Response done = answer.join();
-      Page page = Page.read(done.text());
+      Page page = Page.read(ServerIds.require(done.text(), of.target().memberId()));
       Instant now = time.now().minusNanos(time.nanoTime() - done.nowNs());
       of.accept(page, done.nowNs(), now);
     } catch (CompletionException e) {

@@ -79,7 +79,9 @@ public record Check(
     /** Whether a database is much larger than the others, or mostly free space. */
     DB_SIZE("db-size"),
     /** Whether the etcd version has a known data inconsistency bug. */
-    KNOWN_BUGS("known-bugs");
+    KNOWN_BUGS("known-bugs"),
+    /** Whether each member's metrics can be read, and come from that member. */
+    METRICS("metrics");
 
     private final String label;
 

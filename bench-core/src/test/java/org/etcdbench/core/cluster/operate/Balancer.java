@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A round-robin TCP load balancer in front of members. */
-final class Balancer implements AutoCloseable {
+public final class Balancer implements AutoCloseable {
   private final ServerSocket server;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private volatile List<URI> members = List.of();
@@ -21,18 +21,18 @@ final class Balancer implements AutoCloseable {
     this.server = server;
   }
 
-  static Balancer start() throws IOException {
+  public static Balancer start() throws IOException {
     Balancer started = new Balancer(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
     thread(started::accept);
     return started;
   }
 
   /** Sets the backends for new connections. */
-  void leadTo(List<URI> targets) {
+  public void leadTo(List<URI> targets) {
     members = List.copyOf(targets);
   }
 
-  URI url() {
+  public URI url() {
     return URI.create("http://127.0.0.1:" + server.getLocalPort());
   }
 

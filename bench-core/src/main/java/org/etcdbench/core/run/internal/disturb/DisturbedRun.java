@@ -13,6 +13,7 @@ import org.etcdbench.core.cluster.internal.AwaitsMembers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.PauseMeter;
 import org.etcdbench.core.observe.Trouble;
+import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.DisturbResult;
@@ -33,6 +34,7 @@ import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.KeySet;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
+import org.etcdbench.core.run.internal.scenario.MetricsTargets;
 import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -205,14 +207,13 @@ public final class DisturbedRun {
     ClusterSnapshot before =
         new ClusterEdges(cluster, time, cluster.snapshot(false), true).before(findings);
     RunGuards guards = RunGuards.all(cluster, before, plan.stopRules(), time).expectingOutages();
+    List<MetricsTarget> targets = MetricsTargets.of(plan.observe(), cluster, time);
     long originNs = time.nanoTime();
     try (GuardMonitor monitor = guards.start();
         MemberTimeline timeline =
             new MemberTimeline(cluster.access(), cluster.tokens(), time, originNs);
         PauseMeter pauses = PauseMeter.start(time);
-        MemberSampler sampler =
-            MemberSampler.start(
-                plan.observe().targets(cluster.metricsUrls()), cluster.access(), time);
+        MemberSampler sampler = MemberSampler.start(targets, cluster.access(), time);
         DisturbedLoads loads = new DisturbedLoads(plan, session, held, monitor, originNs, turn)) {
       cluster.endpoints().forEach(member -> timeline.follow(member, false));
       Stage stage = new Stage(cluster, monitor, timeline, loads, originNs);
@@ -241,15 +242,26 @@ public final class DisturbedRun {
               sampler.points());
       requireAllWorkers();
       listener.auditStarted();
-      List<Endpoint> serving =
-          timeline.liveVoters(changes.members(cluster)).stream()
-              .filter(member -> !down.contains(member.member()))
-              .toList();
-      audit = loads.audit(serving).orElse(null);
+      audit = audit(stage).orElse(null);
       if (trouble.isPresent()) {
         throw new ClusterException("the load was stopped: " + trouble.get().sentence());
       }
     }
+  }
+
+  /** Reads the audited keys from each voter that has an endpoint and is serving requests. */
+  private Optional<WriteAudit> audit(Stage stage) throws ClusterException, InterruptedException {
+    List<Endpoint> known = changes.members(stage.cluster());
+    List<Endpoint> serving =
+        stage.timeline().liveVoters(known).stream()
+            .filter(member -> !down.contains(member.member()))
+            .toList();
+    List<String> members =
+        stage
+            .timeline()
+            .listedNames()
+            .orElseGet(() -> known.stream().map(Endpoint::member).toList());
+    return stage.loads().audit(serving).map(found -> found.among(members));
   }
 
   /** Stops the loads without waiting for an existing cluster's unavailable members. */

@@ -112,7 +112,8 @@ public final class DisturbedRuns {
         lost,
         first.ghosts() + second.ghosts(),
         first.examples().isEmpty() ? second.examples() : first.examples(),
-        distinct(first.asked(), second.asked()));
+        distinct(first.asked(), second.asked()),
+        distinct(first.notChecked(), second.notChecked()));
   }
 
   private static <T> List<T> distinct(List<T> first, List<T> second) {

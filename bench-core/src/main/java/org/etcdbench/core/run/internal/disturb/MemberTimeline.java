@@ -264,6 +264,13 @@ public final class MemberTimeline implements AutoCloseable {
     listKnown = true;
   }
 
+  /** The names in the latest member list; empty unless the list is being followed. */
+  synchronized Optional<List<String>> listedNames() {
+    return listKnown
+        ? Optional.of(listed.values().stream().map(ListedMember::label).toList())
+        : Optional.empty();
+  }
+
   /** Returns the last known leader, if any. */
   synchronized Optional<String> leader() {
     return leader.isEmpty() ? Optional.empty() : Optional.of(leader);

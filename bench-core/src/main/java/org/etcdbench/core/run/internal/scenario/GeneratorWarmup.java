@@ -219,7 +219,7 @@ public final class GeneratorWarmup {
 
   /** Warms up metrics scraping, which is many times slower until JIT-compiled. */
   private void warmObserver(ObserveSettings settings) throws ClusterException {
-    List<MetricsTarget> targets = settings.targets(cluster.metricsUrls());
+    List<MetricsTarget> targets = MetricsTargets.of(settings, cluster, time);
     if (targets.isEmpty()) {
       return;
     }

@@ -53,7 +53,7 @@ final class RunObservation implements AutoCloseable {
     this.time = time;
     this.cluster = cluster;
     this.scenario = scenario;
-    this.targets = settings.targets(cluster.metricsUrls());
+    this.targets = MetricsTargets.of(settings, cluster, time);
   }
 
   /** Measures the distance between members for a test with writes. No load runs yet. */
@@ -76,7 +76,7 @@ final class RunObservation implements AutoCloseable {
           ? measured
           : PeerRoundTrips.limited(
               measured,
-              new LifetimeReader(cluster.access(), time).read(leader.get().url()),
+              new LifetimeReader(cluster.access(), time).read(leader.get()),
               cluster.control().statuses());
     } catch (IOException e) {
       // the run reports metrics that cannot be read

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.WriteAudit;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,8 @@ class DisturbedRunsTest {
 
     assertThat(all.audited())
         .hasValue(
-            new WriteAudit(200, 4, 2, Map.of("m2", 7L), 0, List.of(), List.of("m1", "m2", "m3")));
+            new WriteAudit(
+                200, 4, 2, Map.of("m2", 7L), 0, List.of(), List.of("m1", "m2", "m3"), List.of()));
   }
 
   @Test
@@ -34,5 +36,19 @@ class DisturbedRunsTest {
         .isEmpty();
     assertThat(DisturbedRuns.merge(List.of(audited(Map.of("m1", 1L), "m1"), UNAUDITED)).audited())
         .isPresent();
+  }
+
+  @Test
+  void aMemberThatOneRunSkippedStaysSkippedInTheTotal() {
+    List<DisturbResult> runs =
+        Stream.of(audited(Map.of(), "m1", "m2"), audited(Map.of(), "m1", "m2", "m3"))
+            .map(
+                run ->
+                    new DisturbResult(
+                        List.of(), run.audited().orElseThrow().among(List.of("m1", "m2", "m3"))))
+            .toList();
+
+    assertThat(DisturbedRuns.merge(runs).audited().orElseThrow().notChecked())
+        .containsExactly("m3");
   }
 }

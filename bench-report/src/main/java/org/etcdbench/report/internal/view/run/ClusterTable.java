@@ -1,6 +1,7 @@
 package org.etcdbench.report.internal.view.run;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -76,8 +77,7 @@ final class ClusterTable {
   private static Cell data(Row row) {
     Set<DataHashes.Verdict> verdicts =
         row.result().runs().stream()
-            .flatMap(run -> run.after().data().stream())
-            .map(DataHashes::verdict)
+            .flatMap(run -> verdict(run.after()).stream())
             .collect(Collectors.toCollection(() -> EnumSet.noneOf(DataHashes.Verdict.class)));
     String text =
         verdicts.stream()
@@ -86,5 +86,20 @@ final class ClusterTable {
     boolean equal = verdicts.equals(EnumSet.of(DataHashes.Verdict.EQUAL));
     boolean differs = verdicts.contains(DataHashes.Verdict.DIFFERENT);
     return new Cell(text, "", differs ? Tone.BAD : equal ? Tone.GOOD : Tone.NEUTRAL);
+  }
+
+  /** A stored result may hold hashes of only the members that had an endpoint. */
+  private static Optional<DataHashes.Verdict> verdict(ClusterSnapshot snapshot) {
+    long voters =
+        snapshot.listed().orElse(List.of()).stream()
+            .filter(one -> one.started() && !one.learner())
+            .count();
+    return snapshot
+        .data()
+        .map(
+            hashes ->
+                hashes.verdict() == DataHashes.Verdict.EQUAL && hashes.members().size() < voters
+                    ? DataHashes.Verdict.UNKNOWN
+                    : hashes.verdict());
   }
 }

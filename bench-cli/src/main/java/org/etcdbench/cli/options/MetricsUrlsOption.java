@@ -1,0 +1,35 @@
+package org.etcdbench.cli.options;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.core.run.ObserveSettings;
+import picocli.CommandLine.Option;
+
+/** The option for members that serve their metrics on another URL. */
+public final class MetricsUrlsOption {
+  public static final String NAME = "--metrics-urls";
+
+  @Heading(Heading.Group.METRICS)
+  @Option(
+      names = NAME,
+      paramLabel = "URL",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description =
+          "Metrics URLs of the members: one for each endpoint, in any order, or member=URL. Default: the client URLs.")
+  private List<String> urls = new ArrayList<>();
+
+  public List<String> urls() {
+    return List.copyOf(urls);
+  }
+
+  /** The validated URLs, for commands that have no profile. */
+  public ObserveSettings settings() {
+    try {
+      return new ObserveSettings(true, urls);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--" + e.getMessage());
+    }
+  }
+}

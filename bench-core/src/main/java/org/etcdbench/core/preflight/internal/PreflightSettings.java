@@ -1,0 +1,37 @@
+package org.etcdbench.core.preflight.internal;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.etcdbench.core.cluster.Allowance;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.observe.metrics.MetricsTarget;
+
+/**
+ * The options that the preflight shares with a run.
+ *
+ * @param quotaBytes the quota of members that do not report theirs; empty if it was not stated
+ */
+public record PreflightSettings(
+    MetricsUrls metricsUrls, OptionalLong quotaBytes, Set<Allowance> allowed) {
+  /** Metrics at the client URLs, no stated quota and no allowances. */
+  public static final PreflightSettings DEFAULT =
+      new PreflightSettings(defaults -> List.of(), OptionalLong.empty(), Set.of());
+
+  public PreflightSettings {
+    allowed = Set.copyOf(allowed);
+  }
+
+  /** The configured metrics URLs. */
+  public interface MetricsUrls {
+    /**
+     * Returns the URLs as the user listed them. A member without one uses its default.
+     *
+     * @param defaults the default URLs, by member name
+     * @throws ClusterException if the number or names of the URLs do not fit the members
+     */
+    List<MetricsTarget> of(Map<String, URI> defaults) throws ClusterException;
+  }
+}

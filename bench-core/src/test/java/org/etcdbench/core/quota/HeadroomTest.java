@@ -1,0 +1,34 @@
+package org.etcdbench.core.quota;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.MemberStatus;
+import org.junit.jupiter.api.Test;
+
+class HeadroomTest {
+  private static MemberStatus member(String name, long sizeBytes) {
+    return new MemberStatus(
+            name, "", "id-" + name, "3.5.16", false, false, 2, 9, 9, sizeBytes, 1, List.of())
+        .withQuota(1000);
+  }
+
+  private static Map<String, Long> limits(MemberStatus withoutEndpoint) {
+    return Headroom.limits(
+        Map.of(),
+        new ClusterSnapshot(
+            null, List.of(member("m1", 100)), List.of(withoutEndpoint), null, null, null, ""));
+  }
+
+  @Test
+  void aFullerMemberWithoutAnEndpointLowersTheLimitOfTheOthers() {
+    assertThat(limits(member("m2", 750))).isEqualTo(Map.of("m1", 100L + 950 - 750));
+  }
+
+  @Test
+  void anEmptierMemberWithoutAnEndpointChangesNothing() {
+    assertThat(limits(member("m2", 50))).isEqualTo(Map.of("m1", 950L));
+  }
+}
