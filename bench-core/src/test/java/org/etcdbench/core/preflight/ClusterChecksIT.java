@@ -187,7 +187,9 @@ class ClusterChecksIT {
       requireNoClockOffset(checks, other);
       assertThat(one(checks, Topic.QUOTA, other).verdict()).isEqualTo(Verdict.PASS);
     }
-    assertThat(one(checks, Topic.LEADER, "cluster").verdict()).isEqualTo(Verdict.PASS);
+    Check leader = one(checks, Topic.LEADER, "cluster");
+    assertThat(leader.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(leader.found()).endsWith("not checked: " + hurt);
   }
 
   @Test
