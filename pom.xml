@@ -79,7 +79,7 @@
     <commons-math3.version>3.6.1</commons-math3.version>
     <jte.version>3.2.4</jte.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.22.1</jackson.version>
+    <jackson.version>2.22.4</jackson.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <slf4j.version>2.0.17</slf4j.version>
