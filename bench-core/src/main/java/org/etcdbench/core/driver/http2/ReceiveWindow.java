@@ -4,11 +4,11 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 
 /**
- * Inbound flow control. The windows are fixed and large, so the update sent when half is consumed
- * arrives long before the rest is used.
+ * Inbound flow control. A window limits the bytes per round trip, so both have the largest size to
+ * which etcd's Go client grows its own ({@code bdpLimit} in grpc-go).
  */
 final class ReceiveWindow {
-  static final int STREAM_BYTES = 1 << 20;
+  static final int STREAM_BYTES = 16 << 20;
   static final int CONNECTION_BYTES = 16 << 20;
 
   private final Outbox outbox;

@@ -45,7 +45,7 @@ class ControlFramesTest {
   void beginsWithPrefaceSettingsAndALargeWindow() {
     assertThat(server.frames())
         .containsExactly(
-            "SETTINGS {ENABLE_PUSH=0, INITIAL_WINDOW_SIZE=1048576,"
+            "SETTINGS {ENABLE_PUSH=0, INITIAL_WINDOW_SIZE=16777216,"
                 + " MAX_HEADER_LIST_SIZE=16384}",
             "WINDOW_UPDATE 0 16711681");
   }

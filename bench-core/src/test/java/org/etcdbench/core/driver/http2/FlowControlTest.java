@@ -199,9 +199,7 @@ class FlowControlTest {
     server.headers(1, TRAILERS, true);
 
     assertThat(call.ends()).containsExactly("found");
-    assertThat(updates).filteredOn("WINDOW_UPDATE 1 524288"::equals).hasSize(18);
-    assertThat(updates).filteredOn("WINDOW_UPDATE 0 8388608"::equals).hasSize(1);
-    assertThat(updates).hasSize(19);
+    assertThat(updates).containsExactly("WINDOW_UPDATE 0 8388608", "WINDOW_UPDATE 1 8388608");
   }
 
   @Test
