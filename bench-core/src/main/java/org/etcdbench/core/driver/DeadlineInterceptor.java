@@ -1,5 +1,6 @@
 package org.etcdbench.core.driver;
 
+import io.etcd.jetcd.api.LeaseGrpc;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -14,9 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets a deadline on unary calls and runs callbacks on the I/O thread. Streams have no deadline.
+ * Sets a deadline on unary calls and lease renewals, and runs callbacks on the I/O thread. Other
+ * streams have no deadline.
  */
 final class DeadlineInterceptor implements ClientInterceptor {
+  private static final String RENEWAL = LeaseGrpc.getLeaseKeepAliveMethod().getFullMethodName();
+
   private final long timeoutNs;
   private final long connectTimeoutNs;
   private final Future<?> ready;
@@ -32,6 +36,10 @@ final class DeadlineInterceptor implements ClientInterceptor {
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
     CallOptions direct = options.withExecutor(Runnable::run);
+    if (method.getFullMethodName().equals(RENEWAL)) {
+      return new SingleRenewal<>(
+          next.newCall(method, direct.withDeadlineAfter(timeoutNs, TimeUnit.NANOSECONDS)));
+    }
     if (!method.getType().serverSendsOneMessage()) {
       return next.newCall(method, direct);
     }

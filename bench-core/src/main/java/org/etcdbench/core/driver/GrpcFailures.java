@@ -1,5 +1,6 @@
 package org.etcdbench.core.driver;
 
+import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,9 +11,24 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcFailures {
   private GrpcFailures() {}
 
+  /**
+   * Returns the status of a failed call. For elections, watches and renewals, jetcd replaces it
+   * with an exception of its own, whose codes have the same names.
+   */
+  static Status status(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof EtcdException replaced) {
+        return Status.fromCode(Status.Code.valueOf(replaced.getErrorCode().name()))
+            .withDescription(replaced.getMessage())
+            .withCause(replaced.getCause());
+      }
+    }
+    return Status.fromThrowable(failure);
+  }
+
   /** Classifies a failed call. */
   public static Outcome outcome(Throwable failure) {
-    return outcome(Status.fromThrowable(failure));
+    return outcome(status(failure));
   }
 
   /** Classifies a status other than OK. */
@@ -43,7 +59,7 @@ public final class GrpcFailures {
 
   /** Returns the status code and description, or the root cause if the description is vague. */
   public static String message(Throwable failure) {
-    return message(Status.fromThrowable(failure));
+    return message(status(failure));
   }
 
   static String message(Status status) {
