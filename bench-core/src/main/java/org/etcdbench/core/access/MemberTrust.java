@@ -55,7 +55,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
     return store;
   }
 
-  static KeyStore emptyStore() throws GeneralSecurityException {
+  private static KeyStore emptyStore() throws GeneralSecurityException {
     try {
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);

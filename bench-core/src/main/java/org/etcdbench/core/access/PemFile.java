@@ -2,7 +2,9 @@ package org.etcdbench.core.access;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -117,6 +119,9 @@ final class PemFile {
 
   private static List<Block> blocks(String option, Path file) throws AccessException {
     String text = text(option, file);
+    if (text.isBlank()) {
+      throw new AccessException(option, file, "the file is empty", null);
+    }
     String plain = PemText.plain(text);
     List<Block> blocks;
     try {
@@ -144,9 +149,29 @@ final class PemFile {
     } catch (AccessDeniedException e) {
       throw new AccessException(option, file, "permission denied", e);
     } catch (NoTextException e) {
-      throw new AccessException(option, file, "not a PEM file: the file " + e.getMessage(), e);
+      return fromBytes(option, file, e);
     } catch (IOException e) {
       throw new AccessException(option, file, "cannot read the file: " + e.getMessage(), e);
     }
+  }
+
+  /** Reads PEM whose comments are in a legacy encoding, or explains why the file is not PEM. */
+  private static String fromBytes(String option, Path file, NoTextException notText)
+      throws AccessException {
+    String problem = "not a PEM file: the file " + notText.getMessage();
+    try {
+      // A pipe cannot be read twice.
+      if (Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES) {
+        byte[] bytes = Files.readAllBytes(file);
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        if (BEGIN.matcher(text).find()) {
+          return TextFile.plain(text);
+        }
+        problem = BinaryFormat.of(bytes).map(format -> format.advice(file)).orElse(problem);
+      }
+    } catch (IOException e) {
+      notText.addSuppressed(e);
+    }
+    throw new AccessException(option, file, problem, notText);
   }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * TLS options. All files are in PEM format.
  *
  * @param caCert the trusted CAs; null for Java's default trust store
- * @param cert the client certificate followed by any intermediates; null for none
+ * @param cert the client certificate and any intermediates, in any order; null for none
  * @param key the private key of {@code cert}: PKCS#8, PKCS#1 or SEC1; null without {@code cert}
  * @param skipVerify whether to skip verification of server certificates
  * @param serverName the name that server certificates must match; null for the URL's host

@@ -6,7 +6,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Loads and validates TLS certificates and keys. */
 public final class TlsFiles {
@@ -19,22 +19,31 @@ public final class TlsFiles {
    *     the key does not match the certificate
    */
   public static TlsMaterial read(Tls tls) throws AccessException {
-    List<X509Certificate> authorities = certificates("cacert", tls.caCert());
-    List<X509Certificate> chain = certificates("cert", tls.cert());
-    PrivateKey key = tls.key() == null ? null : PemFile.key("key", tls.key());
-    if (key != null && tls.cert() != null && tls.key() != null) {
-      requireValidNow(tls.cert(), chain.get(0));
-      if (!KeyPairs.match(chain.get(0).getPublicKey(), key)) {
-        throw new AccessException(
-            "key", tls.key(), "the key does not match the certificate in " + tls.cert(), null);
-      }
+    List<X509Certificate> authorities =
+        tls.caCert() == null ? List.of() : PemFile.certificates("cacert", tls.caCert());
+    Path certFile = tls.cert();
+    Path keyFile = tls.key();
+    if (certFile == null || keyFile == null) {
+      return new TlsMaterial(tls, authorities, List.of(), null);
     }
+    List<X509Certificate> certificates = PemFile.certificates("cert", certFile);
+    PrivateKey key = PemFile.key("key", keyFile);
+    X509Certificate own =
+        certificates.stream()
+            .filter(certificate -> KeyPairs.match(certificate.getPublicKey(), key))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new AccessException(
+                        "key",
+                        keyFile,
+                        "the key does not match the certificate in " + certFile,
+                        null));
+    requireValidNow(certFile, own);
+    // TLS requires the sender's certificate first (RFC 8446, 4.4.2).
+    List<X509Certificate> chain =
+        Stream.concat(Stream.of(own), certificates.stream()).distinct().toList();
     return new TlsMaterial(tls, authorities, chain, key);
-  }
-
-  private static List<X509Certificate> certificates(String option, @Nullable Path file)
-      throws AccessException {
-    return file == null ? List.of() : PemFile.certificates(option, file);
   }
 
   private static void requireValidNow(Path file, X509Certificate own) throws AccessException {

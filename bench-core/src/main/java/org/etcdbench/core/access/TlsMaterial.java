@@ -1,16 +1,13 @@
 package org.etcdbench.core.access;
 
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
@@ -21,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param files the original options
  * @param authorities the trusted CAs; empty for Java's default trust store
- * @param chain the client certificate and any intermediates; may be empty
+ * @param chain the client certificate, then any other certificates in any order; may be empty
  * @param key the client's private key; null if {@code chain} is empty
  */
 public record TlsMaterial(
@@ -32,9 +29,6 @@ public record TlsMaterial(
   /** Uses Java's default trust store and no client certificate. */
   public static final TlsMaterial DEFAULT =
       new TlsMaterial(Tls.DEFAULT, List.of(), List.of(), null);
-
-  /** A placeholder, because even an in-memory key store requires a password. */
-  private static final char[] IN_MEMORY = {};
 
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
@@ -100,15 +94,8 @@ public record TlsMaterial(
     return PROTOCOLS.clone();
   }
 
-  private KeyManager @Nullable [] keyManagers() throws GeneralSecurityException {
-    if (key == null) {
-      return null;
-    }
-    KeyStore store = MemberTrust.emptyStore();
-    store.setKeyEntry("own", key, IN_MEMORY, chain.toArray(Certificate[]::new));
-    KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
-    factory.init(store, IN_MEMORY);
-    return factory.getKeyManagers();
+  private KeyManager @Nullable [] keyManagers() {
+    return key == null ? null : new KeyManager[] {new ClientIdentity(chain, key)};
   }
 
   @Override

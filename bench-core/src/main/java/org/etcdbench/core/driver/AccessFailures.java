@@ -2,6 +2,8 @@ package org.etcdbench.core.driver;
 
 import io.grpc.Status;
 import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,9 @@ public final class AccessFailures {
           "unsupported_certificate",
           "unknown_ca",
           "access_denied");
+
+  /** clientAuth and anyExtendedKeyUsage (RFC 5280, 4.2.1.12). */
+  private static final Set<String> CLIENT_USAGES = Set.of("1.3.6.1.5.5.7.3.2", "2.5.29.37.0");
 
   /** The messages from Netty and the JDK for a plaintext peer. */
   private static final List<String> NO_TLS =
@@ -70,7 +75,7 @@ public final class AccessFailures {
 
   /** Explains why a call failed, typically the first call on a connection. */
   public static String reason(Endpoint endpoint, Access access, Throwable failure) {
-    return reason(endpoint, access, Status.fromThrowable(failure));
+    return reason(endpoint, access, GrpcFailures.status(failure));
   }
 
   static String reason(Endpoint endpoint, Access access, Status status) {
@@ -97,17 +102,17 @@ public final class AccessFailures {
 
   /** Whether the call failed because the member rejected its auth token. */
   public static boolean tokenRefused(Throwable failure) {
-    return tokenRefused(Status.fromThrowable(failure));
+    return tokenRefused(GrpcFailures.status(failure));
   }
 
   /** Whether the common name of a client certificate is not the name of an etcd user. */
   public static boolean unknownUser(Throwable failure) {
-    return String.valueOf(Status.fromThrowable(failure).getDescription()).contains(NO_SUCH_USER);
+    return String.valueOf(GrpcFailures.status(failure).getDescription()).contains(NO_SUCH_USER);
   }
 
   /** Whether the call failed with {@code PERMISSION_DENIED}. */
   public static boolean notPermitted(Throwable failure) {
-    return Status.fromThrowable(failure).getCode() == Status.Code.PERMISSION_DENIED;
+    return GrpcFailures.status(failure).getCode() == Status.Code.PERMISSION_DENIED;
   }
 
   private static Optional<String> ofConnection(Endpoint endpoint, Access access, Status status) {
@@ -191,15 +196,27 @@ public final class AccessFailures {
   }
 
   private static String ofOwnCertificate(Access access, String words) {
-    return access.tls().chain().isEmpty()
-        ? "the server requires a client certificate; specify --cert and --key (" + words + ")"
-        : "the server does not accept the client certificate in "
-            + access.tls().files().cert()
-            + ", issued by "
-            + access.tls().chain().get(0).getIssuerX500Principal().getName()
-            + " ("
-            + words
-            + ")";
+    if (access.tls().chain().isEmpty()) {
+      return "the server requires a client certificate; specify --cert and --key (" + words + ")";
+    }
+    X509Certificate own = access.tls().chain().get(0);
+    String refused =
+        "the server does not accept the client certificate in " + access.tls().files().cert();
+    return excludesClients(own)
+        ? refused
+            + ", whose extended key usage lacks clientAuth; set --cert and --key to a certificate"
+            + " issued for clients"
+        : refused + ", issued by " + own.getIssuerX500Principal().getName() + " (" + words + ")";
+  }
+
+  /** Go's crypto/x509 permits every usage if a certificate lists none. */
+  private static boolean excludesClients(X509Certificate certificate) {
+    try {
+      List<String> usages = certificate.getExtendedKeyUsage();
+      return usages != null && usages.stream().noneMatch(CLIENT_USAGES::contains);
+    } catch (CertificateParsingException e) {
+      return false;
+    }
   }
 
   /** With TLS 1.3, the rejection alert can be lost if the member closes the connection at once. */

@@ -35,6 +35,20 @@ public final class OpenSsl {
     run(directory, args.toArray(String[]::new));
   }
 
+  /** Writes an EC {@code NAME.key}, and a {@code NAME.crt} with one extension that a CA signs. */
+  public static void issue(Path directory, String name, String issuer, String extension)
+      throws IOException, InterruptedException {
+    Files.writeString(directory.resolve(name + ".ext"), extension);
+    for (String command :
+        List.of(
+            "req -new -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=NAME"
+                + " -keyout NAME.key -out NAME.csr",
+            "x509 -req -in NAME.csr -CA ISSUER.crt -CAkey ISSUER.key -CAcreateserial -days 2"
+                + " -extfile NAME.ext -out NAME.crt")) {
+      run(directory, command.replace("NAME", name).replace("ISSUER", issuer).split(" ", -1));
+    }
+  }
+
   /**
    * Writes {@code ca.crt}, {@code expired.key} and a CA-signed {@code expired.crt} that was valid
    * only on 1 January 2020.

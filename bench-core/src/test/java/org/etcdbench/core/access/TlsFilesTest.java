@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Principal;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
+import javax.security.auth.x500.X500Principal;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,7 @@ class TlsFilesTest {
         "-out",
         "encrypted1.key");
     OpenSsl.expired(dir, "127.0.0.1");
+    Files.writeString(dir.resolve("empty"), "");
     Files.writeString(dir.resolve("text"), "no PEM\n");
     Files.write(dir.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
     Files.writeString(
@@ -99,7 +103,7 @@ class TlsFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mark", "utf-16", "indented", "escaped", "one-line"})
+  @ValueSource(strings = {"mark", "utf-16", "indented", "escaped", "one-line", "latin-1"})
   void readsACertificateAsItIsCopiedAndSaved(String how) throws Exception {
     String pem = Files.readString(dir.resolve("rsa.crt"));
     byte[] bytes =
@@ -109,6 +113,8 @@ class TlsFilesTest {
               ("\ufeff" + pem.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE);
           case "indented" -> pem.indent(4).getBytes(StandardCharsets.UTF_8);
           case "escaped" -> pem.replace("\n", "\\n").getBytes(StandardCharsets.UTF_8);
+          case "latin-1" ->
+              ("friendlyName: M\u00fcller\n" + pem).getBytes(StandardCharsets.ISO_8859_1);
           default -> pem.replace("\n", " ").getBytes(StandardCharsets.UTF_8);
         };
     Files.write(dir.resolve("copied.crt"), bytes);
@@ -127,8 +133,23 @@ class TlsFilesTest {
   }
 
   @Test
-  void readsAChainInItsOrder() throws Exception {
-    assertThat(TlsFiles.read(own("bundle.crt", "rsa.key")).chain()).hasSize(2);
+  void putsTheKeysCertificateFirstAndOmitsRepetitions() throws Exception {
+    concatenate("mixed.crt", "expired.crt", "other.crt", "rsa.crt", "other.crt", "rsa.crt");
+
+    assertThat(TlsFiles.read(own("mixed.crt", "rsa.key")).chain())
+        .extracting(certificate -> certificate.getSubjectX500Principal().getName())
+        .containsExactly("CN=rsa", "CN=expired", "CN=other");
+  }
+
+  @Test
+  void offersNoCertificateThatTheServerCannotVerify() throws Exception {
+    TlsMaterial read = TlsFiles.read(own("rsa.crt", "rsa.key"));
+    ClientIdentity identity = new ClientIdentity(read.chain(), Objects.requireNonNull(read.key()));
+
+    assertThat(identity.getClientAliases("RSA", new Principal[0])).hasSize(1);
+    assertThat(identity.getClientAliases("EC", new Principal[0])).isNull();
+    assertThat(identity.getClientAliases("RSA", new Principal[] {new X500Principal("CN=other")}))
+        .isNull();
   }
 
   @ParameterizedTest
@@ -136,6 +157,7 @@ class TlsFilesTest {
       delimiter = '|',
       value = {
         "none.crt | no such file",
+        "empty | the file is empty",
         "text | not a PEM file",
         "binary | not a PEM file",
         "broken.crt | invalid PEM: ",
