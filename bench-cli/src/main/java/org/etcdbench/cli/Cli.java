@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import java.io.PrintWriter;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.cli.console.ExitCode;
@@ -24,6 +25,11 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Parses arguments, runs the command and maps its outcome to an exit code. */
 final class Cli {
+  /** An option of etcdctl that no command has. */
+  private static final String PASSWORD = "--password";
+
+  private static final Pattern LONG_OPTION = Pattern.compile("--[a-z][a-z-]*(=.*)?");
+
   private final Surroundings surroundings;
   private final PrintWriter out;
   private final PrintWriter help;
@@ -110,18 +116,32 @@ final class Cli {
   }
 
   private int usage(ParameterException e, String[] args) {
-    err.println(withoutPassword(String.valueOf(e.getMessage()), e, args));
-    UnmatchedArgumentException.printSuggestions(e, err);
-    err.println("Try '" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
+    CommandSpec command = e.getCommandLine().getCommandSpec();
+    if (command.findOption("--password-file") != null
+        && Stream.of(args)
+            .anyMatch(arg -> arg.equals(PASSWORD) || arg.startsWith(PASSWORD + "="))) {
+      err.println(
+          "--password is not supported, because other users can read a command's arguments;"
+              + " use --password-file, set ETCD_BENCH_PASSWORD, or omit it to be prompted");
+    } else {
+      err.println(withoutPassword(String.valueOf(e.getMessage()), e, args));
+      UnmatchedArgumentException.printSuggestions(e, err);
+    }
+    err.println("Try '" + command.qualifiedName() + " --help'.");
     return ExitCode.USAGE;
   }
 
-  /** Masks an unmatched argument after {@code --user NAME}, because it may be a password. */
+  /**
+   * Masks an unmatched argument after {@code --user NAME}, because it may be a password, unless it
+   * has the form of an option.
+   */
   private static String withoutPassword(String message, ParameterException e, String[] args) {
     String shown = message;
     if (e instanceof UnmatchedArgumentException unmatched) {
       for (int i = 0; i + 2 < args.length; i++) {
-        if (args[i].equals("--user") && unmatched.getUnmatched().contains(args[i + 2])) {
+        if (args[i].equals("--user")
+            && !LONG_OPTION.matcher(args[i + 2]).matches()
+            && unmatched.getUnmatched().contains(args[i + 2])) {
           shown = shown.replace("'" + args[i + 2] + "'", "'" + Secrets.HIDDEN + "'");
         }
       }

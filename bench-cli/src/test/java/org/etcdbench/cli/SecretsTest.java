@@ -77,6 +77,30 @@ class SecretsTest {
     refusesSilently(CliRun.runBare(arguments.split(" ")));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cluster health --user root --password hunter2",
+        "cluster health --password=hunter2 --user root",
+        "preflight --user root --password --hunter2",
+        "run --user root --password hunter2",
+        "run quick --user root --password hunter2"
+      })
+  void areRefusedWithTheAlternativesToEtcdctlsOption(String arguments) {
+    CliRun run = CliRun.runBare((arguments + " --endpoints http://127.0.0.1:1").split(" "));
+
+    refusesSilently(run);
+    assertThat(run.err()).contains("--password ", "--password-file", "ETCD_BENCH_PASSWORD");
+  }
+
+  @Test
+  void doNotIncludeAnUnknownOptionAfterTheUser() {
+    CliRun run = CliRun.runBare("cluster", "health", "--user", "root", "--endpoint-list");
+
+    run.endsWith(ExitCode.USAGE);
+    assertThat(run.err()).contains("'--endpoint-list'");
+  }
+
   private static void refusesSilently(CliRun run) {
     run.endsWith(ExitCode.USAGE);
     assertThat(run.out() + run.err()).doesNotContain(SECRET);
