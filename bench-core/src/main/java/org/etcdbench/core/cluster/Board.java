@@ -5,6 +5,7 @@ import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
@@ -29,7 +30,7 @@ public final class Board implements AutoCloseable {
   /** The key prefix shared by all boards. */
   public static final String OF_ALL = "/etcd-bench/workers/";
 
-  /** A process counts as lost if it does not renew its lease within this time. */
+  /** The TTL that each process requests for its lease; see {@link #grantedTtl}. */
   public static final Duration TTL = Duration.ofSeconds(10);
 
   /** Well below etcd's request limit of 1.5 MiB. */
@@ -43,6 +44,7 @@ public final class Board implements AutoCloseable {
   private final Time time;
   private final Notices notices;
   private final long lease;
+  private final Duration ttl;
   private final Thread keeper = new Thread(this::keepAlive, "board");
   private volatile long renewedNs;
 
@@ -53,14 +55,15 @@ public final class Board implements AutoCloseable {
     this.notices = new Notices(calls, prefix + NOTICES, time);
     notices.connect();
     LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(TTL.toSeconds()).build();
-    this.lease =
+    LeaseGrantResponse granted =
         calls
             .any(
                 "acquire a lease",
                 channel ->
                     Calls.within(Calls.SHORT_TIMEOUT, LeaseGrpc.newBlockingStub(channel))
-                        .leaseGrant(request))
-            .getID();
+                        .leaseGrant(request));
+    this.lease = granted.getID();
+    this.ttl = Duration.ofSeconds(granted.getTTL());
     this.renewedNs = time.nanoTime();
   }
 
@@ -99,9 +102,17 @@ public final class Board implements AutoCloseable {
     }
   }
 
-  /** Whether this process has failed to renew its lease within the TTL. */
+  /**
+   * A process counts as lost if it does not renew its lease within this time. It exceeds {@link
+   * #TTL} if 1.5 election timeouts do.
+   */
+  public Duration grantedTtl() {
+    return ttl;
+  }
+
+  /** Whether this process has failed to renew its lease within the granted TTL. */
   public boolean cutOff() {
-    return time.nanoTime() - renewedNs > TTL.toNanos();
+    return time.nanoTime() - renewedNs > ttl.toNanos();
   }
 
   /** Returns the notices posted by all processes. */

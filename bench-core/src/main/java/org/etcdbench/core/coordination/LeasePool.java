@@ -42,6 +42,8 @@ final class LeasePool {
                         + lease.ttlSeconds()
                         + " s (1.5 times its election timeout), but ttl is "
                         + ttlSeconds
+                        + "s; set ttl to at least "
+                        + lease.ttlSeconds()
                         + "s");
               }
             });

@@ -29,7 +29,7 @@ public final class MassExpiry implements AutoCloseable {
 
   private final Coordinator coordinator;
   private final List<Coordinator> renewers;
-  private final Duration ttl;
+  private final Duration requestedTtl;
   private final String prefix;
   private final Ends ends;
   private final Time time;
@@ -40,6 +40,7 @@ public final class MassExpiry implements AutoCloseable {
   /** Decremented after {@link #ends} is notified, so a caller that sees 0 has every result. */
   private final AtomicInteger unreported = new AtomicInteger();
 
+  private volatile Duration ttl;
   private long asked;
   private long renewedNs;
   private Duration renewalSpread = Duration.ZERO;
@@ -86,7 +87,7 @@ public final class MassExpiry implements AutoCloseable {
   /**
    * Creates an instance that holds no leases yet, and takes ownership of the coordinator.
    *
-   * @param ttl the lease TTL, in whole seconds
+   * @param ttl the TTL to request, in whole seconds
    * @param prefix a key prefix that no other client writes to
    * @param broken collects guarantee violations
    */
@@ -111,6 +112,7 @@ public final class MassExpiry implements AutoCloseable {
     this.broken = broken;
     this.renewers = List.copyOf(coordinators);
     this.coordinator = renewers.get(0);
+    this.requestedTtl = ttl;
     this.ttl = ttl;
     this.prefix = prefix;
     this.ends = ends;
@@ -144,9 +146,10 @@ public final class MassExpiry implements AutoCloseable {
       long askedNs = time.nanoTime();
       calls.add(
           coordinator
-              .grant(ttl.toSeconds())
+              .grant(requestedTtl.toSeconds())
               .thenAccept(
                   lease -> {
+                    ttl = Duration.ofSeconds(lease.ttlSeconds());
                     HeldLease one = new HeldLease(lease.id(), askedNs, time.nanoTime());
                     granted.put(key, one);
                     unreported.incrementAndGet();
@@ -208,6 +211,14 @@ public final class MassExpiry implements AutoCloseable {
     LongSummaryStatistics renewed =
         leases.stream().mapToLong(HeldLease::renewedNs).summaryStatistics();
     renewalSpread = Duration.ofNanos(leases.isEmpty() ? 0 : renewed.getMax() - renewed.getMin());
+  }
+
+  /**
+   * The TTL that etcd granted, which is at least 1.5 election timeouts. Before the first grant, it
+   * is the requested TTL.
+   */
+  public Duration grantedTtl() {
+    return ttl;
   }
 
   /** The time between the first and the last response in the latest round of renewals. */

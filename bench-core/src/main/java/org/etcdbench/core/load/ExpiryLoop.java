@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.coordination.MassExpiry;
 import org.etcdbench.core.driver.GrpcFailures;
@@ -33,8 +33,8 @@ final class ExpiryLoop implements LoadLoop {
   private final Leases leases;
   private final List<Coordinator> coordinators;
   private final Limits limits;
-  private final LoadLoop writes;
-  private final StopSignal until;
+  private final BiFunction<Duration, LoadWatch, LoadLoop> writes;
+  private final StopSignal until = new StopSignal();
   private final IterationRecorder recorder = new IterationRecorder();
   private final AtomicLong ended = new AtomicLong();
   private volatile long openedNs;
@@ -43,11 +43,13 @@ final class ExpiryLoop implements LoadLoop {
   /**
    * The leases to expire, each with one key under {@code prefix}.
    *
+   * @param ttl the TTL to request
    * @param broken collects guarantee violations
+   * @param granted receives the TTL that etcd granted
    * @param spread receives the time between the first and the last of the final renewals
    */
   record Leases(
-      long count, Duration ttl, String prefix, BrokenPromises broken, Consumer<Duration> spread) {}
+      long count, Duration ttl, String prefix, BrokenPromises broken, Consumer<Duration> granted, Consumer<Duration> spread) {}
 
   /** Stops the write load once all leases have expired. */
   private static final class StopSignal implements LoadWatch {
@@ -71,21 +73,20 @@ final class ExpiryLoop implements LoadLoop {
    * Creates the loop and takes ownership of the coordinators.
    *
    * @param coordinators renew the leases; the first also grants and watches them
-   * @param writes creates the concurrent load, which starts at the final renewal and opens its
-   *     second window at the first expected expiry
+   * @param writes creates the concurrent load for the granted TTL. The load starts at the final
+   *     renewal and opens its second window at the first expected expiry.
    */
   ExpiryLoop(
       Time time,
       Leases leases,
       List<Coordinator> coordinators,
       Limits limits,
-      Function<LoadWatch, LoadLoop> writes) {
+      BiFunction<Duration, LoadWatch, LoadLoop> writes) {
     this.time = time;
     this.leases = leases;
     this.coordinators = coordinators;
     this.limits = limits;
-    this.until = new StopSignal();
-    this.writes = writes.apply(until);
+    this.writes = writes;
   }
 
   /** Runs until all leases have expired or the iteration is stopped. */
@@ -102,11 +103,14 @@ final class ExpiryLoop implements LoadLoop {
             coordinators, leases.ttl(), leases.prefix(), new Ends(), leases.broken(), time)) {
       try {
         reason = hold(expiry, startedNs);
-        openedNs = time.nanoTime() + leases.ttl().toNanos();
+        Duration ttl = expiry.grantedTtl();
+        leases.granted().accept(ttl);
+        LoadLoop meanwhile = writes.apply(ttl, until);
+        openedNs = time.nanoTime() + ttl.toNanos();
         lastNs = openedNs;
-        openedAt = time.now().plus(leases.ttl());
+        openedAt = time.now().plus(ttl);
         if (reason == null) {
-          written = CompletableFuture.supplyAsync(writes::run, ExpiryLoop::runOnNewThread);
+          written = CompletableFuture.supplyAsync(meanwhile::run, ExpiryLoop::runOnNewThread);
           expiry.letGo();
           leases.spread().accept(expiry.renewalSpread());
           reason = await(expiry, startedNs);

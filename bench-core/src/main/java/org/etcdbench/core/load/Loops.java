@@ -38,6 +38,7 @@ public final class Loops {
   private @Nullable Watchers watchers;
   private List<Connection> renewers = List.of();
   private volatile @Nullable Duration renewalSpread;
+  private volatile @Nullable Duration grantedTtl;
   private RequestListener listener = RequestListener.NONE;
   private Duration settling = Duration.ZERO;
   private @Nullable Consumer<String> phaseListener;
@@ -105,6 +106,15 @@ public final class Loops {
     return Optional.ofNullable(renewalSpread);
   }
 
+  /** The longest TTL that etcd granted in a mass expiry so far; empty if there was none. */
+  public Optional<Duration> grantedTtl() {
+    return Optional.ofNullable(grantedTtl);
+  }
+
+  private void noteGrant(Duration ttl) {
+    grantedTtl = grantedTtl().filter(known -> known.compareTo(ttl) > 0).orElse(ttl);
+  }
+
   private void noteSpread(Duration spread) {
     renewalSpread = renewalSpread().filter(known -> known.compareTo(spread) > 0).orElse(spread);
   }
@@ -163,15 +173,17 @@ public final class Loops {
   private LoadLoop expiry(List<Connection> connections, OpenLoad writes, int index, Limits limits) {
     Duration ttl = scenario.leases().orElseThrow();
     String prefix = workload.keys().prefix() + "leases-" + index + "/";
-    List<OpenWindow.Span> spans =
-        List.of(span(Duration.ZERO, ttl), span(ttl, ttl.plus(limits.iteration())));
     return new ExpiryLoop(
         time,
-        new ExpiryLoop.Leases(scenario.data().keySpace(), ttl, prefix, broken, this::noteSpread),
+        new ExpiryLoop.Leases(scenario.data().keySpace(), ttl, prefix, broken, this::noteGrant, this::noteSpread),
         (renewers.isEmpty() ? connections.subList(0, 1) : renewers)
             .stream().map(Connection::coordinator).toList(),
         limits,
-        watched -> open(connections, writes, spans, index, limits, watched));
+        (granted, watched) -> {
+          List<OpenWindow.Span> spans =
+              List.of(span(Duration.ZERO, granted), span(granted, granted.plus(limits.iteration())));
+          return open(connections, writes, spans, index, limits, watched);
+        });
   }
 
   /** Derives a seed, so that each run and iteration has different arrivals. */

@@ -156,7 +156,9 @@ public record Finding(Code code, String message) {
     /** Delays of the load generator distorted some latencies; see {@link Verdict#withheld}. */
     LATENCY_WITHHELD(Severity.NOTE),
     /** Custom code that must be asynchronous blocked, so its calls waited for each other. */
-    CODE_BLOCKED(Severity.INVALID);
+    CODE_BLOCKED(Severity.INVALID),
+    /** etcd granted a longer TTL than a mass expiry requested; lateness is measured from it. */
+    LEASE_TTL_RAISED(Severity.NOTE);
 
     private final Severity severity;
 

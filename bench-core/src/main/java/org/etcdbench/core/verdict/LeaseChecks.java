@@ -2,10 +2,11 @@ package org.etcdbench.core.verdict;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.Scenario;
 
-/** Reports how close together the deadlines of a mass expiry were. */
+/** Reports on the deadlines of a mass expiry: whether etcd postponed them, and their spread. */
 public final class LeaseChecks {
 
   /** Leases whose deadlines are spread over more of their TTL than this do not expire together. */
@@ -13,9 +14,33 @@ public final class LeaseChecks {
 
   private LeaseChecks() {}
 
-  /** The finding for the time between the first and the last of the final renewals. */
+  /** Empty if etcd granted the TTL that the scenario requests. */
+  public static Optional<Finding> raised(Scenario scenario, Duration granted) {
+    return scenario
+        .leases()
+        .filter(requested -> granted.compareTo(requested) > 0)
+        .map(
+            requested ->
+                new Finding(
+                    Finding.Code.LEASE_TTL_RAISED,
+                    String.format(
+                        Locale.ROOT,
+                        "etcd raised the lease TTL from %1$d s to its minimum of %2$d s (1.5 times the election timeout), so lateness is measured from %2$d s",
+                        requested.toSeconds(),
+                        granted.toSeconds())));
+  }
+
+  /** Like {@link #of(Scenario, Duration, Duration)}, for leases that have the requested TTL. */
   public static Finding of(Scenario scenario, Duration spread) {
-    Duration ttl = scenario.leases().orElseThrow();
+    return of(scenario, spread, scenario.leases().orElseThrow());
+  }
+
+  /**
+   * The finding for the time between the first and the last of the final renewals.
+   *
+   * @param ttl the TTL that etcd granted
+   */
+  public static Finding of(Scenario scenario, Duration spread, Duration ttl) {
     String message =
         String.format(
             Locale.ROOT,

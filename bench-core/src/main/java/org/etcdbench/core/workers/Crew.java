@@ -103,11 +103,11 @@ public final class Crew implements AutoCloseable {
     }
   }
 
-  private static IllegalArgumentException clash() {
+  private IllegalArgumentException clash() {
     return new IllegalArgumentException(
         "two runs have the same name, or two workers have the same number: use a unique name"
             + " for each run; the name of a killed run can be reused after "
-            + Durations.format(Board.TTL));
+            + Durations.format(board.grantedTtl()));
   }
 
   private IntStream came() {
@@ -152,7 +152,7 @@ public final class Crew implements AutoCloseable {
                   lose(
                       name(i)
                           + " was lost: it exited or did not respond for "
-                          + Durations.format(Board.TTL)));
+                          + Durations.format(board.grantedTtl())));
     }
     return Optional.ofNullable(lost.get());
   }

@@ -145,7 +145,7 @@ public final class Round {
     BooleanSupplier settled = () -> notices.came(report) || crew.gone(index) || crew.gone(0);
     notices.await(() -> settled.getAsBoolean() || crew.lost().isPresent(), WORKER_TIMEOUT);
     // After a loss, give the surviving workers time to stop.
-    notices.await(settled, Board.TTL);
+    notices.await(settled, board.grantedTtl());
     if (notices.came(report) && !notices.gone(report)) {
       return Optional.of(PackedJson.unpack(board.read(report), WorkerReport.class));
     }

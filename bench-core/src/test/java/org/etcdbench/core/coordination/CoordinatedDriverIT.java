@@ -120,6 +120,6 @@ class CoordinatedDriverIT {
     assertThatThrownBy(() -> load.run(Operation.GRANT, 1, 1, requests(1)))
         .hasMessageContaining(
             "the cluster's minimum lease TTL is 2 s (1.5 times its election timeout), but ttl"
-                + " is 1s");
+                + " is 1s; set ttl to at least 2s");
   }
 }

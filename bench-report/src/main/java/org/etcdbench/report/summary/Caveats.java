@@ -46,6 +46,7 @@ final class Caveats {
   private static final Set<Finding.Code> WARNINGS =
       EnumSet.of(
           Finding.Code.LEASES_STAGGERED,
+          Finding.Code.LEASE_TTL_RAISED,
           Finding.Code.LEARNER_LEFT_OUT,
           Finding.Code.MEMBERS_LEFT_OUT,
           Finding.Code.SHARED_TLS_PORT,

@@ -277,7 +277,13 @@ public final class ActiveLoad implements AutoCloseable {
     Stream.of(driver.brokenPromises(), loops.brokenPromises(), watchers.brokenPromises())
         .flatMap(Optional::stream)
         .forEach(promise -> found.add(new Finding(Finding.Code.PROMISE_BROKEN, promise)));
-    loops.renewalSpread().ifPresent(spread -> found.add(LeaseChecks.of(scenario, spread)));
+    loops
+        .grantedTtl()
+        .ifPresent(
+            ttl -> {
+              LeaseChecks.raised(scenario, ttl).ifPresent(found::add);
+              loops.renewalSpread().ifPresent(spread -> found.add(LeaseChecks.of(scenario, spread, ttl)));
+            });
     if (apiServers != null) {
       found.addAll(apiServers.findings());
     }
