@@ -15,18 +15,29 @@ public final class PauseMeter implements AutoCloseable {
   /** A hundred samples per second cost 0.2% to 0.3% of a CPU. */
   static final Duration INTERVAL = Duration.ofMillis(10);
 
+  /**
+   * To save power, macOS lets a timer fire late by up to a quarter of the wait ({@code
+   * tcoal_prio_params_init} in XNU). Threads that wait for the network are not delayed.
+   */
+  private static final Duration MACOS_TIMER_LEEWAY = INTERVAL.dividedBy(4);
+
   private static final long NS_PER_MS = 1_000_000;
   private static final int INITIAL_CAPACITY = 1024;
 
   private final Time time;
   private final Thread thread;
   private final long startedNs;
+
+  /** The part of each delay that the timer may have caused, which does not count as a pause. */
+  private final long leewayNs;
+
   private long[] lateNs = new long[INITIAL_CAPACITY];
   private int samples;
   private long recentNs;
 
-  private PauseMeter(Time time) {
+  private PauseMeter(Time time, long leewayNs) {
     this.time = time;
+    this.leewayNs = leewayNs;
     this.startedNs = time.nanoTime();
     this.thread = new Thread(this::run, "pause-meter");
     thread.setDaemon(true);
@@ -34,7 +45,12 @@ public final class PauseMeter implements AutoCloseable {
 
   /** Starts the sampling thread. */
   public static PauseMeter start(Time time) {
-    PauseMeter meter = new PauseMeter(time);
+    return start(time, System.getProperty("os.name"));
+  }
+
+  /** Starts the sampling thread for the operating system with this {@code os.name}. */
+  static PauseMeter start(Time time, String os) {
+    PauseMeter meter = new PauseMeter(time, os.startsWith("Mac") ? MACOS_TIMER_LEEWAY.toNanos() : 0);
     meter.thread.start();
     return meter;
   }
@@ -67,8 +83,9 @@ public final class PauseMeter implements AutoCloseable {
     if (samples == lateNs.length) {
       lateNs = Arrays.copyOf(lateNs, 2 * samples);
     }
-    lateNs[samples++] = Math.max(0, delayNs);
-    recentNs = Math.max(recentNs, delayNs);
+    long pausedNs = Math.max(0, delayNs - leewayNs);
+    lateNs[samples++] = pausedNs;
+    recentNs = Math.max(recentNs, pausedNs);
   }
 
   /** The longest delay since the previous call. */

@@ -27,7 +27,11 @@ class PauseMeterTest {
     }
 
     static PauseMeter meter(long... lateNs) {
-      PauseMeter meter = PauseMeter.start(new Wakes(lateNs));
+      return meterOn("Linux", lateNs);
+    }
+
+    static PauseMeter meterOn(String os, long... lateNs) {
+      PauseMeter meter = PauseMeter.start(new Wakes(lateNs), os);
       // Joins the thread, which ignores interrupts until all delays are used.
       meter.close();
       return meter;
@@ -92,6 +96,23 @@ class PauseMeterTest {
     assertThat(meter.longestSinceNs()).isEqualTo(7 * MS);
     assertThat(meter.longestSinceNs()).isZero();
     assertThat(meter.hiccups().maxNs()).isEqualTo(7 * MS);
+  }
+
+  @Test
+  void countsNoPauseWhenOnlyTheTimerOfMacOsIsLate() {
+    long[] late = {1015 * US, 0, 1015 * US, 2520 * US};
+
+    assertThat(Wakes.meterOn("Mac OS X", late).hiccups().over1Ms()).isZero();
+    assertThat(Wakes.meterOn("Mac OS X", late).pausesNs(0)).isEmpty();
+    assertThat(Wakes.meterOn("Linux", late).hiccups().over1Ms()).isEqualTo(3);
+  }
+
+  @Test
+  void countsWhatExceedsTheTimersLeewayOnMacOs() {
+    PauseMeter meter = Wakes.meterOn("Mac OS X", 1015 * US, 35 * MS);
+
+    assertThat(meter.hiccups())
+        .isEqualTo(new Hiccups(5, 32_500 * US, 32_500 * US, 32_500 * US, 4, 3, 0));
   }
 
   @Test
