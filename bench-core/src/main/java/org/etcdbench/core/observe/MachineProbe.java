@@ -24,6 +24,7 @@ public final class MachineProbe {
   private static final int COUNTED = 8;
 
   private static final Pattern CPU = Pattern.compile("cpu[0-9]+ .*");
+  private static final Pattern HYPERVISOR = Pattern.compile("flags\\s*:.* hypervisor( .*)?");
 
   private final Path stat;
   private final int cpus;
@@ -69,6 +70,21 @@ public final class MachineProbe {
     return all == 0
         ? new MachineUse(cpus, 0, 0, null)
         : new MachineUse(cpus, PERCENT * busy / all, PERCENT * stolen / all, null);
+  }
+
+  /**
+   * Whether this is a virtual machine that has counted no steal time since it booted. Some
+   * hypervisors never supply the figure, so its steal time is unknown rather than zero. Only x86
+   * processors show the flag that identifies a virtual machine.
+   */
+  public boolean stealUnreported() throws IOException {
+    if (read()[STEAL] > 0) {
+      return false;
+    }
+    try (Stream<String> lines =
+        Files.lines(stat.resolveSibling("cpuinfo"), StandardCharsets.ISO_8859_1)) {
+      return lines.anyMatch(line -> HYPERVISOR.matcher(line).matches());
+    }
   }
 
   private int cpus() throws IOException {

@@ -96,7 +96,8 @@ public final class MachineChecks {
     try {
       MachineProbe probe = MachineProbe.start();
       time.sleep(CPU_SPAN);
-      return cpu(probe.since());
+      MachineUse use = probe.since();
+      return probe.stealUnreported() ? cpuWithoutSteal(use) : cpu(use);
     } catch (IOException e) {
       return cpu(Verdict.UNKNOWN, "cannot be measured: " + e.getMessage());
     }
@@ -112,6 +113,17 @@ public final class MachineChecks {
             use.cpus(),
             use.busyPct(),
             use.stolenPct()));
+  }
+
+  /** Without steal time, an idle virtual machine may still lose CPU time to its neighbors. */
+  static Check cpuWithoutSteal(MachineUse use) {
+    return cpu(
+        use.busyPct() <= BUSY_LIMIT_PCT ? Verdict.UNKNOWN : Verdict.WARN,
+        String.format(
+            Locale.ROOT,
+            "%d CPUs, %.0f%% used by other processes; steal time is unknown, because this virtual machine has reported none since it booted",
+            use.cpus(),
+            use.busyPct()));
   }
 
   private static Check cpu(Verdict verdict, String found) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MachineProbeTest {
@@ -30,6 +31,21 @@ class MachineProbeTest {
     assertThat(use.busyPct()).isCloseTo(17.5, within(1e-9));
     assertThat(use.stolenPct()).isCloseTo(5, within(1e-9));
     assertThat(use.cpus()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, fpu hypervisor lahf_lm, true",
+    "0, fpu hypervisor, true",
+    "1, fpu hypervisor lahf_lm, false",
+    "0, fpu lahf_lm, false"
+  })
+  void takesStealTimeAsUnreportedOnlyInAVirtualMachineThatNeverCountedAny(
+      int stealTicks, String flags, boolean unreported) throws IOException {
+    Path stat = stat("cpu  100 0 100 700 50 0 50 " + stealTicks + " 0 0\n" + cpus(1));
+    Files.writeString(directory.resolve("cpuinfo"), "processor\t: 0\nflags\t\t: " + flags + "\n");
+
+    assertThat(MachineProbe.start(stat, 1).stealUnreported()).isEqualTo(unreported);
   }
 
   @ParameterizedTest

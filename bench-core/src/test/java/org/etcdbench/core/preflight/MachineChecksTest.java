@@ -79,6 +79,14 @@ class MachineChecksTest {
   }
 
   @Test
+  void doesNotPassCpusWhoseStealTimeIsUnknown() {
+    assertThat(MachineChecks.cpuWithoutSteal(new MachineUse(4, 20, 0)).verdict())
+        .isEqualTo(Verdict.UNKNOWN);
+    assertThat(MachineChecks.cpuWithoutSteal(new MachineUse(4, 20.1, 0)).verdict())
+        .isEqualTo(Verdict.WARN);
+  }
+
+  @Test
   void needsRoomForAllConnections() {
     assertThat(MachineChecks.openFiles(1000, 1_306, 50).verdict()).isEqualTo(Verdict.PASS);
     Check check = MachineChecks.openFiles(1000, 1_305, 50);
