@@ -56,12 +56,11 @@ public final class Board implements AutoCloseable {
     notices.connect();
     LeaseGrantRequest request = LeaseGrantRequest.newBuilder().setTTL(TTL.toSeconds()).build();
     LeaseGrantResponse granted =
-        calls
-            .any(
-                "acquire a lease",
-                channel ->
-                    Calls.within(Calls.SHORT_TIMEOUT, LeaseGrpc.newBlockingStub(channel))
-                        .leaseGrant(request));
+        calls.any(
+            "acquire a lease",
+            channel ->
+                Calls.within(Calls.SHORT_TIMEOUT, LeaseGrpc.newBlockingStub(channel))
+                    .leaseGrant(request));
     this.lease = granted.getID();
     this.ttl = Duration.ofSeconds(granted.getTTL());
     this.renewedNs = time.nanoTime();

@@ -49,7 +49,12 @@ final class ExpiryLoop implements LoadLoop {
    * @param spread receives the time between the first and the last of the final renewals
    */
   record Leases(
-      long count, Duration ttl, String prefix, BrokenPromises broken, Consumer<Duration> granted, Consumer<Duration> spread) {}
+      long count,
+      Duration ttl,
+      String prefix,
+      BrokenPromises broken,
+      Consumer<Duration> granted,
+      Consumer<Duration> spread) {}
 
   /** Stops the write load once all leases have expired. */
   private static final class StopSignal implements LoadWatch {

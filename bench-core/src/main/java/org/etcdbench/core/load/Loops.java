@@ -175,13 +175,15 @@ public final class Loops {
     String prefix = workload.keys().prefix() + "leases-" + index + "/";
     return new ExpiryLoop(
         time,
-        new ExpiryLoop.Leases(scenario.data().keySpace(), ttl, prefix, broken, this::noteGrant, this::noteSpread),
+        new ExpiryLoop.Leases(
+            scenario.data().keySpace(), ttl, prefix, broken, this::noteGrant, this::noteSpread),
         (renewers.isEmpty() ? connections.subList(0, 1) : renewers)
             .stream().map(Connection::coordinator).toList(),
         limits,
         (granted, watched) -> {
           List<OpenWindow.Span> spans =
-              List.of(span(Duration.ZERO, granted), span(granted, granted.plus(limits.iteration())));
+              List.of(
+                  span(Duration.ZERO, granted), span(granted, granted.plus(limits.iteration())));
           return open(connections, writes, spans, index, limits, watched);
         });
   }

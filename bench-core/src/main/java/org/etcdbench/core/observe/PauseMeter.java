@@ -50,7 +50,8 @@ public final class PauseMeter implements AutoCloseable {
 
   /** Starts the sampling thread for the operating system with this {@code os.name}. */
   static PauseMeter start(Time time, String os) {
-    PauseMeter meter = new PauseMeter(time, os.startsWith("Mac") ? MACOS_TIMER_LEEWAY.toNanos() : 0);
+    PauseMeter meter =
+        new PauseMeter(time, os.startsWith("Mac") ? MACOS_TIMER_LEEWAY.toNanos() : 0);
     meter.thread.start();
     return meter;
   }

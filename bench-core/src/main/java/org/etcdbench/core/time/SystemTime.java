@@ -22,7 +22,9 @@ final class SystemTime implements Time {
     Thread.sleep(duration.toMillis(), duration.toNanosPart() % 1_000_000);
   }
 
-  /** Parks, which is accurate to tens of microseconds on Linux; Thread.sleep rounds to milliseconds. */
+  /**
+   * Parks, which is accurate to tens of microseconds on Linux; Thread.sleep rounds to milliseconds.
+   */
   @Override
   public void sleepUntil(long atNs) throws InterruptedException {
     // Check first, so that a caller that is always behind schedule still sees interrupts.

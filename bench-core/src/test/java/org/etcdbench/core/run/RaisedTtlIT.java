@@ -55,7 +55,9 @@ class RaisedTtlIT {
     clusters =
         LocalClusters.prepare(
             EtcdForTests.settings(
-                EtcdForTests.any(), EtcdForTests.workRoot("RaisedTtlIT"), "--election-timeout=7000"),
+                EtcdForTests.any(),
+                EtcdForTests.workRoot("RaisedTtlIT"),
+                "--election-timeout=7000"),
             Time.SYSTEM);
     cluster = clusters.open(1, "raised");
     member = cluster.endpoints().get(0);

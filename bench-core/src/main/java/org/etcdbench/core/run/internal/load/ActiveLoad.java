@@ -282,7 +282,9 @@ public final class ActiveLoad implements AutoCloseable {
         .ifPresent(
             ttl -> {
               LeaseChecks.raised(scenario, ttl).ifPresent(found::add);
-              loops.renewalSpread().ifPresent(spread -> found.add(LeaseChecks.of(scenario, spread, ttl)));
+              loops
+                  .renewalSpread()
+                  .ifPresent(spread -> found.add(LeaseChecks.of(scenario, spread, ttl)));
             });
     if (apiServers != null) {
       found.addAll(apiServers.findings());
