@@ -60,6 +60,17 @@ class CompareCommandTest {
   }
 
   @Test
+  void showsTheMarginOfErrorFromTwoRunsInTheSummaryAndInFull() throws IOException {
+    Path two = keep(1, new ResultSamples().row(ResultSamples.put(3), 2, 1.6).build());
+    Path one = keep(2, new ResultSamples().row(ResultSamples.put(3), 1, 1.6).build());
+
+    assertThat(CliRun.runBare("report", two.toString()).out()).contains("\u00b1");
+    assertThat(compare(two).out()).contains("\u00b1");
+    assertThat(CliRun.runBare("report", one.toString()).out()).doesNotContain("\u00b1");
+    assertThat(compare(one).out()).doesNotContain("\u00b1");
+  }
+
+  @Test
   void comparesSizesThatWereMeasuredApart() throws IOException {
     Path three = keep(1, new ResultSamples().row(ResultSamples.put(3), 5, 1.6).build());
     Path seven = keep(2, new ResultSamples().row(ResultSamples.put(7), 5, 2.4).build());

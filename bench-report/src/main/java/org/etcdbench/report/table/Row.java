@@ -9,7 +9,6 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.stats.RatioEstimate;
 
 /**
  * A scenario with its aggregated measurements, which are expensive to compute.
@@ -71,14 +70,9 @@ public record Row(String value, ScenarioResult result, Measured measured) {
     return value(Metrics.QPS);
   }
 
-  /**
-   * The 95% margin of error of the throughput, in percent; NaN if there are too few runs for a
-   * useful interval.
-   */
+  /** The 95% margin of error of the throughput, in percent; NaN with fewer than 2 runs. */
   public double qpsErrorPct() {
-    return result.runCount() < RatioEstimate.LEAST_UNPAIRED
-        ? Double.NaN
-        : Metrics.QPS.errorPct95(result);
+    return Metrics.QPS.errorPct95(result);
   }
 
   /** The median of a member or host indicator across runs; NaN if unknown. */
