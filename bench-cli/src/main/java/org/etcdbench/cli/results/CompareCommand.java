@@ -3,12 +3,14 @@ package org.etcdbench.cli.results;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
@@ -21,6 +23,7 @@ import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparability;
 import org.etcdbench.report.compare.ComparedKey;
@@ -72,8 +75,9 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--by",
       paramLabel = "KEY",
+      completionCandidates = KeyNames.class,
       description =
-          "Key to compare by. Test keys: members, operation, target, consistency, key_size, value_size, key_space, conns, clients, rate, arrival, driver, limit, mix, key_set, ttl, watchers, watcher. Environment keys: etcd_version, cluster, cpu_model, cpus, memory, os, arch, file_system, member_cpus, peer_delay, java, kernel, jvm, jvm_args, members_from, tool_version. Use result to compare whole results. Default: result for several results; for one result, the first of members, driver and rate that varies.")
+          "Key to compare by: ${COMPLETION-CANDIDATES}. The last one compares whole results. Default for one result: db_size for a storage run, and otherwise the first of members, driver, the db_ keys, watchers and rate that varies. Default for several results: result, or members if each is from an existing cluster of another size.")
   private @Nullable String by;
 
   @Option(
@@ -87,6 +91,19 @@ public final class CompareCommand implements Callable<Integer> {
       description =
           "Compare the results, with a warning, even if they differ in more than the --by key.")
   private boolean ignoreFingerprint;
+
+  /** The keys that {@code --by} accepts, for help and shell completion. */
+  static final class KeyNames implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Stream.of(
+              Stream.of(ScenarioKey.values()).map(ScenarioKey::label),
+              Stream.of(EnvironmentKey.values()).map(EnvironmentKey::label),
+              Stream.of(ComparedKey.RESULT))
+          .flatMap(labels -> labels)
+          .iterator();
+    }
+  }
 
   public CompareCommand(Surroundings surroundings) {
     this.surroundings = surroundings;
