@@ -211,7 +211,7 @@ public final class Bench {
         .set("generator-warmup", Durations.format(length));
   }
 
-  /** Sets the number of repetitions of each test. A {@link Ratio} requires at least 4. */
+  /** Sets the number of repetitions of each test. A {@link Ratio} requires at least 2. */
   public Bench runs(int count) {
     return set("runs", count);
   }

@@ -17,7 +17,7 @@ import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.Summary;
 
-/** Chooses the view for a result. No other code chooses a layout by kind. */
+/** Chooses the view for a single result. */
 public final class Views {
   private Views() {}
 
