@@ -56,7 +56,7 @@ class AnswerOnPageTest {
     assertThat(all)
         .contains("3 runs per test; a reliable result needs at least 5.")
         .doesNotContain("VALID");
-    assertThat(all).doesNotContain("\u00b1", "margin of error", "too few runs");
+    assertThat(all).contains("\u00b1").doesNotContain("too few runs");
     assertThat(text(sheet(page))).contains("./etcd-bench run ");
   }
 
