@@ -28,7 +28,7 @@ final class Cli {
   /** An option of etcdctl that no command has. */
   private static final String PASSWORD = "--password";
 
-  private static final Pattern LONG_OPTION = Pattern.compile("--[a-z][a-z-]*(=.*)?");
+  private static final Pattern LONG_OPTION = Pattern.compile("--[a-z][a-z-]*");
 
   private final Surroundings surroundings;
   private final PrintWriter out;
@@ -133,7 +133,7 @@ final class Cli {
 
   /**
    * Masks an unmatched argument after {@code --user NAME}, because it may be a password, unless it
-   * has the form of an option.
+   * has the form of an option without a value.
    */
   private static String withoutPassword(String message, ParameterException e, String[] args) {
     String shown = message;

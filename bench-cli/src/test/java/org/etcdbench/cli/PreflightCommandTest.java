@@ -51,7 +51,7 @@ class PreflightCommandTest {
     CliRun run = preflight("--conns", "7").endsWith(ExitCode.OK);
 
     assertThat(run.err()).contains("only the load generator is checked\n");
-    assertThat(run.out()).startsWith("this machine is ready, but no cluster was checked: ").doesNotContain("fsync");
+    assertThat(run.out()).contains("; no cluster was checked: ").doesNotContain("fsync");
     assertThat(preflight("--conns", "7", "--full").endsWith(ExitCode.OK).out())
         .contains("\ngenerator-cpu  generator  ")
         .containsPattern("open-files .*room for 7\\b(.*\\n)?.*connections");

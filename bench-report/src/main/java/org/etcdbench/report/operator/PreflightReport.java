@@ -110,12 +110,12 @@ public record PreflightReport(List<Check> checks) {
     counts.forEach((verdict, count) -> words.add(count + " " + verdict));
     int unknown = counts.getOrDefault(Verdict.UNKNOWN, 0);
     boolean ofCluster = checks.stream().anyMatch(check -> check.topic() == Check.Topic.HEALTH);
-    String ready =
-        ofCluster ? "ready for a benchmark" : "this machine is ready, but no cluster was checked";
+    String ready = ofCluster ? "ready for a benchmark" : "this machine is ready";
     String withoutFailure =
         unknown == 0
             ? ready
             : "no check failed, but " + unknown + " of " + checks.size() + " could not be made";
-    return (fit() ? withoutFailure : "not ready for a benchmark") + ": " + String.join(", ", words);
+    String answer = fit() ? withoutFailure + (ofCluster ? "" : "; no cluster was checked") : "not ready for a benchmark";
+    return answer + ": " + String.join(", ", words);
   }
 }
