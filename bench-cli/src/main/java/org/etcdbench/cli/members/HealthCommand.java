@@ -33,7 +33,7 @@ public final class HealthCommand extends MemberCommand {
             healthy,
             denied
                 ? List.of(
-                    "alarms were not checked, because listing them requires a login; add --user")
+                    "alarms were not checked, because this user may not list them; use a user with the root role")
                 : List.of())
         .withCoverage(operator, "checked");
   }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.preflight;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -144,6 +145,7 @@ record StateChecks(ClusterStatusSample sample) {
         }
       }
     }
+    Collections.sort(unnamed);
     if (!wrong.isEmpty()) {
       return members(Verdict.FAIL, String.join("; ", wrong));
     }

@@ -51,7 +51,7 @@ public record WriteAudit(
   /** Returns a copy that records which of the cluster's members were not checked. */
   public WriteAudit among(List<String> members) {
     List<String> others =
-        members.stream().filter(member -> !asked.contains(member)).distinct().toList();
+        members.stream().filter(member -> !asked.contains(member)).distinct().sorted().toList();
     return new WriteAudit(acknowledged, unknown, refused, lost, ghosts, examples, asked, others);
   }
 
