@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.etcdbench.report.metric.Measured;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -91,6 +92,44 @@ class ImportCommandTest {
     assertThat(imports(text, copy, "-p", "members=1").endsWith(ExitCode.USAGE).err())
         .contains("copy.txt, line 9: has the same parameters as " + text + ", line 9: members 1");
     assertThat(results()).doesNotExist();
+  }
+
+  @Test
+  void everyReportOfASavedCheckHasItsVerdict() throws IOException {
+    String check =
+        """
+        $ etcdctl check perf
+        PASS: Throughput is 150 writes/s
+        Slowest request took too long: 2.310000s
+        Stddev too high: 0.210000s
+        FAIL
+        """;
+    imports(file(check), "-p", "members=3").endsWith(ExitCode.OK);
+    String kept = Repo.list(results()).get(0).toString();
+
+    assertThat(CliRun.runBare("report", kept).out()).contains("2.31 s");
+    for (String format : List.of("text", "md", "html", "junit")) {
+      assertThat(CliRun.runBare("report", kept, "--format", format).endsWith(ExitCode.OK).out())
+          .as(format)
+          .contains("CHECK_FAILED", "2.31 s");
+    }
+  }
+
+  @Test
+  void savesNumberedFilesAsRunsThatCanBeCompared() throws IOException {
+    String text = Files.readString(Repo.root().resolve("docs/examples/check-perf.txt"));
+    Path first = Files.writeString(directory.resolve("check-1.txt"), text);
+    Path second = Files.writeString(directory.resolve("check-2.txt"), text.replace("856", "800"));
+    imports(first, second, "-p", "members=3").endsWith(ExitCode.OK);
+    Path kept = Repo.list(results()).get(0);
+
+    assertThat(ResultStore.load(kept).scenarios())
+        .singleElement()
+        .satisfies(
+            row ->
+                assertThat(Measured.runs(row)).map(Measured::okPerSec).containsExactly(856.0, 800.0));
+    CliRun.runBare("compare", kept.toString(), kept.toString(), "--ignore-fingerprint")
+        .endsWith(ExitCode.OK);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.etcdbench.cli.results;
 
+import java.util.Map;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.NoSuchFileException;
@@ -96,8 +97,7 @@ public final class ImportCommand implements Callable<Integer> {
   public Integer call() {
     GivenKeys given = Options.read("-p", () -> GivenKeys.parse(settings));
     Importer importer = new Importer(given, format());
-    List<ImportedFile> imported = files.stream().map(file -> read(importer, file)).toList();
-    requireDistinctRows(imported);
+    List<ImportedFile> imported = read(importer);
     PrintWriter err = spec.commandLine().getErr();
     imported.stream()
         .flatMap(file -> file.warnings().stream())
@@ -119,11 +119,20 @@ public final class ImportCommand implements Callable<Integer> {
     return label == null ? null : Options.read("--from", () -> ImportFormat.parse(label));
   }
 
-  private static ImportedFile read(Importer importer, Path file) {
+  private List<ImportedFile> read(Importer importer) {
     try {
-      return importer.read(file.toString(), TextFile.read(file, MAX_BYTES));
+      List<ImportedFile> imported =
+          importer.read(files.stream().map(file -> Map.entry(file.toString(), text(file))).toList());
+      ImportedResult.requireDistinctRows(imported);
+      return imported;
     } catch (ImportException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String text(Path file) {
+    try {
+      return TextFile.read(file, MAX_BYTES);
     } catch (NoTextException e) {
       throw new UsageException(file + ": " + e.getMessage());
     } catch (NoSuchFileException e) {
@@ -138,14 +147,6 @@ public final class ImportCommand implements Callable<Integer> {
     return file.toString().matches("\\w+=.*")
         ? "; if this is a setting, remove the space before it or repeat -p"
         : "";
-  }
-
-  private static void requireDistinctRows(List<ImportedFile> files) {
-    try {
-      ImportedResult.requireDistinctRows(files);
-    } catch (ImportException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
-    }
   }
 
   private String name() {

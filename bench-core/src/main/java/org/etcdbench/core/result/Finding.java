@@ -155,6 +155,12 @@ public record Finding(Code code, String message) {
     LOAD_PAUSED(Severity.NOTE),
     /** Delays of the load generator distorted some latencies; see {@link Verdict#withheld}. */
     LATENCY_WITHHELD(Severity.NOTE),
+    /** An imported check passed, by the limits of the tool that made it. */
+    CHECK_PASSED(Severity.NOTE),
+    /** An imported check failed. This judges the cluster, and its figures remain usable. */
+    CHECK_FAILED(Severity.NOTE),
+    /** The output of an imported check ends before its verdict. */
+    CHECK_INCOMPLETE(Severity.NOTE),
     /** Custom code that must be asynchronous blocked, so its calls waited for each other. */
     CODE_BLOCKED(Severity.INVALID),
     /** etcd granted a longer TTL than a mass expiry requested; lateness is measured from it. */

@@ -1,5 +1,6 @@
 package org.etcdbench.core.result;
 
+import java.util.List;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Objects;
@@ -14,12 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param unknown keys missing from the source, for which the scenario holds placeholders; never the
  *     operation
  * @param etcdVersion null if unknown
+ * @param runs the figures of each run that {@code figures} combines; null if the source has only
+ *     one run, or only combined figures
  */
 public record ImportedRow(
     String source,
     Set<ScenarioKey> unknown,
     ImportedFigures figures,
-    @Nullable String etcdVersion) {
+    @Nullable String etcdVersion,
+    @Nullable List<ImportedFigures> runs) {
 
   public ImportedRow {
     Objects.requireNonNull(source, "source is null");
@@ -30,10 +34,24 @@ public record ImportedRow(
       throw new IllegalArgumentException("the operation of an imported row must be known");
     }
     unknown = Collections.unmodifiableSet(copy);
+    runs = runs == null || runs.isEmpty() ? null : List.copyOf(runs);
+    if (runs != null && !Objects.equals(figures.runs(), runs.size())) {
+      throw new IllegalArgumentException(
+          "figures.runs must be " + runs.size() + ", the number of runs, got: " + figures.runs());
+    }
+  }
+
+  /** Creates a row without the figures of its runs. */
+  public ImportedRow(
+      String source,
+      Set<ScenarioKey> unknown,
+      ImportedFigures figures,
+      @Nullable String etcdVersion) {
+    this(source, unknown, figures, etcdVersion, null);
   }
 
   /** Creates a row with an unknown etcd version. */
   public ImportedRow(String source, Set<ScenarioKey> unknown, ImportedFigures figures) {
-    this(source, unknown, figures, null);
+    this(source, unknown, figures, null, null);
   }
 }

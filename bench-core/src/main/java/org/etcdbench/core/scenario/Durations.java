@@ -7,16 +7,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durations as profiles and the command line write them: {@code 500ms}, {@code 2s}, {@code 1m30s}.
+ * Durations as profiles and the command line write them: {@code 500ms}, {@code 2.5s}, {@code 1m30s}.
  */
 public final class Durations {
   /** The maximum duration of any setting, far below where nanoseconds overflow a long. */
   public static final Duration LONGEST = Duration.ofDays(365);
 
-  private static final String PART = "\\d{1,9}(?:\\.\\d{1,9})?\\s?";
+  private static final String PART = "(?:\\d{1,9}(?:\\.\\d{1,9})?|\\.\\d{1,9})\\s?";
   private static final Pattern FORM =
       Pattern.compile(
-          "(?=\\d)(?:(%1$sh)\\s?)?(?:(%1$sm)\\s?)?(?:(%1$ss)\\s?)?(%1$sms)?".formatted(PART));
+          "(?=[\\d.])(?:(%1$sh)\\s?)?(?:(%1$sm)\\s?)?(?:(%1$ss)\\s?)?(%1$sms)?".formatted(PART));
 
   private Durations() {}
 

@@ -79,6 +79,14 @@ class ProfileSchemaTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"2.5s", ".5s", "1m2.5s"})
+  void acceptsDecimalDurations(String time) {
+    String profile = "{ measurement: { time: " + time + " }, scenarios: [{ operation: put }] }";
+
+    assertThat(schema.validate(profile, InputFormat.YAML)).isEmpty();
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {"operation: putt", "memberz: 3", "members: [3, 12]", "timeout: 10", "runs: 3"})
   void rejectsMistakes(String entry) {

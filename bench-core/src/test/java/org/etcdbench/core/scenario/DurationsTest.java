@@ -42,6 +42,9 @@ class DurationsTest {
     "1s500ms, 1500ms",
     "2.5s, 2500ms",
     "0.5m, 30s",
+    ".25s, 250ms",
+    "1.5h, 90m",
+    "1m2.5s, 62500ms",
     "' 2s ', 2s"
   })
   void readsThemAsTheyAreTyped(String text, String same) {
@@ -49,7 +52,7 @@ class DurationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "5", "s", "1.s", "-1s", "1S", "1d", "1us", "1s2m", "1s1s"})
+  @ValueSource(strings = {"", "5", "s", "1.s", ".s", "2,5s", "-1s", "1S", "1d", "1us", "1s2m", "1s1s"})
   void refusesAnyOtherForm(String text) {
     assertThatThrownBy(() -> Durations.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
@@ -57,6 +60,12 @@ class DurationsTest {
             "a duration must be a number and a unit (ms, s, m, h) like 500ms or 2s, got: '"
                 + text
                 + "'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.5ms", "1.0005s"})
+  void refusesFractionsOfAMillisecond(String text) {
+    assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test

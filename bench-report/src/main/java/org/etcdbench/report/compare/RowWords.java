@@ -127,9 +127,9 @@ public final class RowWords {
     return text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
   }
 
-  /** A finding's message as a sentence. The name etcd keeps its case. */
+  /** A finding's message as a sentence. The names etcd and etcdctl keep their case. */
   public static String sentence(String message) {
-    return (message.startsWith("etcd ") ? message : capitalized(message)) + ".";
+    return (message.startsWith("etcd ") || message.startsWith("etcdctl ") ? message : capitalized(message)) + ".";
   }
 
   /** The request and its target: {@code linearizable reads over all members}. */

@@ -64,7 +64,7 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
   private static Optional<BenchmarkCall> among(String line) {
     String typed = line.replaceAll("[“”„]", "\"").replaceAll("[‘’]", "'");
     List<String> words =
-        WORD.matcher(DASH.matcher(typed).replaceAll("--"))
+        WORD.matcher(DASH.matcher(typed).replaceAll("--").replaceAll(";(?=\\s|$)", " ;"))
             .results()
             .map(word -> word.group().replaceAll("[\"']", ""))
             .toList();
@@ -98,7 +98,7 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
         plain.add(words.get(i));
         continue;
       }
-      String[] parts = words.get(i).replaceFirst("^--?", "").replaceFirst(";$", "").split("=", 2);
+      String[] parts = words.get(i).replaceFirst("^--?", "").split("=", 2);
       boolean next =
           parts.length == 1 && BenchmarkFlags.takesValue(parts[0], range) && i + 1 < words.size();
       flags.put(parts[0], parts.length == 2 ? parts[1] : next ? words.get(++i) : "true");

@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,6 +16,7 @@ final class BenchmarkCommands {
 
   private final String file;
   private final Notes notes;
+  private final OutputTitles titles;
 
   /** The commands since the last output, the latest first. */
   private final Deque<Command> pending = new ArrayDeque<>();
@@ -21,7 +24,11 @@ final class BenchmarkCommands {
   /** Whether the last output had several commands before it that could have printed it. */
   private boolean ambiguous;
 
-  BenchmarkCommands(String file, Notes notes) {
+  /** The command of the last output, which also applies to outputs that follow without one. */
+  private @Nullable Command last;
+
+  BenchmarkCommands(String file, Notes notes, OutputTitles titles) {
+    this.titles = titles;
     this.file = file;
     this.notes = notes;
   }
@@ -42,10 +49,22 @@ final class BenchmarkCommands {
           first.source(),
           "several commands are followed by several summaries; put each command directly before its output");
     }
+    Command earlier = last;
+    if (pending.isEmpty() && earlier != null && output.mayRepeat(earlier.call())) {
+      notes.warn(
+          file
+              + ", line "
+              + earlier.line()
+              + ": this command also applies to the later summaries that have none");
+      apply(output, earlier);
+      return;
+    }
     List<Command> fitting =
         pending.stream().filter(one -> output.contradiction(one.call()).isEmpty()).toList();
     if (fitting.isEmpty()) {
+      last = null;
       output.applyWithoutCommand();
+      output.parts().forEach(part -> titles.describe(part.row(), Map.of(), false));
       Command nearest = pending.peekFirst();
       if (nearest != null) {
         first.mismatch(
@@ -68,6 +87,10 @@ final class BenchmarkCommands {
     if (refusal.isPresent()) {
       throw new ImportException(place, refusal.get());
     }
+    last = command;
+    Map<String, String> settings = BenchmarkFlags.withoutKey(command.call());
+    boolean repeatable = BenchmarkFlags.isConstant(command.call());
+    output.parts().forEach(part -> titles.describe(part.row(), settings, repeatable));
     try {
       output.apply(command.call());
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package org.etcdbench.report.imported;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -98,7 +99,40 @@ final class BenchmarkFlags {
           "prevkv",
           "txn");
 
+  /** Flags whose values say where to connect and as whom, and not which load to send. */
+  private static final Set<String> CONNECTION = Set.of("endpoints", "cert", "key", "cacert", "user");
+
   private BenchmarkFlags() {}
+
+  /** Returns the settings that can affect the figures, but are not keys of a row. */
+  static Map<String, String> withoutKey(BenchmarkCall call) {
+    Map<String, String> settings = new HashMap<>();
+    settings.put(Origin.ENDPOINTS, call.flag("endpoints", "127.0.0.1:2379"));
+    settings.put("total", call.flag("total", call.flag("put-total", "10000")));
+    if (call.subcommand().equals("range")) {
+      settings.put("range", String.join(" to ", call.arguments()));
+    }
+    Map.of(
+            "sequential-keys", "sequential keys",
+            "cacert", "TLS",
+            "cert", "client certificate",
+            "user", "authenticated")
+        .forEach(
+            (flag, name) -> {
+              if (call.isSet(flag)) {
+                settings.put(name, "");
+              }
+            });
+    return settings;
+  }
+
+  /** Whether the command sends the same load to the same members whenever it is run. */
+  static boolean isConstant(BenchmarkCall call) {
+    return call.arguments().stream().noneMatch(Origin::varies)
+        && !Origin.varies(call.flag("endpoints", ""))
+        && call.flags().entrySet().stream()
+            .noneMatch(flag -> !CONNECTION.contains(flag.getKey()) && flag.getValue().contains("$"));
+  }
 
   static boolean isSubcommand(String word) {
     return OWN.containsKey(word) || UNSUPPORTED.contains(word);

@@ -20,6 +20,9 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
   /** Allows for the rate limiter's initial burst of one request, and for rounded times. */
   private static final double RATE_TOLERANCE = 1.1;
 
+  /** Allows for rounded times and for ramp-up, but not for half or twice the clients. */
+  private static final double CLIENTS_TOLERANCE = 0.3;
+
   BenchmarkOutput {
     parts = List.copyOf(parts);
   }
@@ -58,6 +61,18 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
           "range takes a key and an end key, but it has " + call.arguments().size() + " arguments");
     }
     return subcommand.startsWith("watch") ? Optional.empty() : contradictingFigures(call);
+  }
+
+  /** Whether a command that printed an earlier output is likely to have printed this one too. */
+  boolean mayRepeat(BenchmarkCall call) {
+    OptionalInt clients = call.number("clients", 1);
+    double busy =
+        parts.stream().mapToDouble(part -> part.summary().underWay()).sum() / clients.orElse(1);
+    boolean closed =
+        clients.isPresent()
+            && call.flag("rate", "0").equals("0")
+            && !call.subcommand().startsWith("watch");
+    return contradiction(call).isEmpty() && !(closed && Math.abs(busy - 1) > CLIENTS_TOLERANCE);
   }
 
   private Optional<String> contradictingFigures(BenchmarkCall call) {

@@ -47,6 +47,7 @@ final class BenchmarkText {
   private final String file;
   private final Notes notes;
   private final List<RowDraft> rows = new ArrayList<>();
+  private final OutputTitles titles;
   private final BenchmarkCommands commands;
   private final List<BenchmarkOutput.Part> parts = new ArrayList<>();
   private @Nullable String consistency;
@@ -57,7 +58,8 @@ final class BenchmarkText {
   private BenchmarkText(String file, Notes notes) {
     this.file = file;
     this.notes = notes;
-    this.commands = new BenchmarkCommands(file, notes);
+    this.titles = new OutputTitles(file);
+    this.commands = new BenchmarkCommands(file, notes, titles);
   }
 
   /** A fast check for whether the text might contain a summary. */
@@ -195,6 +197,8 @@ final class BenchmarkText {
       called.ifPresent(call -> commands.add(call, number));
     } else if (named.matches()) {
       part = named.group("mixed") == null ? named.group("other").strip() : named.group("mixed");
+    } else if (parts.isEmpty() && !line.strip().equals("Details:")) {
+      titles.take(line, number);
     }
   }
 

@@ -1,7 +1,12 @@
 package org.etcdbench.report.imported;
 
-import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.report.imported.CheckPerfOutput.PASSING;
 
+import org.etcdbench.report.imported.CheckPerfOutput.Failures;
+import java.util.OptionalInt;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.Map;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,18 +23,14 @@ import org.jspecify.annotations.Nullable;
 final class CheckPerfText {
   private static final Pattern THROUGHPUT =
       Pattern.compile("(?:PASS: Throughput is|(FAIL): Throughput too low:) (\\d{1,9}) writes/s");
-  private static final Pattern SLOWEST =
-      Pattern.compile("Slowest request took(?: too long:)? (\\d{1,9}\\.\\d{1,9})s");
   private static final Pattern ERRORS = Pattern.compile("FAIL: ERROR\\(.*\\) -> (\\d{1,12})$");
   private static final Pattern COMMAND = Pattern.compile("\\bcheck\\s+(?:\\S+\\s+){0,20}?perf\\b");
-  private static final Pattern LOAD = Pattern.compile("--load[=\\s]+(\\S+)");
+  private static final Pattern LOAD = Pattern.compile("--load[=\\s]+([^\\s;]+)");
   private static final Pattern PREFIX = Pattern.compile("--prefix[=\\s]+(\\S+)");
+  private static final Pattern ENDPOINTS = Pattern.compile("--endpoints[=\\s]+(\\S+)");
   private static final String DEFAULT_PREFIX = "/etcdctl-check-perf/";
   private static final int KEY_BYTES = 256;
   private static final int VALUE_BYTES = 1024;
-
-  /** The check passes above this share of the rate. */
-  private static final double PASSING = 0.9;
 
   private static final double RATE_TOLERANCE = 1.05;
 
@@ -43,14 +44,22 @@ final class CheckPerfText {
           new Load("l", "large", 8000, 500),
           new Load("xl", "xLarge", 15_000, 1000));
 
+  private final String file;
   private final Notes notes;
+  private final OutputTitles titles;
   private final List<RowDraft> rows = new ArrayList<>();
   private @Nullable String command;
-  private @Nullable RowDraft open;
-  private long errors;
+  private boolean commandUsed;
+  private @Nullable Open open;
+  private Failures failures = Failures.NONE;
 
-  private CheckPerfText(Notes notes) {
+  /** An output whose last line may still follow. */
+  private record Open(RowDraft row, CheckPerfOutput output, OptionalInt rate) {}
+
+  private CheckPerfText(String file, Notes notes) {
+    this.file = file;
     this.notes = notes;
+    this.titles = new OutputTitles(file);
   }
 
   static boolean in(String text) {
@@ -58,17 +67,17 @@ final class CheckPerfText {
   }
 
   static List<RowDraft> rows(String file, List<String> lines, Notes notes) throws ImportException {
-    CheckPerfText text = new CheckPerfText(notes);
+    CheckPerfText text = new CheckPerfText(file, notes);
     StringBuilder continued = new StringBuilder();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
       continued.append(line, 0, line.length() - (line.endsWith("\\") ? 1 : 0)).append(' ');
       if (!line.endsWith("\\")) {
-        text.take(continued.toString().strip(), file + ", line " + (i + 1));
+        text.take(continued.toString().strip(), i + 1);
         continued.setLength(0);
       }
     }
-    text.requireClosed();
+    text.close();
     if (text.rows.isEmpty()) {
       throw new ImportException(
           file, "contains no output of etcdctl check perf, such as 'Throughput is 150 writes/s'");
@@ -76,61 +85,79 @@ final class CheckPerfText {
     return text.rows;
   }
 
-  private void take(String line, String place) throws ImportException {
+  private void take(String line, int number) throws ImportException {
+    if (line.isEmpty() || (open != null && open.output().take(line))) {
+      return;
+    }
     Matcher throughput = THROUGHPUT.matcher(line);
-    Matcher slowest = SLOWEST.matcher(line);
     Matcher failed = ERRORS.matcher(line);
     if (throughput.find()) {
-      requireClosed();
-      open = row(Integer.parseInt(throughput.group(2)), throughput.group(1) == null, place);
-      rows.add(open);
-    } else if (open != null && slowest.find()) {
-      open.figures()
-          .latency(LatencyKind.MAX, Quantity.of(new BigDecimal(slowest.group(1)), NS_PER_S));
-      open = null;
+      close();
+      start(Integer.parseInt(throughput.group(2)), throughput.group(1) == null, number);
     } else if (failed.find()) {
-      errors += Long.parseLong(failed.group(1));
-    } else if (COMMAND.matcher(line).find()) {
+      long count = failures.count() + Long.parseLong(failed.group(1));
+      failures = new Failures(true, count, failures.cleanup());
+    } else if (line.contains("FAIL: too many errors")) {
+      failures = new Failures(true, failures.count(), failures.cleanup());
+    } else if (line.contains("FAIL: Cleanup failed")) {
+      failures = new Failures(failures.any(), failures.count(), true);
+    } else if (COMMAND.matcher(line).find() && !isHeadingOnly(line)) {
+      close();
       command = line.replaceAll("[\"'`“”‘’]", "");
+      commandUsed = false;
+      failures = Failures.NONE;
+    } else {
+      titles.take(line, number);
     }
   }
 
-  private void requireClosed() throws ImportException {
-    if (open != null) {
-      throw new ImportException(
-          open.source(), "the output is truncated: it has no complete 'Slowest request' line");
+  /** Whether the line is a title such as {@code ## check perf after defrag}. */
+  private static boolean isHeadingOnly(String line) {
+    return line.startsWith("##") && !line.contains("etcdctl") && !line.contains("--");
+  }
+
+  private void close() throws ImportException {
+    Open last = open;
+    open = null;
+    if (last != null) {
+      last.output().apply(last.row(), last.rate());
     }
   }
 
-  private RowDraft row(int perSec, boolean passed, String place) throws ImportException {
-    RowDraft row = new RowDraft(place);
-    row.figures().okPerSec(Quantity.of(BigDecimal.valueOf(perSec), 1));
-    row.figures().errors(errors);
-    if (errors > 0) {
-      row.add(
-          new Finding(
-              Finding.Code.ERRORS,
-              errors + " requests failed, and etcdctl check perf allows none"));
-    }
+  private void start(int perSec, boolean passed, int number) throws ImportException {
+    RowDraft row = new RowDraft(file + ", line " + number);
     row.scenario().put(ScenarioKey.OPERATION, Operation.PUT.label());
     row.scenario().put(ScenarioKey.VALUE_SIZE, Integer.toString(VALUE_BYTES));
     row.scenario().keyOrder(KeyOrder.UNIFORM);
     row.scenario().addVariant("check perf");
-    if (command == null) {
+    String typed = command;
+    OptionalInt rate = typed == null ? OptionalInt.empty() : apply(typed, perSec, passed, row);
+    if (typed == null) {
       notes.warn(
-          place + ": without the command line, the rate and the clients of the check are unknown");
-    } else {
-      apply(command, perSec, passed, row);
+          row.source()
+              + ": without the command line, the rate and the clients of the check are unknown");
+    } else if (commandUsed && rate.isPresent()) {
+      notes.warn(file + ": outputs without a command line get the settings of the one before");
     }
-    command = null;
-    errors = 0;
-    return row;
+    Optional<String> endpoints = option(ENDPOINTS, Objects.requireNonNullElse(typed, ""));
+    titles.describe(
+        row,
+        endpoints.map(list -> Map.of(Origin.ENDPOINTS, list)).orElse(Map.of()),
+        rate.isPresent() && endpoints.filter(Origin::varies).isEmpty());
+    rows.add(row);
+    open = new Open(row, new CheckPerfOutput(perSec, passed, failures), rate);
+    commandUsed = true;
+    failures = Failures.NONE;
   }
 
-  private void apply(String typed, int perSec, boolean passed, RowDraft row)
+  private static Optional<String> option(Pattern option, String typed) {
+    return option.matcher(typed).results().map(found -> found.group(1)).findFirst();
+  }
+
+  /** Applies the settings of a command, and returns its rate; empty if it does not fit. */
+  private OptionalInt apply(String typed, int perSec, boolean passed, RowDraft row)
       throws ImportException {
-    String name =
-        LOAD.matcher(typed).results().map(found -> found.group(1)).findFirst().orElse("s");
+    String name = option(LOAD, typed).orElse("s");
     Load load =
         LOADS.stream()
             .filter(one -> one.name().equals(name) || one.longName().equals(name))
@@ -149,15 +176,9 @@ final class CheckPerfText {
               + perSec
               + " writes/s",
           notes);
-      return;
+      return OptionalInt.empty();
     }
-    String prefix =
-        PREFIX
-            .matcher(typed)
-            .results()
-            .map(found -> found.group(1))
-            .findFirst()
-            .orElse(DEFAULT_PREFIX);
+    String prefix = option(PREFIX, typed).orElse(DEFAULT_PREFIX);
     ScenarioDraft scenario = row.scenario();
     scenario.put(ScenarioKey.RATE, Integer.toString(load.perSec()));
     scenario.put(ScenarioKey.CONNS, Integer.toString(load.clients()));
@@ -172,5 +193,6 @@ final class CheckPerfText {
     } catch (IllegalArgumentException e) {
       throw new ImportException(row.source(), "--prefix: " + e.getMessage());
     }
+    return OptionalInt.of(load.perSec());
   }
 }

@@ -19,7 +19,7 @@ final class DistinctRows {
    *
    * @throws ImportException naming both duplicates
    */
-  static void check(List<ScenarioResult> rows, String unreadColumns) throws ImportException {
+  static void check(List<ScenarioResult> rows, String advice) throws ImportException {
     Map<List<Optional<String>>, ScenarioResult> seen = new HashMap<>();
     for (ScenarioResult row : rows) {
       ScenarioResult first = seen.putIfAbsent(row.keys(), row);
@@ -30,15 +30,24 @@ final class DistinctRows {
                 + source(first)
                 + ": "
                 + keys(row)
-                + (sameVersion(row, first)
+                + (isCopy(row, first)
+                    ? ". The figures are equal too; remove the copy"
+                    : sameVersion(row, first)
                     ? ". Specify a parameter that distinguishes the two rows, or import them"
                         + " separately"
-                        + unreadColumns
+                        + advice
                     : ". The rows differ only in etcd version, and a result cannot contain the"
                         + " same test twice. Import each version from a separate file, then"
                         + " compare the results"));
       }
     }
+  }
+
+  private static boolean isCopy(ScenarioResult a, ScenarioResult b) {
+    return sameVersion(a, b)
+        && a.importedRow()
+            .map(ImportedRow::figures)
+            .equals(b.importedRow().map(ImportedRow::figures));
   }
 
   private static boolean sameVersion(ScenarioResult a, ScenarioResult b) {

@@ -1,5 +1,6 @@
 package org.etcdbench.report.imported;
 
+import java.util.List;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -76,6 +77,13 @@ final class FiguresDraft {
   /** Successful requests per second, if known. */
   Optional<Double> perSec() {
     return Optional.ofNullable(okPerSec).map(Quantity::value);
+  }
+
+  /** Figures that two runs do not share by chance; empty if the row lacks them. */
+  Optional<List<Object>> signature() {
+    return okPerSec == null || maxNs == null
+        ? Optional.empty()
+        : Optional.of(List.of(okPerSec, maxNs, Map.copyOf(quantilesNs)));
   }
 
   /** Whether anything was measured. */

@@ -17,7 +17,11 @@ final class Headings {
   private static final Pattern COUNT =
       Pattern.compile(
           "^(?:the )?(?:total )?(?:(?:number|no\\.?|nr\\.?|num|count|amount) (?:of )?)?"
-              + "(?:concurrent |parallel |total |etcd |grpc )*|(?: count| number| num| ?总数| ?数量| ?个数| ?数目)$");
+              + "(?:concurrent |parallel |total |(?:etcd|grpc)(?: |(?=\\p{IsHan})))*|(?: count| number| num| ?总数| ?数量| ?个数| ?数目)$");
+
+  /** In Chinese, the possessive particle and the spaces around Latin words are optional. */
+  private static final Pattern PARTICLES =
+      Pattern.compile(" ?的 ?|(?<=\\p{IsHan}) | (?=\\p{IsHan})");
 
   /** Far more than any known heading; longer text could exhaust the stack of a pattern. */
   private static final int MAX_CHARS = 200;
@@ -28,7 +32,7 @@ final class Headings {
     key(ScenarioKey.MEMBERS, "members", "member", "nodes", "node", "servers", "replicas", "peers");
     key(ScenarioKey.MEMBERS, "cluster size", "cluster members", "cluster nodes", "instances");
     key(ScenarioKey.MEMBERS, "节点数", "节点", "成员数", "成员", "集群规模", "集群大小", "集群节点数", "集群节点");
-    key(ScenarioKey.MEMBERS, "服务器数", "实例数", "副本数", "etcd 节点数", "etcd节点数");
+    key(ScenarioKey.MEMBERS, "服务器数", "实例数", "副本数", "etcd节点数");
     key(ScenarioKey.OPERATION, "operation", "op", "type", "write/read", "read/write", "request");
     key(ScenarioKey.OPERATION, "operation type", "request type", "method", "workload", "r/w");
     key(ScenarioKey.OPERATION, "操作", "操作类型", "类型", "读写", "读/写", "写/读", "读写类型", "方式", "方法");
@@ -43,11 +47,10 @@ final class Headings {
     key(ScenarioKey.CONSISTENCY, "consistency mode", "read mode");
     key(ScenarioKey.CONSISTENCY, "一致性", "读一致性", "一致性级别", "读取一致性", "一致性模式");
     key(ScenarioKey.KEY_SIZE, "key size", "keysize", "key", "key length", "key bytes");
-    key(ScenarioKey.KEY_SIZE, "键大小", "key 大小", "key大小", "键长度", "键的大小", "key 长度", "key长度", "键");
+    key(ScenarioKey.KEY_SIZE, "键大小", "key大小", "键长度", "key长度", "键");
     key(ScenarioKey.VALUE_SIZE, "value size", "valuesize", "value", "value length", "value bytes");
     key(ScenarioKey.VALUE_SIZE, "val size", "val", "payload size", "payload", "data size");
-    key(ScenarioKey.VALUE_SIZE, "值大小", "value 大小", "value大小", "值长度", "值的大小", "value 长度");
-    key(ScenarioKey.VALUE_SIZE, "value长度", "值");
+    key(ScenarioKey.VALUE_SIZE, "值大小", "value大小", "值长度", "value长度", "值");
     key(ScenarioKey.KEY_SPACE, "key space", "key space size", "键空间");
     key(ScenarioKey.CONNS, "connections", "connection", "conns", "conn", "连接数", "连接", "并发连接数");
     key(ScenarioKey.CLIENTS, "clients", "client", "concurrency", "threads", "workers", "客户端数");
@@ -57,13 +60,13 @@ final class Headings {
     }
     put(Column.Plain.REQUESTS, "requests", "number of keys", "keys", "key count", "operations");
     put(Column.Plain.REQUESTS, "request count", "request number", "number of operations");
-    put(Column.Plain.REQUESTS, "请求数", "请求总数", "总请求数", "请求", "请求量", "key 数量", "key数量");
-    put(Column.Plain.REQUESTS, "键数量", "键的数量", "key 数", "key数", "键数");
+    put(Column.Plain.REQUESTS, "请求数", "请求总数", "总请求数", "请求", "请求量", "key数量");
+    put(Column.Plain.REQUESTS, "键数量", "key数", "键数", "key个数", "key总数", "键个数", "键总数");
     put(Column.Plain.ERRORS, "errors", "failed requests", "failures", "failed", "错误数", "失败数", "错误");
     put(Column.Plain.RUNS, "runs", "number of runs", "运行次数");
     put(Column.Plain.VERDICT, "verdict");
     put(Column.Plain.LATENCY_THROTTLED, "latency throttled");
-    put(Column.Plain.ETCD_VERSION, "etcd version", "version", "etcd", "etcd 版本", "etcd版本", "版本");
+    put(Column.Plain.ETCD_VERSION, "etcd version", "version", "etcd", "etcd版本", "版本");
   }
 
   private Headings() {}
@@ -74,7 +77,7 @@ final class Headings {
 
   private static void put(Column column, String... names) {
     for (String name : names) {
-      NAMES.put(name, column);
+      NAMES.put(withoutParticles(name), column);
     }
   }
 
@@ -100,7 +103,11 @@ final class Headings {
   }
 
   private static String plain(String text) {
-    return OTHER.matcher(text).replaceAll(" ").strip();
+    return withoutParticles(OTHER.matcher(text).replaceAll(" ").strip());
+  }
+
+  private static String withoutParticles(String text) {
+    return PARTICLES.matcher(text).replaceAll("");
   }
 
   /**

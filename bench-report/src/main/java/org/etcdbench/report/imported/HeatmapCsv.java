@@ -1,5 +1,6 @@
 package org.etcdbench.report.imported;
 
+import org.etcdbench.core.result.Finding;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import java.math.BigDecimal;
@@ -43,10 +44,10 @@ final class HeatmapCsv {
       if (isData(cells) || cells.stream().anyMatch(RUN.asMatchPredicate())) {
         String place = file + ", line " + (i + 1);
         try {
-          RowDraft reads = row(place, cells, Operation.LIST, 1);
-          limit.ifPresent(keys -> reads.scenario().put(ScenarioKey.LIMIT, keys));
-          rows.add(reads);
-          rows.add(row(place, cells, Operation.PUT, 2));
+          List<RowDraft> reads = runs(place, cells, Operation.LIST, 1);
+          limit.ifPresent(keys -> reads.forEach(run -> run.scenario().put(ScenarioKey.LIMIT, keys)));
+          rows.addAll(reads);
+          rows.addAll(runs(place, cells, Operation.PUT, 2));
         } catch (IllegalArgumentException e) {
           throw new ImportException(place, String.valueOf(e.getMessage()));
         }
@@ -59,7 +60,8 @@ final class HeatmapCsv {
     return cells.get(0).equalsIgnoreCase("DATA");
   }
 
-  private static RowDraft row(String place, List<String> cells, Operation operation, int group) {
+  private static List<RowDraft> runs(
+      String place, List<String> cells, Operation operation, int group) {
     List<Matcher> runs =
         cells.stream().skip(FIRST_RUN).filter(cell -> !cell.isEmpty()).map(RUN::matcher).toList();
     if (!isData(cells)
@@ -69,7 +71,15 @@ final class HeatmapCsv {
       throw new IllegalArgumentException(
           "a row must be like DATA,.1250,32,256,610.4:4880.1, with decimal points");
     }
+    return runs.stream()
+        .map(run -> run(place, cells, operation, new BigDecimal(run.group(group))))
+        .toList();
+  }
+
+  private static RowDraft run(
+      String place, List<String> cells, Operation operation, BigDecimal perSec) {
     RowDraft row = new RowDraft(place);
+    row.runOfSource();
     row.scenario().put(ScenarioKey.OPERATION, operation.label());
     row.scenario().put(ScenarioKey.MIX, "txn-mixed");
     // the script gives each client its own connection
@@ -79,13 +89,11 @@ final class HeatmapCsv {
     row.scenario()
         .addVariant(
             "rw-ratio " + new BigDecimal(cells.get(1)).stripTrailingZeros().toPlainString());
-    row.figures().runs(runs.size());
-    double mean =
-        runs.stream()
-            .mapToDouble(run -> Double.parseDouble(run.group(group)))
-            .average()
-            .orElseThrow();
-    row.figures().okPerSec(new Quantity(mean, 0));
+    row.figures().okPerSec(Quantity.of(perSec, 1));
+    // the script writes 0 if benchmark printed no summary
+    if (perSec.signum() == 0) {
+      row.add(new Finding(Finding.Code.RUN_FAILED, "benchmark reported no throughput"));
+    }
     return row;
   }
 }

@@ -8,7 +8,7 @@ import org.etcdbench.core.result.ScenarioResult;
  * The parsed contents of an imported file.
  *
  * @param text the original content
- * @param rows one per table row or summary, in file order; at least one
+ * @param rows one per test, in file order; none if the file only repeats tests of an earlier file
  * @param etcdVersions the distinct etcd versions in the file
  * @param warnings one sentence for each assumption made or part ignored
  */

@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class Importer {
   private static final String NO_FIGURES =
       "no latency or throughput column found, such as 'Average latency (ms)' or 'QPS'";
+
+  private static final String AS_RUNS =
+      ". To import them as runs of one test, put their command above them, with values in place of shell variables";
 
   /** A Markdown code fence, common in output copied from chats and web pages. */
   private static final Pattern FENCE = Pattern.compile("(?m)^[ \\t>]*(?:```|~~~)[\\w-]*[ \\t]*$");
@@ -49,12 +54,66 @@ public final class Importer {
    * @throws ImportException with the location of the error
    */
   public ImportedFile read(String name, String content) throws ImportException {
+    return read(List.of(Map.entry(name, content))).get(0);
+  }
+
+  /**
+   * Parses files for one result. Repeated outputs of a command become one row, which belongs to the
+   * file with the first of them.
+   *
+   * @param files the name and the content of each file
+   * @throws ImportException with the location of the error
+   */
+  public List<ImportedFile> read(List<Map.Entry<String, String>> files) throws ImportException {
+    List<Parsed> parsed = new ArrayList<>();
+    for (Map.Entry<String, String> file : files) {
+      parsed.add(parse(file.getKey(), file.getValue()));
+    }
+    List<RowDraft> all = parsed.stream().flatMap(file -> file.drafts().stream()).toList();
+    OutputVariants.add(all);
+    Map<RowDraft, List<RowDraft>> byFirstRun = new HashMap<>();
+    Repetitions.tests(all).forEach(runs -> byFirstRun.put(runs.get(0), runs));
+    List<ImportedFile> imported = new ArrayList<>();
+    for (Parsed file : parsed) {
+      imported.add(build(file, byFirstRun));
+    }
+    return List.copyOf(imported);
+  }
+
+  private record Parsed(
+      String name, String content, ImportFormat format, List<RowDraft> drafts, Notes notes) {}
+
+  private ImportedFile build(Parsed file, Map<RowDraft, List<RowDraft>> byFirstRun)
+      throws ImportException {
+    Notes notes = file.notes();
+    List<ScenarioResult> rows = new ArrayList<>();
+    for (RowDraft draft : file.drafts()) {
+      List<ScenarioResult> runs = new ArrayList<>();
+      for (RowDraft run : byFirstRun.getOrDefault(draft, List.of())) {
+        runs.add(run.row());
+      }
+      if (runs.size() > 1 && draft.origin().isPresent()) {
+        notes.warn(
+            "outputs of the same command are taken as runs of one test; if the cluster changed between them, give each a title, such as '# after defrag'");
+      }
+      if (!runs.isEmpty()) {
+        rows.add(Repetitions.combined(runs));
+      }
+    }
+    boolean outputs = file.drafts().get(0).origin().isPresent();
+    DistinctRows.check(rows, outputs ? AS_RUNS : notes.unread());
+    checkVersion(notes);
+    return new ImportedFile(
+        file.name(), file.content(), file.format(), rows, notes.etcdVersions(), notes.warnings());
+  }
+
+  private Parsed parse(String name, String content) throws ImportException {
     String text = withoutProgress(FENCE.matcher(TextFile.plain(content)).replaceAll(""));
     if (text.isBlank()) {
       throw new ImportException(name, "the file is empty");
     }
     List<String> all = List.of(text.split("\n", -1));
-    if (all.size() > MAX_LINES && !BenchmarkText.mayBeIn(text)) {
+    if (all.size() > MAX_LINES && !isToolOutput(text)) {
       throw new ImportException(
           name,
           "has "
@@ -67,16 +126,19 @@ public final class Importer {
     boolean json = text.stripLeading().startsWith("{");
     List<String> lines = LogPrefix.removed(withoutLongLines(name, all, json ? new Notes() : notes));
     ImportFormat format = forced == null ? FormatDetector.of(name, text, lines) : forced;
-    List<ScenarioResult> rows = new ArrayList<>();
-    for (RowDraft draft : drafts(format, name, text, lines, notes)) {
-      rows.add(draft.row(given, notes));
+    List<RowDraft> drafts = drafts(format, name, text, lines, notes);
+    for (RowDraft draft : drafts) {
+      draft.complete(given, notes);
     }
-    if (rows.isEmpty()) {
+    if (drafts.isEmpty()) {
       throw new ImportException(name, "the file has no data rows");
     }
-    DistinctRows.check(rows, notes.unread());
-    checkVersion(notes);
-    return new ImportedFile(name, content, format, rows, notes.etcdVersions(), notes.warnings());
+    return new Parsed(name, content, format, drafts, notes);
+  }
+
+  /** Tools may log a line for each failed request, so their output has no line limit. */
+  private static boolean isToolOutput(String text) {
+    return BenchmarkText.mayBeIn(text) || CheckPerfText.in(text) || YcsbText.in(text);
   }
 
   /** Removes progress bar frames, which share a line with the next output when redirected. */

@@ -31,6 +31,10 @@ final class RowDraft {
   private final Map<ScenarioKey, Blank> blanks = new EnumMap<>(ScenarioKey.class);
   private @Nullable String etcdVersion;
   private String mismatch = "";
+  private final List<String> labels = new ArrayList<>();
+  private @Nullable Origin origin;
+  private boolean runOfSource;
+  private Titles.@Nullable StatedSize titledSize;
 
   /** A blank cell that may have been merged with the value above it. */
   private record Blank(String place, String above) {}
@@ -77,17 +81,59 @@ final class RowDraft {
     findings.add(finding);
   }
 
+  void origin(Origin from) {
+    origin = from;
+  }
+
+  /** Empty for the row of a table. */
+  Optional<Origin> origin() {
+    return Optional.ofNullable(origin);
+  }
+
+  /** Marks this row as one of several runs in its line of a table. */
+  void runOfSource() {
+    runOfSource = true;
+  }
+
+  /** Returns a value that only the runs of the same test share. */
+  Object test() {
+    if (runOfSource) {
+      return List.of(source, scenario.known());
+    }
+    return origin != null && origin.repeatable() ? List.of(origin, scenario.known()) : this;
+  }
+
+  /** Records the cluster size in a title above an output. */
+  void titledSize(Titles.StatedSize size) {
+    titledSize = size;
+  }
+
+  /** Adds text to the variant, behind any that the user gives. */
+  void label(String text) {
+    labels.add(text);
+  }
+
   /**
-   * Builds the row.
+   * Adds the user's defaults.
    *
-   * @throws ImportException if it is incomplete or inconsistent
+   * @throws ImportException if a required key is still missing
    */
-  ScenarioResult row(GivenKeys given, Notes notes) throws ImportException {
+  void complete(GivenKeys given, Notes notes) throws ImportException {
     for (Map.Entry<ScenarioKey, String> key : given.keys().entrySet()) {
       refuseMerged(key.getKey(), key.getValue());
       if (!scenario.fill(key.getKey(), key.getValue())) {
         notes.contradicts(key.getKey());
       }
+    }
+    // the title of an output may count its endpoints, so the user's size takes precedence
+    Titles.StatedSize size = titledSize;
+    if (size != null && !scenario.fill(ScenarioKey.MEMBERS, Integer.toString(size.members()))) {
+      notes.warn(
+          "-p members overrides the title '"
+              + size.line().text()
+              + "' on line "
+              + size.line().number()
+              + "; omit it to take the cluster sizes from the titles");
     }
     require(ScenarioKey.OPERATION, "the operation", "operation=put (or range)", notes);
     require(ScenarioKey.MEMBERS, "the number of members", "members=3", notes);
@@ -98,7 +144,17 @@ final class RowDraft {
     if (etcdVersion == null && !given.etcdVersion().isEmpty()) {
       etcdVersion = given.etcdVersion();
     }
+  }
+
+  /**
+   * Builds the completed row.
+   *
+   * @throws ImportException if it is inconsistent
+   */
+  ScenarioResult row() throws ImportException {
     try {
+      labels.forEach(scenario::addVariant);
+      labels.clear();
       return row(scenario.scenario(), figures.figures());
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new ImportException(source, String.valueOf(e.getMessage()));
@@ -147,7 +203,7 @@ final class RowDraft {
   }
 
   private ScenarioResult row(Scenario known, ImportedFigures all) {
-    ImportedRow imported = new ImportedRow(source, scenario.unknown(), all, etcdVersion);
+    ImportedRow imported = new ImportedRow(source, scenario.unknown(), all, etcdVersion, null);
     List<Finding> judged = new ArrayList<>(findings);
     errors(all, judged);
     ScenarioResult unjudged = ScenarioResult.of(known, imported, new Verdict(List.of()));

@@ -137,6 +137,14 @@ final class Summary {
     return Math.max(0, Math.min(Integer.MAX_VALUE, requests));
   }
 
+  /** The mean number of requests in flight, by Little's law; NaN if requests failed. */
+  double underWay() {
+    BigDecimal mean = seconds.get("Average");
+    return perSec == null || mean == null || failed
+        ? Double.NaN
+        : perSec.multiply(mean).doubleValue();
+  }
+
   void apply(FiguresDraft figures) {
     if (perSec != null) {
       figures.okPerSec(Quantity.of(perSec, 1));

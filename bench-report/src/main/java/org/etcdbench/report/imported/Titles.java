@@ -43,19 +43,30 @@ final class Titles {
 
   /** Returns the table's cluster size. A table without a title inherits the previous size. */
   Optional<StatedSize> of(TextTable table) {
-    for (TextTable.Line line : table.above()) {
-      Optional<StatedSize> statedSize = statedSize(line);
-      int itsLevel = level(line.text());
-      if (statedSize.isPresent() || itsLevel <= level) {
-        last = statedSize;
-        level = itsLevel;
-      }
-    }
+    table.above().forEach(this::take);
     return last;
   }
 
+  void take(TextTable.Line line) {
+    Optional<StatedSize> statedSize = statedSize(line);
+    int itsLevel = level(line.text());
+    if (statedSize.isPresent() || itsLevel <= level) {
+      last = statedSize;
+      level = itsLevel;
+    }
+  }
+
+  /** The cluster size that the lines so far state. */
+  Optional<StatedSize> current() {
+    return last;
+  }
+
+  static boolean statesSize(String text) {
+    return statedSize(new TextTable.Line(1, text)).isPresent();
+  }
+
   /** Returns the Markdown heading level. Plain lines rank below all headings. */
-  private static int level(String text) {
+  static int level(String text) {
     int hashes = 0;
     while (hashes < text.length() && text.charAt(hashes) == '#') {
       hashes++;

@@ -2,6 +2,7 @@ package org.etcdbench.report.metric;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
+import org.etcdbench.core.result.ImportedRow;
 import com.google.common.collect.MapMaker;
 import java.util.List;
 import java.util.Map;
@@ -88,11 +89,15 @@ public final class Measured {
     return new Measured(runs, UNJUDGED);
   }
 
-  /** One entry for each run with measurements. An imported row counts as one run. */
+  /** One entry for each run with measurements. Combined imported figures count as one run. */
   public static List<Measured> runs(ScenarioResult row) {
-    return row.importedRow().isPresent() && row.measuredAnything()
-        ? List.of(of(row))
-        : row.measuredRuns().stream().map(Measured::of).toList();
+    if (row.importedRow().isEmpty() || !row.measuredAnything()) {
+      return row.measuredRuns().stream().map(Measured::of).toList();
+    }
+    return row.importedRow()
+        .map(ImportedRow::runs)
+        .map(runs -> runs.stream().map(Measured::new).toList())
+        .orElseGet(() -> List.of(of(row)));
   }
 
   /**

@@ -135,6 +135,9 @@ public record Metric(
    * out.
    */
   public double halfWidth95(ScenarioResult row) {
+    if (row.importedRow().isPresent()) {
+      return overRuns(row).halfWidth95();
+    }
     List<RunResult> runs = row.measuredRuns();
     double all = of(Measured.of(row));
     double[] pseudoValues = new double[runs.size()];

@@ -1,5 +1,6 @@
 package org.etcdbench.report.summary;
 
+import org.etcdbench.report.internal.Texts;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.IdentityHashMap;
@@ -75,11 +76,7 @@ final class Summarizer {
     Function<Comparison.Group, TestRow> test = group -> Objects.requireNonNull(byGroup.get(group));
     List<TestRow> tests = comparison.groups().stream().map(test).toList();
     List<TestRow> wholes = tests.stream().filter(one -> !one.part()).toList();
-    List<TestRow> headlineTests =
-        comparison.groups().stream()
-            .filter(group -> KeyFigures.inHeadline(group.rows().get(0).result().scenario()))
-            .map(test)
-            .toList();
+    List<TestRow> headlineTests = headlineGroups().map(test).toList();
     List<KeyFigure> figures = keyFigures.all();
     Function<KeyFigure, TestRow> testOf = figure -> test.apply(figure.source().group());
     Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
@@ -94,13 +91,19 @@ final class Summarizer {
             comparison.key(),
             Title.members(comparison),
             latency,
-            headlineTests,
+            headlineGroups().filter(group -> !ImportedChecks.judge(group)).map(test).toList(),
             throughputs(figures, testOf),
             singleClient(test));
+    String text = headline.isEmpty() ? text(answer, sufficient) : headline.text();
+    List<String> remarks = new ArrayList<>(ImportedChecks.sentences(comparison));
+    if (headline.isEmpty() && !remarks.isEmpty()) {
+      text = Texts.join(" ", remarks.remove(0), text);
+    }
+    remarks.addAll(aboutMembers(explanation));
     return new Summary(
         Title.of(results, comparison),
         Standings.of(results, wholes),
-        headline.isEmpty() ? text(answer, sufficient) : headline.text(),
+        text,
         headline.isEmpty() ? answer.certainty() : headlines.certainty(),
         comparison.key(),
         comparison.values(),
@@ -112,7 +115,12 @@ final class Summarizer {
         Caveats.of(results, comparison, SeparateMachines.estimate(keyFigures, figures)),
         notes(),
         headline,
-        aboutMembers(explanation));
+        remarks);
+  }
+
+  private Stream<Comparison.Group> headlineGroups() {
+    return comparison.groups().stream()
+        .filter(group -> KeyFigures.inHeadline(group.rows().get(0).result().scenario()));
   }
 
   /** Results from before and after a scale-out get estimated causes even if no member is slow. */

@@ -1,5 +1,8 @@
 package org.etcdbench.report.imported;
 
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.BenchResult;
+import java.time.Instant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -27,6 +30,14 @@ final class Fixtures {
 
   static ImportedFile fixture(String name, String... settings) throws ImportException {
     return read(name, text(name), settings);
+  }
+
+  static BenchResult result(List<ImportedFile> files) {
+    return ImportedResult.of("id", Instant.EPOCH, "1", files, List.of(), GivenKeys.parse(List.of()));
+  }
+
+  static List<Finding.Code> codes(ScenarioResult row) {
+    return row.verdict().findings().stream().map(Finding::code).toList();
   }
 
   static ImportedFigures figures(ScenarioResult row) {

@@ -73,27 +73,6 @@ class OtherToolsImportTest {
     assertThat(row.verdict().valid()).isTrue();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "PASS: Throughput is 151,kept up with 150",
-    "FAIL: Throughput too low: 90,did not keep up with 150"
-  })
-  void theSummarySaysWhetherTheClusterKeptUpWithTheRate(String line, String answer)
-      throws ImportException {
-    ImportedFile file =
-        Fixtures.read(
-            "f",
-            "etcdctl check perf\n" + line + " writes/s\nPASS: Slowest request took 0.012000s\n",
-            "members=3");
-
-    BenchResult result =
-        ImportedResult.of(
-            "id", Instant.EPOCH, "1", List.of(file), List.of(), GivenKeys.parse(List.of()));
-
-    assertThat(org.etcdbench.report.summary.Summary.of(result).answer())
-        .startsWith("3 members " + answer + " writes/s");
-  }
-
   @Test
   void aTruncatedCheckIsRefused() {
     assertThatThrownBy(

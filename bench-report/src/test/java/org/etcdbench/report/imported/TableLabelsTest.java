@@ -3,6 +3,7 @@ package org.etcdbench.report.imported;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.etcdbench.core.scenario.ScenarioKey;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.result.ImportedFigures;
@@ -37,6 +38,19 @@ class TableLabelsTest {
 
     assertThat(figures.quantilesNs()).isEqualTo(Map.of(900, 2e6));
     assertThat(figures.meanNs()).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"key的数量,Key的大小,Value的大小", "键的个数,key 的长度,值的大小 (字节)"})
+  void chineseHeadingsAreReadWithParticlesAndSpaces(String headings) throws ImportException {
+    ImportedFile file =
+        Fixtures.read("f", headings + ",客户端的数量,平均写入 QPS\n5000,8,256,4,400\n", "members=3");
+
+    assertThat(file.warnings()).isEmpty();
+    assertThat(Fixtures.figures(file.rows().get(0)).requests()).isEqualTo(5000);
+    assertThat(List.of(ScenarioKey.KEY_SIZE, ScenarioKey.VALUE_SIZE, ScenarioKey.CLIENTS))
+        .map(key -> file.rows().get(0).key(key).orElse(""))
+        .containsExactly("8", "256", "4");
   }
 
   @Test

@@ -118,10 +118,10 @@ record JmhBenchmark(
         .orElseGet(row::measuredAnything);
   }
 
-  /** Measurements by run and iteration. An imported row is one iteration of one run. */
+  /** Measurements by run and iteration. An imported run has one iteration. */
   private static List<List<Measured>> measured(ScenarioResult row) {
     return row.importedRow().isPresent()
-        ? List.of(Measured.runs(row))
+        ? Measured.runs(row).stream().map(List::of).toList()
         : row.measuredRuns().stream()
             .map(run -> run.measured().stream().map(Measured::of).toList())
             .toList();

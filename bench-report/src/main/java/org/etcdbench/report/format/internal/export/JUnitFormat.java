@@ -23,7 +23,7 @@ import org.etcdbench.report.text.JUnitXml;
 
 /**
  * Writes JUnit XML for CI servers such as Jenkins and GitLab. One case checks that the result is
- * complete, and each scenario has a case that fails if it is invalid. Performance is not judged.
+ * complete, and each scenario has a case that fails if it is invalid or is an imported check that failed. Performance is not judged.
  * Case names are stable across results.
  */
 public final class JUnitFormat {
@@ -105,6 +105,11 @@ public final class JUnitFormat {
               .map(Finding::message)
               .orElse("");
       return new JUnitXml.Outcome.Failed(row.verdict().label(), first, reasons(row, labels));
+    }
+    for (Finding finding : row.verdict().findings()) {
+      if (finding.code() == Finding.Code.CHECK_FAILED) {
+        return new JUnitXml.Outcome.Failed(finding.code().name(), finding.message(), text(finding));
+      }
     }
     return !row.measuredAnything()
         ? new JUnitXml.Outcome.Skipped("nothing was measured")

@@ -27,7 +27,7 @@ final class ComparisonNotes {
                 notes.add(
                     (mark == Mark.THROTTLED ? "Throttled: " : "Shared CPUs: ")
                         + mark.explanation()));
-    if (context.rows().anyMatch(Row::open)) {
+    if (context.rows().anyMatch(row -> row.open() && row.result().importedRow().isEmpty())) {
       notes.add("Under an open load, latency is measured from the scheduled send time.");
     }
     if (context.rows().anyMatch(ComparisonNotes::lacksPercentile)) {

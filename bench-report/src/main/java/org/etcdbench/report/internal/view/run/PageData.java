@@ -1,5 +1,6 @@
 package org.etcdbench.report.internal.view.run;
 
+import org.etcdbench.report.metric.Measured;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -47,8 +48,8 @@ public final class PageData {
     put(to, "qps_error_pct", Metrics.QPS.errorPct95(row.result()));
     put(to, "littles_law_pct", row.result().littlesLawPct());
     ArrayNode scores = to.putArray("qps_of_runs");
-    row.result().measuredRuns().stream()
-        .mapToDouble(run -> run.okPerSec())
+    Measured.runs(row.result()).stream()
+        .mapToDouble(Measured::okPerSec)
         .filter(Double::isFinite)
         .forEach(scores::add);
   }

@@ -1,0 +1,83 @@
+package org.etcdbench.report.imported;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Tracks the titles that users put above the outputs of a tool, such as {@code ## Old build} or
+ * {@code after defrag:}. The parts of the file's path are the outermost titles, with negative
+ * levels. Numbers of repetitions and timestamps are dropped, because they name no difference
+ * between tests. Not thread-safe.
+ */
+final class OutputTitles {
+  private static final int MAX_CHARS = 80;
+  private static final CharMatcher DECORATION = CharMatcher.anyOf("#=-*_>:：,/()[] \t");
+
+  /** A heading, a comment, a decorated line, or a few words that name a state or a version. */
+  private static final Pattern TITLE =
+      Pattern.compile(
+          "(?i)(?:#(?!!)|//|==|--\\s|---|\\*\\*).*|[\\p{L}\\p{N} .,'()-]+[:：]"
+              + "|(?:before|after|old|new|with|without|baseline|etcd v?\\d|v\\d)[\\p{L}\\p{N} .,'()-]*");
+
+  private static final Pattern REPETITION =
+      Pattern.compile(
+          "(?i)(?<![a-z])(?:run|repetition|repeat|rep|round|iteration|iter|attempt|trial|try|pass|test)"
+              + "[ _#-]{0,2}\\d+(?: ?(?:/|of) ?\\d+)?(?![.\\w])"
+              + "|\\b(?:\\d+(?:st|nd|rd|th)|first|second|third|fourth|fifth) (?:run|round|attempt|try)"
+              + "|第.{1,3}[次轮]|^\\d+[.)]?$"
+              + "|\\d{4}-?\\d\\d-?\\d\\d(?:[T _-]?\\d\\d[:-]?\\d\\d(?:[:-]?\\d\\d)?Z?)?");
+
+  /** The number in {@code put-2}, but not the one in {@code 3.5} or {@code v2}. */
+  private static final Pattern FILE_NUMBER = Pattern.compile("(?<!\\d|\\d\\.|\\bv)\\d+$");
+
+  private static final Pattern EXTENSION = Pattern.compile("\\.[A-Za-z]{1,8}$");
+
+  private final Map<Integer, String> byLevel = new HashMap<>();
+  private final Titles sizes = new Titles();
+
+  OutputTitles(String file) {
+    List<String> parts =
+        Lists.reverse(Splitter.on('/').splitToList(EXTENSION.matcher(file).replaceFirst("")));
+    for (int i = 0; i < parts.size(); i++) {
+      String name = withoutRepetition(parts.get(i));
+      boolean size = Titles.statesSize(name.replaceAll("[_-]", " "));
+      byLevel.put(
+          -1 - i, size ? name : DECORATION.trimFrom(FILE_NUMBER.matcher(name).replaceFirst("")));
+    }
+  }
+
+  static boolean isTitle(String line) {
+    return line.length() <= MAX_CHARS && TITLE.matcher(line.strip()).matches();
+  }
+
+  /** Takes a line that is neither a command nor a known part of the tool's output. */
+  void take(String line, int number) {
+    String text = line.strip();
+    if (!isTitle(text)) {
+      return;
+    }
+    String title = withoutRepetition(text);
+    if (!title.isEmpty()) {
+      byLevel.put(Titles.level(text), title);
+      sizes.take(new TextTable.Line(number, text));
+    }
+  }
+
+  private static String withoutRepetition(String text) {
+    String plain = CharMatcher.javaIsoControl().replaceFrom(text, ' ');
+    String title = REPETITION.matcher(DECORATION.trimFrom(plain)).replaceAll("");
+    String trimmed = DECORATION.trimFrom(title);
+    return trimmed.lastIndexOf('(') > trimmed.lastIndexOf(')') ? trimmed + ")" : trimmed;
+  }
+
+  /** Records the origin of a row, with the current titles. */
+  void describe(RowDraft row, Map<String, String> settings, boolean repeatable) {
+    row.origin(new Origin(settings, byLevel, repeatable));
+    sizes.current().ifPresent(row::titledSize);
+  }
+}
