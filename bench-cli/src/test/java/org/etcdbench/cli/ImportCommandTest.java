@@ -2,7 +2,6 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.etcdbench.report.metric.Measured;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.report.metric.Measured;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,7 +127,9 @@ class ImportCommandTest {
         .singleElement()
         .satisfies(
             row ->
-                assertThat(Measured.runs(row)).map(Measured::okPerSec).containsExactly(856.0, 800.0));
+                assertThat(Measured.runs(row))
+                    .map(Measured::okPerSec)
+                    .containsExactly(856.0, 800.0));
     CliRun.runBare("compare", kept.toString(), kept.toString(), "--ignore-fingerprint")
         .endsWith(ExitCode.OK);
   }

@@ -1,12 +1,12 @@
 package org.etcdbench.cli.results;
 
-import java.util.Map;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
@@ -122,7 +122,8 @@ public final class ImportCommand implements Callable<Integer> {
   private List<ImportedFile> read(Importer importer) {
     try {
       List<ImportedFile> imported =
-          importer.read(files.stream().map(file -> Map.entry(file.toString(), text(file))).toList());
+          importer.read(
+              files.stream().map(file -> Map.entry(file.toString(), text(file))).toList());
       ImportedResult.requireDistinctRows(imported);
       return imported;
     } catch (ImportException e) {

@@ -1,8 +1,8 @@
 package org.etcdbench.core.result;
 
-import java.util.List;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.etcdbench.core.scenario.ScenarioKey;

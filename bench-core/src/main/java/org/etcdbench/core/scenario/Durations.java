@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Durations as profiles and the command line write them: {@code 500ms}, {@code 2.5s}, {@code 1m30s}.
+ * Durations as profiles and the command line write them: {@code 500ms}, {@code 2.5s}, {@code
+ * 1m30s}.
  */
 public final class Durations {
   /** The maximum duration of any setting, far below where nanoseconds overflow a long. */

@@ -52,7 +52,8 @@ class DurationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "5", "s", "1.s", ".s", "2,5s", "-1s", "1S", "1d", "1us", "1s2m", "1s1s"})
+  @ValueSource(
+      strings = {"", "5", "s", "1.s", ".s", "2,5s", "-1s", "1S", "1d", "1us", "1s2m", "1s1s"})
   void refusesAnyOtherForm(String text) {
     assertThatThrownBy(() -> Durations.parse(text))
         .isInstanceOf(IllegalArgumentException.class)

@@ -129,7 +129,10 @@ public final class RowWords {
 
   /** A finding's message as a sentence. The names etcd and etcdctl keep their case. */
   public static String sentence(String message) {
-    return (message.startsWith("etcd ") || message.startsWith("etcdctl ") ? message : capitalized(message)) + ".";
+    return (message.startsWith("etcd ") || message.startsWith("etcdctl ")
+            ? message
+            : capitalized(message))
+        + ".";
   }
 
   /** The request and its target: {@code linearizable reads over all members}. */

@@ -18,7 +18,10 @@ public final class RunPairs {
         : LogEstimate.unpaired(baseScores, otherScores);
   }
 
-  /** Within one result, runs with the same number were measured together or back to back. Imported runs are never paired, because their times are unknown. */
+  /**
+   * Within one result, runs with the same number were measured together or back to back. Imported
+   * runs are never paired, because their times are unknown.
+   */
   static boolean sameRepetitions(ScenarioResult base, ScenarioResult other) {
     return base.importedRow().isEmpty() && numbers(base).equals(numbers(other));
   }

@@ -1,11 +1,11 @@
 package org.etcdbench.report.imported;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Pairs each output of etcd's {@code benchmark} with the command that printed it. */
 final class BenchmarkCommands {

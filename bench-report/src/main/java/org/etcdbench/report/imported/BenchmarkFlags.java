@@ -100,7 +100,8 @@ final class BenchmarkFlags {
           "txn");
 
   /** Flags whose values say where to connect and as whom, and not which load to send. */
-  private static final Set<String> CONNECTION = Set.of("endpoints", "cert", "key", "cacert", "user");
+  private static final Set<String> CONNECTION =
+      Set.of("endpoints", "cert", "key", "cacert", "user");
 
   private BenchmarkFlags() {}
 
@@ -131,7 +132,8 @@ final class BenchmarkFlags {
     return call.arguments().stream().noneMatch(Origin::varies)
         && !Origin.varies(call.flag("endpoints", ""))
         && call.flags().entrySet().stream()
-            .noneMatch(flag -> !CONNECTION.contains(flag.getKey()) && flag.getValue().contains("$"));
+            .noneMatch(
+                flag -> !CONNECTION.contains(flag.getKey()) && flag.getValue().contains("$"));
   }
 
   static boolean isSubcommand(String word) {

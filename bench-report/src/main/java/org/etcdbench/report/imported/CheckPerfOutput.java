@@ -128,7 +128,8 @@ final class CheckPerfOutput {
                 + " of "
                 + Units.number(rate.getAsInt());
     String throughput = "throughput " + Units.number(perSec) + " writes/s" + share;
-    (fastEnough ? good : bad).add(throughput + (fastEnough ? "" : " (must exceed 90% of the rate)"));
+    (fastEnough ? good : bad)
+        .add(throughput + (fastEnough ? "" : " (must exceed 90% of the rate)"));
     add("slowest request", longest, "500 ms", longest.tooHigh() ? bad : good);
     Time deviation = stddev;
     if (deviation != null) {

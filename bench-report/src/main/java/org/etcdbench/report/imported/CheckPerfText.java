@@ -2,21 +2,19 @@ package org.etcdbench.report.imported;
 
 import static org.etcdbench.report.imported.CheckPerfOutput.PASSING;
 
-import org.etcdbench.report.imported.CheckPerfOutput.Failures;
-import java.util.OptionalInt;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.imported.CheckPerfOutput.Failures;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the output of {@code etcdctl check perf}, as in {@code check.go} of 3.2 to 3.7. */

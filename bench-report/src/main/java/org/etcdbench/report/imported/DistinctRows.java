@@ -33,12 +33,12 @@ final class DistinctRows {
                 + (isCopy(row, first)
                     ? ". The figures are equal too; remove the copy"
                     : sameVersion(row, first)
-                    ? ". Specify a parameter that distinguishes the two rows, or import them"
-                        + " separately"
-                        + advice
-                    : ". The rows differ only in etcd version, and a result cannot contain the"
-                        + " same test twice. Import each version from a separate file, then"
-                        + " compare the results"));
+                        ? ". Specify a parameter that distinguishes the two rows, or import them"
+                            + " separately"
+                            + advice
+                        : ". The rows differ only in etcd version, and a result cannot contain the"
+                            + " same test twice. Import each version from a separate file, then"
+                            + " compare the results"));
       }
     }
   }

@@ -1,8 +1,8 @@
 package org.etcdbench.report.imported;
 
-import java.util.List;
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

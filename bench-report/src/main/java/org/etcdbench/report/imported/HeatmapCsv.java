@@ -1,14 +1,17 @@
 package org.etcdbench.report.imported;
 
-import org.etcdbench.core.result.Finding;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 
@@ -17,19 +20,44 @@ import org.etcdbench.core.scenario.ScenarioKey;
  * txn-mixed}, and each of its cells has the reads and the writes per second of one run.
  */
 final class HeatmapCsv {
-  private static final Pattern HEADING =
-      Pattern.compile("(?i)\\W{0,3}type\\W{1,4}ratio\\W{1,4}conn_size\\W{1,4}value_size");
+  private static final List<String> KEYS = List.of("type", "ratio", "conn_size", "value_size");
+  private static final Pattern ITERATION = Pattern.compile("iter\\d+");
   private static final Pattern LIMIT = Pattern.compile("range_limit=(\\d{1,7})");
   private static final Pattern RUN =
       Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?):(\\d{1,12}(?:\\.\\d{1,9})?)");
   private static final Splitter CELLS =
       Splitter.on(CharMatcher.anyOf(",;\t")).trimResults(CharMatcher.anyOf(" \"\r"));
-  private static final int FIRST_RUN = 4;
 
   private HeatmapCsv() {}
 
   static boolean in(List<String> lines) {
-    return lines.stream().anyMatch(line -> HEADING.matcher(line).lookingAt());
+    return lines.stream().anyMatch(line -> header(line).isPresent());
+  }
+
+  private static Optional<List<String>> header(String line) {
+    return Optional.of(line.toLowerCase(Locale.ROOT))
+        .filter(text -> text.contains("conn_size"))
+        .map(CELLS::splitToList)
+        .filter(cells -> cells.containsAll(KEYS));
+  }
+
+  /** Returns the positions of the keys, followed by those of the runs. */
+  private static List<Integer> columns(List<String> header) {
+    return Stream.concat(
+            KEYS.stream().map(header::indexOf),
+            IntStream.range(0, header.size())
+                .filter(i -> ITERATION.matcher(header.get(i)).matches())
+                .boxed())
+        .toList();
+  }
+
+  /** Selects cells. Without a header, they are all in the script's order. */
+  private static List<String> cells(String line, List<Integer> columns) {
+    List<String> all = CELLS.splitToList(line);
+    if (columns.isEmpty()) {
+      return all;
+    }
+    return columns.stream().map(i -> i < all.size() ? all.get(i) : "").toList();
   }
 
   static List<RowDraft> rows(String file, List<String> lines) throws ImportException {
@@ -39,13 +67,16 @@ final class HeatmapCsv {
             .map(one -> one.group(1))
             .findFirst();
     List<RowDraft> rows = new ArrayList<>();
+    List<Integer> columns = List.of();
     for (int i = 0; i < lines.size(); i++) {
-      List<String> cells = CELLS.splitToList(lines.get(i));
+      columns = header(lines.get(i)).map(HeatmapCsv::columns).orElse(columns);
+      List<String> cells = cells(lines.get(i), columns);
       if (isData(cells) || cells.stream().anyMatch(RUN.asMatchPredicate())) {
         String place = file + ", line " + (i + 1);
         try {
           List<RowDraft> reads = runs(place, cells, Operation.LIST, 1);
-          limit.ifPresent(keys -> reads.forEach(run -> run.scenario().put(ScenarioKey.LIMIT, keys)));
+          limit.ifPresent(
+              keys -> reads.forEach(run -> run.scenario().put(ScenarioKey.LIMIT, keys)));
           rows.addAll(reads);
           rows.addAll(runs(place, cells, Operation.PUT, 2));
         } catch (IllegalArgumentException e) {
@@ -63,7 +94,7 @@ final class HeatmapCsv {
   private static List<RowDraft> runs(
       String place, List<String> cells, Operation operation, int group) {
     List<Matcher> runs =
-        cells.stream().skip(FIRST_RUN).filter(cell -> !cell.isEmpty()).map(RUN::matcher).toList();
+        cells.stream().skip(KEYS.size()).filter(cell -> !cell.isEmpty()).map(RUN::matcher).toList();
     if (!isData(cells)
         || runs.isEmpty()
         || !runs.stream().allMatch(Matcher::matches)

@@ -36,7 +36,8 @@ final class LogPrefix {
     Set<String> prefixes = new LinkedHashSet<>();
     for (int i = 0; i + 1 < lines.size(); i++) {
       Matcher begin = BEGIN.matcher(lines.get(i));
-      if (begin.matches()) {
+      // the cheap tests spare the patterns the thousands of lines that a failing client logs
+      if (lines.get(i).stripTrailing().endsWith(":") && begin.matches()) {
         String form = form(begin.group("prefix"));
         if (lines.get(i + 1).matches(form + NEXT)) {
           prefixes.add(form);
@@ -45,7 +46,7 @@ final class LogPrefix {
     }
     for (int i = 1; i < lines.size(); i++) {
       Matcher rule = RULE.matcher(lines.get(i));
-      if (rule.matches()) {
+      if (lines.get(i).contains("--") && rule.matches()) {
         String form = form(rule.group("prefix"));
         if (lines.get(i - 1).matches(form + ROW)
             || (i + 1 < lines.size() && lines.get(i + 1).matches(form + ROW))) {

@@ -38,8 +38,7 @@ final class OutputVariants {
   }
 
   /** Groups rows by a property, in the order of their first occurrence. */
-  static Collection<List<RowDraft>> groups(
-      List<RowDraft> rows, Function<RowDraft, ?> property) {
+  static Collection<List<RowDraft>> groups(List<RowDraft> rows, Function<RowDraft, ?> property) {
     Map<Object, List<RowDraft>> groups = new LinkedHashMap<>();
     rows.forEach(
         row -> groups.computeIfAbsent(property.apply(row), any -> new ArrayList<>()).add(row));

@@ -80,7 +80,9 @@ final class Repetitions {
   /** Weighted by throughput, so that the test obeys Little's law if its runs do. */
   private static Optional<Double> meanNs(List<ImportedFigures> runs) {
     return mean(runs, ImportedFigures::okPerSec)
-        .flatMap(perSec -> mean(runs, ImportedFigures::underWay).map(all -> all / perSec * Units.NS_PER_S))
+        .flatMap(
+            perSec ->
+                mean(runs, ImportedFigures::underWay).map(all -> all / perSec * Units.NS_PER_S))
         .filter(Double::isFinite);
   }
 

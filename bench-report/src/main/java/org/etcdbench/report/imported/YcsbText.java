@@ -1,19 +1,18 @@
 package org.etcdbench.report.imported;
 
-import org.etcdbench.core.scenario.Consistency;
-import java.util.Locale;
-import java.util.Set;
-import java.util.ArrayList;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 
@@ -42,10 +41,24 @@ final class YcsbText {
   /** The properties that shape the load, from {@code pkg/prop/prop.go} of go-ycsb. */
   private static final Set<String> SETTINGS =
       Set.of(
-          "dotransactions", "workload", "recordcount", "operationcount", "fieldcount", "fieldlength",
-          "fieldlengthdistribution", "writeallfields", "readproportion", "updateproportion",
-          "insertproportion", "scanproportion", "readmodifywriteproportion", "requestdistribution",
-          "maxscanlength", "scanlengthdistribution", "insertorder", "batch.size");
+          "dotransactions",
+          "workload",
+          "recordcount",
+          "operationcount",
+          "fieldcount",
+          "fieldlength",
+          "fieldlengthdistribution",
+          "writeallfields",
+          "readproportion",
+          "updateproportion",
+          "insertproportion",
+          "scanproportion",
+          "readmodifywriteproportion",
+          "requestdistribution",
+          "maxscanlength",
+          "scanlengthdistribution",
+          "insertorder",
+          "batch.size");
 
   private final String file;
   private final Notes notes;
@@ -176,7 +189,8 @@ final class YcsbText {
       throw new ImportException(file + ", threadcount", String.valueOf(e.getMessage()));
     }
     if (Set.of("true", "1", "yes", "on")
-        .contains(properties.getOrDefault("etcd.serializable_reads", "").toLowerCase(Locale.ROOT))) {
+        .contains(
+            properties.getOrDefault("etcd.serializable_reads", "").toLowerCase(Locale.ROOT))) {
       scenario.fill(ScenarioKey.CONSISTENCY, Consistency.SERIALIZABLE.label());
     }
     String target = properties.getOrDefault("target", "0");

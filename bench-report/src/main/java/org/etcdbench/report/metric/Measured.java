@@ -2,7 +2,6 @@ package org.etcdbench.report.metric;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
-import org.etcdbench.core.result.ImportedRow;
 import com.google.common.collect.MapMaker;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.ImportedFigures;
+import org.etcdbench.core.result.ImportedRow;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;

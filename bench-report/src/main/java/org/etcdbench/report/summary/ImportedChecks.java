@@ -1,17 +1,17 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.internal.Texts;
-import org.etcdbench.report.internal.Results;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
-import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** States the verdicts of an imported check, whose limits differ from those of etcd-bench. */
@@ -53,7 +53,9 @@ final class ImportedChecks {
         .forEach(row -> sentences.add(sentence(alone ? "" : name(comparison, row), row.result())));
     if (rows.size() > MAX_TESTS) {
       sentences.add(
-          "The notes have the verdicts of " + Units.count(rows.size() - MAX_TESTS, "more test") + ".");
+          "The notes have the verdicts of "
+              + Units.count(rows.size() - MAX_TESTS, "more test")
+              + ".");
     }
     return sentences;
   }

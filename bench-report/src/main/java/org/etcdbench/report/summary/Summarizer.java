@@ -1,6 +1,5 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.internal.Texts;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.IdentityHashMap;
@@ -29,6 +28,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;

@@ -32,7 +32,8 @@ import org.etcdbench.report.metric.Metric;
  * @param caveats sentences on the limitations of the figures, the most important first
  * @param notes the number of notes in the full report
  * @param headline the answer of a comparison, line by line; empty for other results
- * @param explanation which members slow writes down, or would after a failure, and the verdicts of imported checks that the answer lacks
+ * @param explanation which members slow writes down, or would after a failure, and the verdicts of
+ *     imported checks that the answer lacks
  */
 public record Summary(
     String title,

@@ -85,7 +85,8 @@ class CheckPerfTest {
 
   @Test
   void aFailedCleanupDoesNotFailTheCheck() throws ImportException {
-    String cleanup = "\nFAIL: Cleanup failed during key deletion: ERROR(context deadline exceeded)\n";
+    String cleanup =
+        "\nFAIL: Cleanup failed during key deletion: ERROR(context deadline exceeded)\n";
 
     assertThat(Fixtures.codes(row(PASSED.replaceFirst("\n", cleanup))))
         .containsExactly(Code.CHECK_PASSED, Code.LEFT_BEHIND);

@@ -1,14 +1,14 @@
 package org.etcdbench.report.imported;
 
-import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.BenchResult;
-import java.time.Instant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ScenarioResult;
 
@@ -33,7 +33,8 @@ final class Fixtures {
   }
 
   static BenchResult result(List<ImportedFile> files) {
-    return ImportedResult.of("id", Instant.EPOCH, "1", files, List.of(), GivenKeys.parse(List.of()));
+    return ImportedResult.of(
+        "id", Instant.EPOCH, "1", files, List.of(), GivenKeys.parse(List.of()));
   }
 
   static List<Finding.Code> codes(ScenarioResult row) {

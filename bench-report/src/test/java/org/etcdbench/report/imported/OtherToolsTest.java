@@ -3,14 +3,14 @@ package org.etcdbench.report.imported;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-
 import static org.assertj.core.api.Assertions.within;
-import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.core.scenario.ScenarioKey;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
 
 class OtherToolsTest {
@@ -74,8 +74,10 @@ class OtherToolsTest {
     String properties = "\"etcd.serializable_reads\"=\"true\"\n\"target\"=\"2000\"\n";
 
     assertThat(rows(properties + example("go-ycsb.txt")))
-        .extracting(row -> row.key(ScenarioKey.CONSISTENCY).orElse(""), row -> row.scenario().variant())
-        .containsExactly(tuple("serializable", "limited to 2000/s"), tuple("", "limited to 2000/s"));
+        .extracting(
+            row -> row.key(ScenarioKey.CONSISTENCY).orElse(""), row -> row.scenario().variant())
+        .containsExactly(
+            tuple("serializable", "limited to 2000/s"), tuple("", "limited to 2000/s"));
   }
 
   @Test
@@ -83,6 +85,15 @@ class OtherToolsTest {
     assertThat(rows(example("rw-heatmaps.csv").replace("1100:2200", "0:0")))
         .extracting(row -> row.verdict().label())
         .containsExactly("RUN_FAILED", "RUN_FAILED", "VALID", "VALID");
+  }
+
+  @Test
+  void findsTheColumnsOfRwHeatmapsByTheirHeadings() throws Exception {
+    String text = "comment,value_size,conn_size,ratio,type,iter1\nwarm,512,64,.5000,DATA,10:20\n";
+
+    assertThat(rows(text))
+        .extracting(ScenarioResult::okPerSec, row -> row.clients().orElseThrow())
+        .containsExactly(tuple(10.0, 64), tuple(20.0, 64));
   }
 
   @Test

@@ -100,7 +100,8 @@ class RepetitionsTest {
 
   @Test
   void aCommandAppliesToLaterSummariesUnderTheirOwnHeadings() throws ImportException {
-    String text = "```\n" + PUT + "```\n### Old build" + output(4000) + "### New build" + output(5000);
+    String text =
+        "```\n" + PUT + "```\n### Old build" + output(4000) + "### New build" + output(5000);
 
     assertThat(rows(text))
         .extracting(
@@ -204,7 +205,8 @@ class RepetitionsTest {
       throws ImportException {
     List<ImportedFile> files =
         new Importer(GivenKeys.parse(List.of("members=3")), null)
-            .read(List.of(Map.entry(one, PUT + output(4000)), Map.entry(other, PUT + output(4100))));
+            .read(
+                List.of(Map.entry(one, PUT + output(4000)), Map.entry(other, PUT + output(4100))));
 
     assertThat(String.join(";", variants(Fixtures.result(files).scenarios()))).isEqualTo(expected);
   }
@@ -212,8 +214,16 @@ class RepetitionsTest {
   @Test
   void importedRunsAreNotComparedInPairs() throws ImportException {
     String text =
-        "# old\n" + PUT + output(4000) + output(4100) + output(4200) + output(4300)
-            + "# new\n" + output(5000) + output(5100) + output(5200);
+        "# old\n"
+            + PUT
+            + output(4000)
+            + output(4100)
+            + output(4200)
+            + output(4300)
+            + "# new\n"
+            + output(5000)
+            + output(5100)
+            + output(5200);
     List<ScenarioResult> rows = rows(text);
 
     assertThat(Difference.of(Metrics.QPS, rows.get(0), rows.get(1), true))
@@ -223,8 +233,12 @@ class RepetitionsTest {
   @Test
   void aSizeInTheAnswerKeepsTheCaseOfItsUnit() throws ImportException {
     String text =
-        PUT + output(4000) + "benchmark --clients=100 range k\n" + output(9000)
-            + "benchmark --clients=100 put --val-size=1024\n" + output(3000);
+        PUT
+            + output(4000)
+            + "benchmark --clients=100 range k\n"
+            + output(9000)
+            + "benchmark --clients=100 put --val-size=1024\n"
+            + output(3000);
 
     assertThat(Summary.of(Fixtures.result(List.of(Fixtures.read("f", text, "members=3")))).answer())
         .contains("256 B");

@@ -3,12 +3,12 @@ package org.etcdbench.report.imported;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.etcdbench.core.scenario.ScenarioKey;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -23,8 +23,8 @@ import org.etcdbench.report.text.JUnitXml;
 
 /**
  * Writes JUnit XML for CI servers such as Jenkins and GitLab. One case checks that the result is
- * complete, and each scenario has a case that fails if it is invalid or is an imported check that failed. Performance is not judged.
- * Case names are stable across results.
+ * complete, and each scenario has a case that fails if it is invalid or is an imported check that
+ * failed. Performance is not judged. Case names are stable across results.
  */
 public final class JUnitFormat {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");

@@ -1,12 +1,12 @@
 package org.etcdbench.report.internal.view.run;
 
-import org.etcdbench.report.metric.Measured;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
