@@ -96,7 +96,9 @@ class ClusterIT {
     assertThat(status.err()).isEmpty();
     assertThat(cluster("status", "--name", "default").endsWith(ExitCode.OK).out()).isEqualTo(named);
 
-    assertThat(cluster("status", "--endpoints", first).endsWith(ExitCode.OK).out()).hasLineCount(6).contains("2 of 3 members");
+    assertThat(cluster("status", "--endpoints", first).endsWith(ExitCode.OK).out())
+        .hasLineCount(6)
+        .contains("2 of 3 members");
     assertThat(
             cluster("status", "--endpoints", first, "--cluster-members")
                 .endsWith(ExitCode.OK)

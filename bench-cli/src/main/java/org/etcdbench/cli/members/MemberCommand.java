@@ -49,7 +49,8 @@ abstract class MemberCommand implements Callable<Integer> {
     Outcome withCoverage(Operator operator, String verb) throws InterruptedException {
       Optional<MemberCoverage> coverage = operator.coverage();
       Optional<List<String>> skipped =
-          coverage.map(known -> known.withoutEndpoint().stream().map(MemberEntry::name).sorted().toList());
+          coverage.map(
+              known -> known.withoutEndpoint().stream().map(MemberEntry::name).sorted().toList());
       List<String> all = new ArrayList<>(caveats);
       if (skipped.isEmpty() && good) {
         all.add("the member list is unavailable, so there may be members that were not " + verb);

@@ -131,6 +131,8 @@ record ClusterStatusSample(
   private List<String> listedExcept(List<MemberStatus> members) {
     return snapshot.listed().orElse(List.of()).stream()
         .filter(entry -> members.stream().noneMatch(member -> member.id().equals(entry.id())))
-        .map(entry -> entry.started() ? entry.name() : entry.id()).sorted().toList();
+        .map(entry -> entry.started() ? entry.name() : entry.id())
+        .sorted()
+        .toList();
   }
 }

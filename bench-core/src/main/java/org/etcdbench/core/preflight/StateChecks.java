@@ -1,7 +1,7 @@
 package org.etcdbench.core.preflight;
 
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -115,7 +115,10 @@ public record PreflightReport(List<Check> checks) {
         unknown == 0
             ? ready
             : "no check failed, but " + unknown + " of " + checks.size() + " could not be made";
-    String answer = fit() ? withoutFailure + (ofCluster ? "" : "; no cluster was checked") : "not ready for a benchmark";
+    String answer =
+        fit()
+            ? withoutFailure + (ofCluster ? "" : "; no cluster was checked")
+            : "not ready for a benchmark";
     return answer + ": " + String.join(", ", words);
   }
 }

@@ -172,7 +172,9 @@ class SharedUrlIT {
       assertThat(operator.health()).extracting(MemberHealth::error).containsExactly("", error, "");
       DataHashes hashes = operator.hashes();
       assertThat(hashes.verdict()).isEqualTo(DataHashes.Verdict.UNKNOWN);
-      assertThat(hashes.members()).extracting(MemberHash::error).containsExactly("", error, "", "not checked: m3 is not among the endpoints");
+      assertThat(hashes.members())
+          .extracting(MemberHash::error)
+          .containsExactly("", error, "", "not checked: m3 is not among the endpoints");
       DefragReport report = operator.defragment(NO_LISTENER);
       assertThat(report.trouble()).contains(shared.url() + " is not healthy (" + error);
       assertThat(report.steps()).allMatch(step -> step.outcome() == DefragStep.Outcome.NOT_DONE);
