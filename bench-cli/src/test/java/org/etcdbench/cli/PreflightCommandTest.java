@@ -3,6 +3,7 @@ package org.etcdbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.etcdbench.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
@@ -75,5 +76,18 @@ class PreflightCommandTest {
         .contains("\"of\": \"127.0.0.1:1\"", "Connection refused")
         .contains("not measured: use --dir to specify a directory on etcd's disk");
     assertThat(run.err()).startsWith("# ").doesNotContain("only the load generator");
+  }
+
+  @Test
+  void refusesAMetricsUrlWithoutASchemeAsRunDoes() {
+    for (String command : List.of("preflight", "run quick")) {
+      CliRun run =
+          CliRun.runBare(
+              (command + " --endpoints http://127.0.0.1:1 --metrics-urls 127.0.0.1:2").split(" "));
+
+      assertThat(run.endsWith(ExitCode.USAGE).err())
+          .startsWith("--metrics-urls: ")
+          .contains("http://127.0.0.1:2");
+    }
   }
 }

@@ -108,7 +108,7 @@ final class ExistingOptions {
   }
 
   List<String> metricsUrls() {
-    return metricsUrls.urls();
+    return metricsUrls.settings().metricsUrls();
   }
 
   SafetyOptions safety() {

@@ -20,11 +20,7 @@ public final class MetricsUrlsOption {
           "Metrics URLs of the members: one for each endpoint, in any order, or member=URL. Default: the client URLs.")
   private List<String> urls = new ArrayList<>();
 
-  public List<String> urls() {
-    return List.copyOf(urls);
-  }
-
-  /** The validated URLs, for commands that have no profile. */
+  /** Returns the validated URLs. */
   public ObserveSettings settings() {
     try {
       return new ObserveSettings(true, urls);
