@@ -67,7 +67,7 @@ public record ObserveSettings(boolean metrics, List<String> metricsUrls) {
   }
 
   /**
-   * Returns a member's configured metrics URL, if any.
+   * Returns the metrics URL in a member's place, if any, without checking which member it serves.
    *
    * @param position the member's index, starting at 0
    */
