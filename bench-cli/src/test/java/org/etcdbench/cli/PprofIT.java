@@ -71,7 +71,8 @@ class PprofIT {
 
     assertThat(run.out())
         .as(run.err())
-        .containsPattern("CPU time, including callees.*\\R+runtime\\.(gc|scan|systemstack|mark)")
+        .containsPattern(
+            "CPU time, including callees.*\\R+runtime\\.(gc|scan|systemstack|mark|deductAssist)")
         .contains("go tool pprof", "-diff_base");
   }
 
