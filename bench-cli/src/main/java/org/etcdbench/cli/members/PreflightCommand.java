@@ -31,7 +31,7 @@ import org.etcdbench.core.preflight.ClusterChecks;
 import org.etcdbench.core.preflight.JoinCheck;
 import org.etcdbench.core.preflight.LeftoversCheck;
 import org.etcdbench.core.preflight.MachineChecks;
-import org.etcdbench.core.preflight.internal.PreflightSettings;
+import org.etcdbench.core.preflight.PreflightSettings;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.scenario.Durations;

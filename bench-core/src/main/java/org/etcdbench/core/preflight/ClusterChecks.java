@@ -30,7 +30,6 @@ import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
-import org.etcdbench.core.preflight.internal.PreflightSettings;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;

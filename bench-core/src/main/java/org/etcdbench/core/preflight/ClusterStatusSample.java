@@ -13,7 +13,6 @@ import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.preflight.internal.PreflightSettings;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.MemberEntry;

@@ -1,4 +1,4 @@
-package org.etcdbench.core.preflight.internal;
+package org.etcdbench.core.preflight;
 
 import java.net.URI;
 import java.util.List;
