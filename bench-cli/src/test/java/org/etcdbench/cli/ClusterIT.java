@@ -105,7 +105,7 @@ class ClusterIT {
                 .out())
         .hasLineCount(7);
     assertThat(cluster("health").endsWith(ExitCode.OK).out()).hasLineCount(7);
-    assertThat(cluster("hashkv").endsWith(ExitCode.OK).out()).contains("\nequal: all members");
+    assertThat(cluster("hashkv").endsWith(ExitCode.OK).out()).contains("\nequal: all voting");
     assertThat(cluster("alarms").endsWith(ExitCode.OK).out()).isEqualTo("no active alarms\n");
     namesAndDisarmsACorruptAlarm(first);
   }

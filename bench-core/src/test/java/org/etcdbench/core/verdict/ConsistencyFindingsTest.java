@@ -61,8 +61,7 @@ class ConsistencyFindingsTest {
         .containsExactly(
             new Finding(
                 Code.DATA_NOT_COMPARED,
-                "could not compare the members' data after the load: http://m1 ff,"
-                    + " http://m2 refused"));
+                "could not compare the data of all members: http://m2 refused"));
   }
 
   @Test
