@@ -1,9 +1,9 @@
-# What do 7 members cost compared with 3, as a first estimate in 90 seconds?
+# What do 7 members cost compared with 3, in about two minutes?
 #
 #   etcd-bench run profiles/quick.yaml
 #
-# This profile is deliberately short. Three short runs confirm that everything works and produce
-# rough numbers. For results that can support a decision, use cluster-size.yaml.
+# This profile spends its time on the headline: the change in throughput with 100 clients. Its other
+# figures are rough. For narrower intervals and for latencies, use cluster-size.yaml.
 # All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 
@@ -11,7 +11,8 @@
 # `-p key=value` on the command line overrides a key everywhere.
 
 members: [3, 7]          # cluster sizes; every scenario runs at each size
-runs: 3                  # repetitions; use at least 5 for results that can support a decision
+size-runs: { headline: 5, others: 2 }   # runs of the tests with 100 clients, and of the others
+runs: 3                  # applies instead with a single size; `--runs N` applies to every test
 fresh-members: repetition  # scenarios of the same size share a cluster to save startup time
 
 generator-warmup: steady # runs once, until the JVM has compiled the load generator

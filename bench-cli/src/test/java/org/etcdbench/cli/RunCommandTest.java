@@ -656,7 +656,7 @@ class RunCommandTest {
 
     String byName = CliRun.run("run", "quick", "--dry-run").endsWith(ExitCode.OK).out();
 
-    assertThat(byName).startsWith("quick: 14 tests x 3 runs = 42 runs, about ");
+    assertThat(byName).startsWith("quick: 8 tests x 5 runs + 6 tests x 2 runs = 52 runs, about ");
     assertThat(CliRun.run("run", path, "--dry-run").endsWith(ExitCode.OK).out()).isEqualTo(byName);
   }
 

@@ -230,7 +230,7 @@ record Planner(
                 () ->
                     new RunRefusedException(
                         "events require members that run as processes, locally or over SSH; remove --cluster docker"));
-    Plan given = read(profile());
+    Plan given = read(profile()).withoutSizeRuns();
     boolean cuts =
         DisturbPlanner.script(given).events().stream()
             .anyMatch(event -> event.action() == Action.CUT_OFF);
@@ -284,7 +284,7 @@ record Planner(
     }
     List<Job> jobs = new ArrayList<>();
     for (Experiment.Compare.Variant variant : variants) {
-      Plan plan = read(variant.profile());
+      Plan plan = read(variant.profile()).withoutSizeRuns();
       requireNoEvents(plan);
       jobs.add(Job.ofVariant(plan.source().name() + "-" + variant.name(), plan, variant.site()));
     }

@@ -50,8 +50,7 @@ record PprofRun(Plan plan, Session session, Path directory) {
         measured.machine(),
         FreshMembers.TEST,
         false,
-        false,
-        measured.etcdEnv());
+        false, measured.etcdEnv(), null);
   }
 
   private static Scenario shortened(Scenario test, Duration limit) {

@@ -47,7 +47,7 @@ public final class PrecisionStatus {
                 figure ->
                     100
                         * figure.logStandardError().orElse(0)
-                        / (targetPct - figure.modelErrorPct()))
+                        / Math.sqrt(Math.pow(targetPct, 2) - Math.pow(figure.modelErrorPct(), 2)))
             .max()
             .orElseThrow();
     return OptionalInt.of(
@@ -108,7 +108,7 @@ public final class PrecisionStatus {
           + (figures.isEmpty()
               ? "The headline has no valid figure, so more runs would not help."
               : "The headline is an estimate with a model error of "
-                  + percent(modelErrorPct())
+                  + Units.percent(modelErrorPct(), 1)
                   + ", which more runs do not reduce.");
     }
     String widest =

@@ -40,23 +40,24 @@ final class RepetitionPlanner {
     this.asked = asked;
     this.profile = profile;
     this.plans = plans;
-    this.plan = plans.apply(profile);
+    // a goal decides the number of runs, and needs them for every test
+    this.plan = asked.goal().isPresent() ? plans.apply(profile).withoutSizeRuns() : plans.apply(profile);
     int before = asked.resumed().map(resumed -> resumed.finishedRuns(plan)).orElse(0);
     int estimated =
         asked
             .goal()
             .map(goal -> before + fitting(goal, existing))
             .map(runs -> Math.min(Plan.MAX_RUNS, runs))
-            .orElse(plan.runs());
+            .orElse(plan.repetitions());
     // an existing cluster never gets more runs than were announced
     this.bounds =
         new RunSchedule.Bounds(
-            before, plan.runs(), estimated, existing ? estimated : Plan.MAX_RUNS);
+            before, plan.repetitions(), estimated, existing ? estimated : Plan.MAX_RUNS);
     asked.resumed().ifPresent(this::requireSomethingToAdd);
   }
 
   private Plan withRuns(RunProfile of, int runs) {
-    return plans.apply(of.without(RUNS).with(RUNS, runs));
+    return plans.apply(of.without(RUNS).with(RUNS, runs)).withoutSizeRuns();
   }
 
   private int fitting(RunGoal goal, boolean existing) {
@@ -78,13 +79,13 @@ final class RepetitionPlanner {
     int before = bounds.before();
     String has = Units.count(before, "run") + " per test";
     boolean complete = resumed.stored().status() == BenchResult.Status.COMPLETE;
-    if (asked.goal().isEmpty() && complete && plan.runs() <= before) {
+    if (asked.goal().isEmpty() && complete && plan.repetitions() <= before) {
       throw resumed.refusal(
           "it is already complete, with "
               + has
               + "; to add runs, use --runs with a higher total, --precision or --max-time");
     }
-    if (asked.goal().isEmpty() && plan.runs() < before) {
+    if (asked.goal().isEmpty() && plan.repetitions() < before) {
       throw resumed.refusal(
           "it already has " + has + "; --runs sets the total, so use at least " + before);
     }
@@ -93,7 +94,7 @@ final class RepetitionPlanner {
             .goal()
             .flatMap(RunGoal::targetPct)
             .map(target -> PrecisionStatus.of(resumed.stored(), target));
-    if (complete && plan.runs() <= before && status.isPresent()) {
+    if (complete && plan.repetitions() <= before && status.isPresent()) {
       if (status.get().reached()) {
         throw resumed.refusal(
             "it already has that precision, with " + has + "; there is nothing to add");
@@ -105,8 +106,15 @@ final class RepetitionPlanner {
   }
 
   /** The runs that this invocation adds; with a goal, as many as are expected to fit its time. */
-  Plan added() {
-    return withRuns(profile, Math.max(1, bounds.estimated() - bounds.before()));
+  Plan added() { return hasShortRepetitions() ? plan : withRuns(profile, Math.max(1, bounds.estimated() - bounds.before()));
+  }
+
+  private boolean hasShortRepetitions() {
+    return plan.fullRepetitions() < plan.repetitions();
+  }
+
+  private Plan withEveryRepetition(RunProfile of) {
+    return hasShortRepetitions() ? plans.apply(of) : withRuns(of, Plan.MAX_RUNS);
   }
 
   List<String> warnings() {
@@ -125,8 +133,7 @@ final class RepetitionPlanner {
     introduction().forEach(listener::progress);
     RunSchedule schedule = new RunSchedule(asked.goal(), bounds, session.time());
     return new RepeatedBenchmark(
-            withRuns(profile, Plan.MAX_RUNS),
-            withRuns(profile.without(WARMUP).with(WARMUP, "0s"), Plan.MAX_RUNS),
+            withEveryRepetition(profile), withEveryRepetition(profile.without(WARMUP).with(WARMUP, "0s")),
             source(),
             Sessions.reportingTo(session, RunListener.both(session.listener(), schedule)),
             asked.resumed().map(Resumption::stored))

@@ -1,5 +1,6 @@
 package org.etcdbench.api.runner;
 
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,12 +171,16 @@ public final class Resumption {
   }
 
   private boolean isFinished(Plan plan, int repetition) {
+    boolean onlyHeadline = plan.isOnlyForHeadline(repetition);
     return stored.scenarios().stream()
-        .filter(
-            row -> row.runs().stream().anyMatch(run -> run.run() == repetition && !cutShort(run)))
+        .filter(row -> has(row, repetition) || (onlyHeadline && has(row.onOneCpu(), repetition)))
         .map(ScenarioResult::scenario)
         .toList()
-        .containsAll(plan.scenarios());
+        .containsAll(plan.scenariosOf(repetition));
+  }
+
+  private static boolean has(@Nullable ScenarioResult row, int repetition) {
+    return row != null && row.runs().stream().anyMatch(run -> run.run() == repetition && !cutShort(run));
   }
 
   private static boolean cutShort(RunResult run) {

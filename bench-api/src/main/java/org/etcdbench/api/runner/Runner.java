@@ -112,7 +112,7 @@ public final class Runner {
     List<String> notice = new ArrayList<>(new HostPlanner(hosts).notice(preview.expected()));
     if (replaces && plan.maxReplacements() > 0) {
       Duration extra =
-          preview.expected().multipliedBy(plan.maxReplacements()).dividedBy(plan.runs());
+          preview.expected().multipliedBy(plan.maxReplacements()).dividedBy(plan.fullRepetitions());
       notice.add("Replacing spoiled runs can add up to " + (extra.toMinutes() + 1) + " min.");
     }
     return new Planner.Planned(

@@ -1,5 +1,6 @@
 package org.etcdbench.cli.measure;
 
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,11 +45,7 @@ final class DryRun {
   static void print(Plan plan, Duration expected, PrintWriter out) {
     out.printf(
         Locale.ROOT,
-        "%s: %s x %s = %s, about %s%n%n",
-        plan.source().name(),
-        Units.count(plan.scenarios().size(), "test"),
-        Units.count(plan.runs(), "run"),
-        Units.count((long) plan.scenarios().size() * plan.runs(), "run"),
+        "%s: %s = %s, about %s%n%n", plan.source().name(), testsAndRuns(plan), Units.count(new PlannedRuns(plan, false).runs(0, plan.repetitions()), "run"),
         DurationText.text(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
@@ -56,6 +53,16 @@ final class DryRun {
     printDatabases(plan, out);
     printPhases(plan, out);
     printAssumptions(plan, out);
+  }
+
+  private static String testsAndRuns(Plan plan) {
+    int most = plan.scenariosOf(plan.repetitions()).size();
+    int others = plan.scenarios().size() - most;
+    return product(most, plan.repetitions()) + (others == 0 ? "" : " + " + product(others, plan.fullRepetitions()));
+  }
+
+  private static String product(int tests, int runs) {
+    return Units.count(tests, "test") + " x " + Units.count(runs, "run");
   }
 
   private static List<String> row(Plan plan, Scenario scenario) {

@@ -64,8 +64,17 @@ final class Progress implements RunListener {
 
   @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {
+    start(scenario, run, position, false);
+  }
+
+  @Override
+  public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
+    start(scenario, run, position, true);
+  }
+
+  private void start(Scenario scenario, int run, int position, boolean oneCpu) {
     begun = false;
-    timeLeft.runStarted(position);
+    timeLeft.runStarted(position, oneCpu);
     err.println();
     err.printf(
         Locale.ROOT,
@@ -74,7 +83,7 @@ final class Progress implements RunListener {
         DurationText.text(timeLeft.get()));
     err.println("# Benchmark: etcd." + scenario.operation().label());
     err.println("# Parameters: (" + parameters(scenario) + ")");
-    err.println("# Run: " + run + " of " + timeLeft.repetitions());
+    err.println("# Run: " + run + " of " + timeLeft.repetitions() + (oneCpu ? ", all sizes on one CPU, for the estimate only" : ""));
   }
 
   private static String parameters(Scenario scenario) {

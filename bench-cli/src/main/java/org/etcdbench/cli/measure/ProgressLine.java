@@ -74,7 +74,7 @@ final class ProgressLine implements RunListener {
 
   /** Wraps a scenario in an empty result. */
   private static ScenarioResult row(Scenario scenario) {
-    return new ScenarioResult(scenario, List.of(), new Verdict(List.of()), null, null);
+    return new ScenarioResult(scenario, List.of(), new Verdict(List.of()), null, null, null);
   }
 
   /** See {@link TimeLeft#expect}. */
@@ -131,7 +131,16 @@ final class ProgressLine implements RunListener {
 
   @Override
   public void runStarted(Scenario scenario, int number, int position, int total) {
-    timeLeft.runStarted(position);
+    start(scenario, position, false);
+  }
+
+  @Override
+  public void oneCpuRunStarted(Scenario scenario, int number, int position, int total) {
+    start(scenario, position, true);
+  }
+
+  private void start(Scenario scenario, int position, boolean oneCpu) {
+    timeLeft.runStarted(position, oneCpu);
     run =
         name
             + timeLeft.position(position)
@@ -140,8 +149,7 @@ final class ProgressLine implements RunListener {
             + ", "
             + DurationText.text(timeLeft.get())
             + " left: "
-            + name(scenario);
-    show(run + ": starting");
+            + name(scenario) + (oneCpu ? " on one CPU" : ""); show(run + ": starting");
   }
 
   private String name(Scenario scenario) {

@@ -1,5 +1,11 @@
 package org.etcdbench.cli.measure;
 
+import java.util.stream.IntStream;
+import java.util.function.Function;
+import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import java.time.Duration;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
@@ -16,7 +22,11 @@ final class TimeLeft {
   private final Plan plan;
   private final int turns;
   private Duration expectedOfRuns = Duration.ZERO;
+  private PlannedRuns planned;
+  private boolean onOneCpu;
+  private int repetitionsBefore;
   private int repetitions;
+  private int runs;
   private long firstRunNs;
   private int runsBefore;
   private int replaced;
@@ -32,20 +42,36 @@ final class TimeLeft {
     this.turns = plan.machine().pairing() == Pairing.SIDE_BY_SIDE ? 1 : variants;
     this.time = time;
     this.plan = plan;
-    expect(repetitionsBefore, plan.runs());
+    this.planned = new PlannedRuns(plan, false);
+    expect(repetitionsBefore, plan.repetitions());
   }
 
   /** Sets the number of repetitions, of which other processes measured the first {@code before}. */
   void expect(int before, int total) {
+    this.repetitionsBefore = before;
     this.repetitions = total;
-    this.runsBefore = before * plan.scenarios().size();
-    int own = total - before;
-    Duration ofRuns = Estimate.ofRuns(plan).dividedBy(plan.runs()).multipliedBy(own);
+    this.runsBefore = planned.runs(0, before);
+    this.runs = planned.runs(0, total);
+    Map<List<Scenario>, Duration> byTests = new HashMap<>();
+    Duration extra = sum(planned.oneCpuTests(), test -> Estimate.ofRun(plan, test));
+    Duration ofRuns =
+        IntStream.rangeClosed(before + 1, total)
+            .mapToObj(planned::tests)
+            .map(tests -> byTests.computeIfAbsent(tests, all -> sum(all, this::expected)).plus(extra))
+            .reduce(Duration.ZERO, Duration::plus);
     // each later fork repeats the generator warm-up
     this.expectedOfRuns =
         plan.forked()
-            ? ofRuns.plus(Estimate.ofGeneratorWarmup(plan).multipliedBy(own - 1L))
+            ? ofRuns.plus(Estimate.ofGeneratorWarmup(plan).multipliedBy(total - before - 1L))
             : ofRuns;
+  }
+
+  private static Duration sum(List<Scenario> tests, Function<Scenario, Duration> each) {
+    return tests.stream().map(each).reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private Duration expected(Scenario test) {
+    return Estimate.ofRun(plan, test, !planned.oneCpu());
   }
 
   /** Converts a run's position in this process to its position in the whole benchmark. */
@@ -55,27 +81,37 @@ final class TimeLeft {
 
   /** The total number of runs, including replacements. */
   int total() {
-    return repetitions * plan.scenarios().size() + replaced;
+    return runs + replaced;
   }
 
   int repetitions() {
     return repetitions;
   }
 
-  void runStarted(int position) {
+  /**
+   * Records the start of a run.
+   *
+   * @param oneCpu whether it is an extra run on one CPU; the first shows that the benchmark has them
+   */
+  void runStarted(int position, boolean oneCpu) {
+    onOneCpu = oneCpu;
+    if (oneCpu && !planned.oneCpu()) {
+      planned = new PlannedRuns(plan, true);
+      expect(repetitionsBefore, repetitions);
+    }
     if (position == 1) {
       firstRunNs = time.nanoTime();
     }
   }
 
   void runEnded(Scenario scenario) {
-    expectedOfDone = expectedOfDone.plus(Estimate.ofRun(plan, scenario));
+    expectedOfDone = expectedOfDone.plus(onOneCpu ? Estimate.ofRun(plan, scenario) : expected(scenario));
   }
 
   /** Records a finished run that will be measured again. */
   void runReplaced(Scenario scenario) {
     replaced++;
-    expectedOfReplaced = expectedOfReplaced.plus(Estimate.ofRun(plan, scenario));
+    expectedOfReplaced = expectedOfReplaced.plus(expected(scenario));
     runEnded(scenario);
   }
 

@@ -50,6 +50,14 @@ public interface ClusterProvider extends AutoCloseable {
   }
 
   /**
+   * Returns a view of this provider that runs all members of all clusters on the same CPU; empty if
+   * that is not possible. The view needs no closing, and ends with this provider.
+   */
+  default Optional<ClusterProvider> onOneCpu() throws InterruptedException {
+    return Optional.empty();
+  }
+
+  /**
    * The same as {@link #open(int, String)}, for a provider that places each repetition differently.
    *
    * @param repetition from 1

@@ -155,7 +155,6 @@ final class Bounds {
         MemberMachine.SHARED,
         FreshMembers.TEST,
         false,
-        false,
-        Map.of());
+        false, Map.of(), null);
   }
 }

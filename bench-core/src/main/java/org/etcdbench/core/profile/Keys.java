@@ -70,7 +70,7 @@ final class Keys {
           Stream.of(
               List.of("name", "description"),
               WHOLE,
-              List.of("etcd", "access", "observe"),
+              List.of("size-runs", "etcd", "access", "observe"),
               SCENARIO,
               List.of("scenarios")));
 
@@ -109,6 +109,7 @@ final class Keys {
           "user",
           "password-file");
 
+  static final List<String> SIZE_RUNS = List.of("headline", "others");
   static final List<String> OBSERVE = List.of("metrics", "metrics-urls");
 
   /** Keys that {@code -p} can override. */
@@ -128,7 +129,8 @@ final class Keys {
                               .contains(k))
                   .toList(),
               WHOLE,
-              inside("warmup", WARMUP),
+              inside("size-runs", SIZE_RUNS),
+inside("warmup", WARMUP),
               inside("measurement", LENGTH),
               inside("etcd", List.of("version", "args", "flags.NAME", "env.NAME", "tls", "auth")),
               inside("access", ACCESS),
@@ -139,7 +141,7 @@ final class Keys {
   /** Returns the keys that an override removes: its own key and any that conflict with it. */
   static Set<String> displacedBy(String key) {
     return switch (key) {
-      case "runs", "forks" -> Set.of("runs", "forks");
+      case "runs", "forks" -> Set.of("runs", "forks", "size-runs");
       case "operation" -> Set.of("operation", "mix", "api-servers", "housekeeping");
       case "load" ->
           Set.of("load", "conns", "clients", "rate", "phases", "arrival", "max-in-flight");

@@ -1,5 +1,6 @@
 package org.etcdbench.core.profile;
 
+import org.etcdbench.core.run.SizeRuns;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -57,7 +58,8 @@ final class PlanReader {
     String name = name();
     Axis<Integer> forks = forks();
     int runs = forks.over(top.single("runs", Bounds.RUNS)).only(Defaults.RUNS);
-    FreshMembers fresh =
+    Optional<SizeRuns> sizeRuns = sizeRuns(runs);
+FreshMembers fresh =
         top.single("fresh-members", (key, value) -> FreshMembers.parse(value))
             .only(FreshMembers.TEST);
     long seed = top.single("seed", Values::whole).only(Defaults.SEED);
@@ -108,8 +110,18 @@ final class PlanReader {
         new MemberMachine(cpus.only(defaultShare(scenarios, pairing)), delay, pairing, whatIf),
         fresh,
         warmup.untilSteady(),
-        forks.given(),
-        env);
+        forks.given(), env, sizeRuns.orElse(null)); }
+
+  private Optional<SizeRuns> sizeRuns(int runs) {
+    top.exclude("forks", "size-runs");
+    Section counts = top.inner("size-runs", Keys.SIZE_RUNS);
+    Axis<Integer> headline = counts.single("headline", Values::count);
+    Axis<Integer> others = counts.single("others", Values::count);
+    if (!top.has("size-runs") || headline.broken() || others.broken()) {
+      return Optional.empty();
+    }
+    return counts.whole(
+        () -> new SizeRuns(headline.only(runs), others.only(Math.min(runs, headline.only(runs)))));
   }
 
   private static String version(Section etcd) {

@@ -207,14 +207,7 @@ public record BenchResult(
   public BenchResult withFirstRuns(int repetitions) {
     List<ScenarioResult> rows =
         scenarios.stream()
-            .map(
-                row ->
-                    new ScenarioResult(
-                        row.scenario(),
-                        row.runs().stream().filter(run -> run.run() <= repetitions).toList(),
-                        row.verdict(),
-                        row.cause(),
-                        row.imported()))
+            .map(row -> row.withFirstRuns(repetitions))
             .filter(row -> !row.runs().isEmpty() || row.imported() != null)
             .toList();
     return new BenchResult(

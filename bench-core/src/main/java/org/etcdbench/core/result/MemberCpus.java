@@ -61,6 +61,11 @@ public record MemberCpus(@Nullable Double share, String how, @Nullable Method me
     return sideBySide() && test.saturates();
   }
 
+  /** Whether members were meant to get equal shares, but the machine could not limit them. */
+  public boolean unavailable() {
+    return share == null && !sideBySide() && !equals(SHARED_ON_REQUEST);
+  }
+
   /** Whether the share is enforced by stopping members, which adds to their latency. */
   public boolean throttles() {
     return share != null && method != Method.DEDICATED && method != Method.SIDE_BY_SIDE;

@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param verdict whether the figures are valid
  * @param cause the bottleneck; null if not analyzed
  * @param imported another tool's figures, in place of runs; null for measured rows
+ * @param onOneCpu extra runs with all cluster sizes on one CPU, which serve only to estimate
+ *     separate machines from CPU time; null if there were none
  */
 public record ScenarioResult(
     Scenario scenario,
     List<RunResult> runs,
     Verdict verdict,
     @Nullable Cause cause,
-    @Nullable ImportedRow imported) {
+    @Nullable ImportedRow imported, @Nullable ScenarioResult onOneCpu) {
 
   /** How far an imported row's throughput × mean latency may be from its clients, in percent. */
   public static final double LITTLES_LAW_LIMIT_PCT = 2;
@@ -45,6 +47,11 @@ public record ScenarioResult(
     }
   }
 
+  /** Creates a result without extra runs on one CPU. */
+  public ScenarioResult(Scenario scenario, List<RunResult> runs, Verdict verdict, @Nullable Cause cause, @Nullable ImportedRow imported) {
+    this(scenario, runs, verdict, cause, imported, null);
+  }
+
   /** Creates a measured result. */
   public ScenarioResult(
       Scenario scenario, List<RunResult> runs, Verdict verdict, @Nullable Cause cause) {
@@ -58,7 +65,16 @@ public record ScenarioResult(
 
   /** Creates a result imported from another tool. */
   public static ScenarioResult of(Scenario scenario, ImportedRow imported, Verdict verdict) {
-    return new ScenarioResult(scenario, List.of(), verdict, null, imported);
+    return new ScenarioResult(scenario, List.of(), verdict, null, imported, null);
+  }
+
+  /** Keeps only the first runs. The verdict and the cause are unchanged. */
+  ScenarioResult withFirstRuns(int repetitions) {
+    return new ScenarioResult(
+        scenario,
+        runs.stream().filter(run -> run.run() <= repetitions).toList(),
+        verdict, cause, imported,
+        Optional.ofNullable(onOneCpu).map(extra -> extra.withFirstRuns(repetitions)).filter(extra -> !extra.runs.isEmpty()).orElse(null));
   }
 
   /** Returns the imported data; empty for rows that etcd-bench measured. */

@@ -1,5 +1,8 @@
 package org.etcdbench.core.run;
 
+import java.util.stream.IntStream;
+import org.etcdbench.core.run.internal.listener.OneCpuListener;
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,6 +53,7 @@ public final class Benchmark {
   private final Time time;
   private final RunListener listener;
   private final MeasuredRows rows;
+  private final PlannedRuns repetitions;
   private final ClusterPool pool;
   private final Replacements replacements;
   private final @Nullable Integer repetition;
@@ -94,7 +98,9 @@ public final class Benchmark {
     this.listener = session.listener();
     boolean equalMembers = clusters.memberCpus().flatMap(MemberCpus::equalShare).isPresent();
     this.rows = new MeasuredRows(new Judge(plan.maxErrorPct(), equalMembers), plan.scenarios());
-    this.pool = new ClusterPool(session, plan.freshMembers());
+    Optional<ClusterProvider> oneCpu = PlannedRuns.oneCpuClusters(plan, session);
+    this.repetitions = new PlannedRuns(plan, oneCpu.isPresent());
+    this.pool = new ClusterPool(session, oneCpu, plan.freshMembers());
   }
 
   /**
@@ -114,11 +120,18 @@ public final class Benchmark {
     return InTurn.run(List.of(this)).get(0);
   }
 
-  Execution begin() {
+  /**
+   * Starts the benchmark.
+   *
+   * @param alone false in a comparison of variants, which needs no estimate of cluster sizes
+   */
+  Execution begin(boolean alone) {
+    PlannedRuns planned = alone ? repetitions : new PlannedRuns(plan, false);
     List<RunOrder.Turn> order =
-        RunOrder.of(plan.scenarios(), plan.runs(), plan.freshMembers(), clusters.memberCpus())
-            .stream()
-            .filter(turn -> repetition == null || turn.run() == repetition)
+        IntStream.rangeClosed(1, plan.repetitions())
+            .filter(run -> repetition == null || run == repetition)
+            .boxed()
+            .flatMap(run -> RunOrder.of(planned, run, clusters.memberCpus()).stream())
             .toList();
     return new Execution(time.now(), order);
   }
@@ -266,10 +279,10 @@ public final class Benchmark {
         throws ClusterException, InterruptedException {
       boolean replaceable = replacements.availableFor(turn);
       SeriesBuffer series = new SeriesBuffer(listener);
-      List<SimultaneousRuns.Slot> slots = slots(turn, replaceable ? series : listener);
+      List<SimultaneousRuns.Slot> slots = slots(turn, turn.oneCpu() ? new OneCpuListener(listener) : replaceable ? series : listener);
       List<RunTask> tasks = slots.stream().map(SimultaneousRuns.Slot::task).toList();
       SimultaneousRuns simultaneous = new SimultaneousRuns(slots);
-      simultaneous.measure(true);
+      simultaneous.measure(!turn.oneCpu());
       List<RunResult> runs = new ArrayList<>();
       try {
         if (replaceable && setAsideIfSpoiled(simultaneous, tasks)) {
@@ -277,8 +290,7 @@ public final class Benchmark {
         }
         for (RunTask task : tasks) {
           simultaneous.report(task);
-          series.release();
-          RunResult run = record(task, startedAt);
+          series.release(); RunResult run = turn.oneCpu() ? recordOnOneCpu(task) : record(task, startedAt);
           listener.runEnded(task.entry().scenario(), run, result(startedAt, Status.PARTIAL));
           runs.add(run);
         }
@@ -378,7 +390,7 @@ public final class Benchmark {
     if (plan.warmUntilSteady() && plan.security().equals(EtcdSecurity.NONE)) {
       // the in-process server responds faster than real members, so warm-up is quicker
       GeneratorWarmup.onStandIn(plan, time, pool.prepare(first), first.scenario().members());
-      if (!takesCpusFromMembers()) {
+      if (first.oneCpu() || !takesCpusFromMembers()) {
         return;
       }
       // real members exercise other code paths, which the JIT must also compile
@@ -423,6 +435,20 @@ public final class Benchmark {
     return cleanedUp.run();
   }
 
+  /** Like {@link #record}. An interrupted run is dropped, because it has no matching pair. */
+  private RunResult recordOnOneCpu(RunTask task) throws ClusterException, InterruptedException {
+    MeasuredRun measured = task.result();
+    boolean reusesCluster = task.reusesCluster();
+    ClusterPool.Loan loan = task.releaseCluster();
+    if (!pool.keep(task.entry(), loan, measured.run(), reusesCluster)) {
+      measured = cleanedUp(measured, loan.held());
+    }
+    if (!interrupted(measured.run())) {
+      rows.addOnOneCpu(task.entry().scenario(), measured.run());
+    }
+    return measured.run();
+  }
+
   /** Flags earlier runs on a shared cluster, because the data may have diverged in any of them. */
   private void flagDivergedData(RunResult last) {
     last.sharing()
@@ -462,6 +488,7 @@ public final class Benchmark {
   }
 
   private BenchResult result(Instant startedAt, Status status) {
-    return Sessions.result(session, plan, startedAt, status, rows.judged());
+    boolean onlyExtraRuns = repetition != null && repetitions.tests(repetition).isEmpty();
+    return Sessions.result(session, plan, startedAt, status, onlyExtraRuns ? rows.onlyOnOneCpu() : rows.judged());
   }
 }

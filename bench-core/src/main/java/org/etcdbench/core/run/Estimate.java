@@ -88,10 +88,13 @@ public final class Estimate {
 
   /** Estimates the total duration of a plan's runs. */
   public static Duration ofRuns(Plan plan) {
-    return plan.scenarios().stream()
-        .map(scenario -> ofRun(plan, scenario))
-        .reduce(Duration.ZERO, Duration::plus)
-        .multipliedBy(plan.runs());
+    return ofTests(plan, plan.scenarios())
+        .multipliedBy(plan.fullRepetitions())
+        .plus(ofTests(plan, plan.scenariosOf(plan.repetitions())).multipliedBy((long) plan.repetitions() - plan.fullRepetitions()));
+  }
+
+  private static Duration ofTests(Plan plan, List<Scenario> tests) {
+    return tests.stream().map(test -> ofRun(plan, test)).reduce(Duration.ZERO, Duration::plus);
   }
 
   /** Estimates the duration of one run on a dedicated cluster. */
@@ -104,8 +107,17 @@ public final class Estimate {
    * are available, so that cluster sizes can run simultaneously.
    */
   public static Duration ofRun(Plan plan, Scenario scenario) {
+    return ofRun(plan, scenario, true);
+  }
+
+  /**
+   * Estimates the duration of one run, with its share of common overhead.
+   *
+   * @param limited whether members can be limited, so that cluster sizes can run simultaneously
+   */
+  public static Duration ofRun(Plan plan, Scenario scenario, boolean limited) {
     CpuDemand demand = plan.cpuDemand();
-    boolean split = demand.asked() == CpuShare.Rule.EQUAL && demand.saturates();
+    boolean split = limited && demand.asked() == CpuShare.Rule.EQUAL && demand.saturates();
     Duration own = ofRun(scenario);
     if (plan.freshMembers() == FreshMembers.REPETITION) {
       long sharing =

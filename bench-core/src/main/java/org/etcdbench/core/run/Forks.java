@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import java.util.stream.Stream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,12 @@ public final class Forks {
     for (BenchResult repetition : repetitions) {
       for (ScenarioResult row : repetition.scenarios()) {
         for (RunResult run : row.runs()) {
-          rows.add(row.scenario(), placed(run, position, clusters));
+          rows.add(row.scenario(), placed(run, position, clusters)); }
+        ScenarioResult extra = row.onOneCpu();
+        if (extra != null) {
+          for (RunResult run : extra.runs()) {
+            rows.addOnOneCpu(extra.scenario(), placed(run, position, clusters));
+          }
         }
       }
       position += runs(repetition).stream().mapToInt(RunResult::position).max().orElse(0);
@@ -105,8 +111,7 @@ public final class Forks {
 
   private static List<RunResult> runs(BenchResult repetition) {
     return repetition.scenarios().stream()
-        .filter(row -> !row.scenario().partOfAnother())
-        .flatMap(row -> row.runs().stream())
+        .filter(row -> !row.scenario().partOfAnother()) .flatMap(row -> Stream.concat(Stream.of(row), Stream.ofNullable(row.onOneCpu()))).flatMap(row -> row.runs().stream())
         .toList();
   }
 

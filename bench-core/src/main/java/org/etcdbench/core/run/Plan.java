@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ import org.etcdbench.core.scenario.Scenario;
  *     falling
  * @param forked whether each repetition runs in a new process, with its own warm-up
  * @param etcdEnv extra environment variables of managed members
+ * @param sizeRuns replaces {@code runs} if throughput tests compare cluster sizes; null if none
  */
 public record Plan(
     ProfileSource source,
@@ -54,7 +56,8 @@ public record Plan(
     FreshMembers freshMembers,
     boolean warmUntilSteady,
     boolean forked,
-    Map<String, String> etcdEnv) {
+    Map<String, String> etcdEnv,
+ @Nullable SizeRuns sizeRuns) {
 
   /** The largest number of runs. */
   public static final int MAX_RUNS = 1000;
@@ -119,6 +122,11 @@ public record Plan(
     return iterations.length() instanceof IterationLength.Time time
         ? time.duration().multipliedBy(iterations.count())
         : Duration.ZERO;
+  }
+
+  /** Creates a plan with the same number of runs for every test. */
+  public Plan(ProfileSource source, List<Scenario> scenarios, int runs, String etcdVersion, List<String> etcdArgs, double maxErrorPct, Duration generatorWarmup, Duration iterationLimit, EtcdSecurity security, ObserveSettings observe, StopRules stopRules, MemberMachine machine, FreshMembers freshMembers, boolean warmUntilSteady, boolean forked, Map<String, String> etcdEnv) {
+    this(source, scenarios, runs, etcdVersion, etcdArgs, maxErrorPct, generatorWarmup, iterationLimit, security, observe, stopRules, machine, freshMembers, warmUntilSteady, forked, etcdEnv, null);
   }
 
   /** Creates a plan whose managed members get no extra environment variables. */
@@ -301,12 +309,11 @@ public record Plan(
   }
 
   public Plan with(List<Scenario> others) {
-    return copy(others, runs, security, machine);
+    return copy(others, runs, security, machine, sizeRuns);
   }
 
   private Plan copy(
-      List<Scenario> scenarios, int runs, EtcdSecurity security, MemberMachine machine) {
-    return new Plan(
+      List<Scenario> scenarios, int runs, EtcdSecurity security, MemberMachine machine, @Nullable SizeRuns sizeRuns) { return new Plan(
         source,
         scenarios,
         runs,
@@ -321,18 +328,50 @@ public record Plan(
         machine,
         freshMembers,
         warmUntilSteady,
-        forked,
-        etcdEnv);
+        forked, etcdEnv, sizeRuns); }
+
+  /** Returns a copy that gives every test {@link #runs} runs. */
+  public Plan withoutSizeRuns() {
+    return copy(scenarios, runs, security, machine, null);
+  }
+
+  /** The number of repetitions. Later ones may have fewer tests; see {@link #scenariosOf}. */
+  public int repetitions() {
+    return runCounts().headline();
+  }
+
+  /** The number of repetitions that have every test. They come first. */
+  public int fullRepetitions() {
+    return runCounts().others();
+  }
+
+  /** Whether a repetition has only the throughput tests. */
+  public boolean isOnlyForHeadline(int repetition) {
+    return repetition > fullRepetitions() && repetition <= repetitions();
+  }
+
+  /** The tests of a repetition, which is counted from 1. */
+  public List<Scenario> scenariosOf(int repetition) {
+    return isOnlyForHeadline(repetition) ? scenarios.stream().filter(Scenario::saturates).toList()
+        : scenarios;
+  }
+
+  private SizeRuns runCounts() {
+    long sizes =
+        scenarios.stream().filter(Scenario::saturates).map(Scenario::members).distinct().count();
+    return sizeRuns != null && sizes > 1 ? sizeRuns : new SizeRuns(runs, runs);
   }
 
   /** How many runs of each test may be measured again because the environment spoiled them. */
   public int maxReplacements() {
-    return Replacements.limit(this, runs);
+    return Replacements.limit(this, repetitions());
   }
 
   /** Returns the worst case: a copy with one extra run for each possible replacement. */
   public Plan withAllReplacements() {
-    return copy(scenarios, runs + maxReplacements(), security, machine);
+    int more = maxReplacements();
+    return copy(scenarios, Math.min(MAX_RUNS, runs + more), security, machine,
+       sizeRuns == null ? null : new SizeRuns(Math.min(MAX_RUNS, sizeRuns.headline() + more), Math.min(MAX_RUNS, sizeRuns.others() + more)));
   }
 
   public CpuDemand cpuDemand() {
@@ -383,6 +422,4 @@ public record Plan(
   public Plan onHosts(EtcdSecurity added) {
     EtcdSecurity both =
         new EtcdSecurity(security.tls() || added.tls(), security.auth() || added.auth());
-    return copy(scenarios, runs, both, MemberMachine.SHARED);
-  }
-}
+    return copy(scenarios, runs, both, MemberMachine.SHARED, sizeRuns); } }

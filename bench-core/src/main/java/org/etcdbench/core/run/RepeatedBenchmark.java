@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class RepeatedBenchmark {
   private final Plan later;
   private final ProfileSource source;
   private final Session session;
+  private final PlannedRuns repetitions;
   private final Instant startedAt;
   private final Optional<BenchResult> earlier;
   private final List<BenchResult> parts = new ArrayList<>();
@@ -63,6 +65,7 @@ public final class RepeatedBenchmark {
     this.later = later;
     this.source = source;
     this.session = session;
+this.repetitions = new PlannedRuns(first, PlannedRuns.oneCpuClusters(first, session).isPresent());
     this.startedAt = earlier.map(BenchResult::startedAt).orElseGet(session.time()::now);
     this.earlier = earlier;
   }
@@ -115,13 +118,12 @@ public final class RepeatedBenchmark {
     Replacements replacements =
         Replacements.of(plan, test -> Math.min(1, limit - Replacements.usedIn(own, test)));
     earlier.ifPresent(stored -> replacements.replaceLostHosts(stored, repetition));
-    int tests = plan.scenarios().size();
+    int before = repetition - 1 - doneHere;
     int replaced = plan.scenarios().stream().mapToInt(test -> Replacements.usedIn(own, test)).sum();
     RunListener listener =
         new RepetitionListener(
             session.listener(),
-            doneHere * tests + replaced,
-            (expectedHere - doneHere - 1) * tests,
+            repetitions.runs(before, repetition - 1) + replaced, repetitions.runs(repetition, before + expectedHere),
             part ->
                 result(Stream.concat(parts.stream(), Stream.of(part)).toList(), Status.PARTIAL));
     return new Benchmark(plan, Sessions.reportingTo(session, listener), repetition, replacements)

@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import org.etcdbench.core.result.ScenarioResult;
 import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
@@ -40,6 +41,14 @@ public interface RunListener {
    * @param position its position among all runs, starting at 1
    */
   default void runStarted(Scenario scenario, int run, int position, int total) {}
+
+  /**
+   * Called instead of {@link #runStarted} for an extra run of {@link ScenarioResult#onOneCpu}. Such
+   * a run reports no requests, intervals or observations.
+   */
+  default void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
+    runStarted(scenario, run, position, total);
+  }
 
   /** Called when a run has its cluster, before the prefill. */
   default void clusterReady(Cluster cluster) {}

@@ -39,7 +39,7 @@ public final class Judge {
 
   public ScenarioResult judge(Scenario scenario, List<RunResult> runs) {
     ScenarioResult unjudged =
-        new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null);
+        new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null, null);
     List<Finding> findings = new ArrayList<>();
     runs.forEach(run -> findings.addAll(run.findings()));
     errors(unjudged, findings);
@@ -55,8 +55,8 @@ public final class Judge {
       MemberCpuChecks.of(unjudged).ifPresent(findings::add);
     }
     Verdict verdict = verdict(unjudged, findings.stream().distinct().toList());
-    ScenarioResult judged = new ScenarioResult(scenario, runs, verdict, null, null);
-    return new ScenarioResult(scenario, runs, verdict, Causes.of(judged).orElse(null), null);
+    ScenarioResult judged = new ScenarioResult(scenario, runs, verdict, null, null, null);
+    return new ScenarioResult(scenario, runs, verdict, Causes.of(judged).orElse(null), null, null);
   }
 
   /**
@@ -68,10 +68,10 @@ public final class Judge {
     List<Finding> findings = new ArrayList<>(run.findings());
     findings.addAll(
         GeneratorChecks.ofDisturbed(
-            new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null)));
+            new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null, null)));
     findings.addAll(WorkerChecks.of(runs));
     return new ScenarioResult(
-        scenario, runs, new Verdict(findings.stream().distinct().toList()), null, null);
+        scenario, runs, new Verdict(findings.stream().distinct().toList()), null, null, null);
   }
 
   /** Judges one request type of a mix, which inherits the findings of the whole run. */
@@ -81,9 +81,9 @@ public final class Judge {
             whole.verdict().findings().stream()
                 .filter(finding -> !OF_ALL_KINDS.contains(finding.code()))
                 .toList());
-    ScenarioResult unjudged = new ScenarioResult(part, runs, new Verdict(List.of()), null, null);
+    ScenarioResult unjudged = new ScenarioResult(part, runs, new Verdict(List.of()), null, null, null);
     errors(unjudged, findings);
-    return new ScenarioResult(part, runs, verdict(unjudged, findings), null, null);
+    return new ScenarioResult(part, runs, verdict(unjudged, findings), null, null, null);
   }
 
   /** Withholds the distorted latencies of a test that is otherwise valid. */

@@ -103,6 +103,9 @@ class ProfileKeysPageTest {
       ### `observe`
 
       %s
+      ### `size-runs`
+
+      %s
       ### `warmup`
 
       See also [how etcd-bench measures](method.md).
@@ -215,7 +218,7 @@ class ProfileKeysPageTest {
         keys(SCENARIO, ""),
         keys("/properties/etcd", "etcd."),
         keys("/properties/access", "access."),
-        keys("/properties/observe", "observe."),
+        keys("/properties/observe", "observe."), keys("/properties/size-runs", "size-runs."),
         keys(SCENARIO + "/properties/warmup", "warmup."),
         keys(SCENARIO + "/properties/measurement", "measurement."));
   }

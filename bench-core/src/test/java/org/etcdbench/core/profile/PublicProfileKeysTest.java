@@ -70,6 +70,7 @@ class PublicProfileKeysTest {
     requireListed(TOP, Keys.ETCD);
     requireListed(TOP, Keys.ACCESS);
     requireListed(TOP, Keys.OBSERVE);
+    requireListed(TOP, Keys.SIZE_RUNS);
     requireListed(SCENARIO, Keys.SCENARIO);
     requireListed(SCENARIO, Keys.PHASE);
     requireListed(SCENARIO, Keys.CALL);

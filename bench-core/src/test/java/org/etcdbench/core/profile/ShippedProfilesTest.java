@@ -1,5 +1,6 @@
 package org.etcdbench.core.profile;
 
+import org.etcdbench.core.run.SizeRuns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -68,7 +69,8 @@ class ShippedProfilesTest {
     assertThat(plan.scenarios())
         .extracting(Scenario::warmup)
         .containsOnly(once(Duration.ofMillis(400)));
-    assertThat(Estimate.of(plan)).isLessThan(Duration.ofSeconds(90));
+    assertThat(plan.sizeRuns()).isEqualTo(new SizeRuns(5, 2));
+ assertThat(Estimate.of(plan)).isLessThan(Duration.ofSeconds(120));
   }
 
   @ParameterizedTest

@@ -38,6 +38,11 @@ record EqualSizes(ClusterProvider clusters) implements ClusterProvider {
   }
 
   @Override
+  public Optional<ClusterProvider> onOneCpu() throws InterruptedException {
+    return clusters.onOneCpu().map(EqualSizes::new);
+  }
+
+  @Override
   public Cluster open(int members, String name) throws ClusterException, InterruptedException {
     return clusters.open(MEMBERS, name);
   }

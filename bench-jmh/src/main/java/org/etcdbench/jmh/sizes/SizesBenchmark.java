@@ -1,5 +1,6 @@
 package org.etcdbench.jmh.sizes;
 
+import org.etcdbench.core.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ public final class SizesBenchmark {
             MemberNames.ours());
     return quick.with(
         quick.scenarios().stream()
-            .filter(test -> test.saturates() && test.target().equals(Target.ALL))
+            .filter(Scenario::saturates)
             .toList());
   }
 

@@ -58,8 +58,6 @@ record SizesTable(List<BenchResult> results) {
   }
 
   private static boolean differs(BenchResult result) {
-    return Summary.of(result).tests().stream()
-        .flatMap(test -> test.figures().stream())
-        .anyMatch(figures -> figures.throughput().significant());
+    return Summary.of(result).headline().lines().stream().anyMatch(line -> line.change().significant());
   }
 }

@@ -1,5 +1,9 @@
 package org.etcdbench.report.compare;
 
+import java.util.stream.IntStream;
+import java.util.function.BiPredicate;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -10,7 +14,9 @@ import org.etcdbench.report.stats.BenjaminiHochberg;
 
 /**
  * The differences between each row of a comparison and its baseline, for every compared metric.
- * They are adjusted together for multiple comparisons, so that tables, sentences and charts agree.
+ * They are adjusted for multiple comparisons in one place, so that tables, sentences and charts
+ * agree. A comparison of sizes is planned to show the throughput of its throughput tests, so those
+ * differences are adjusted only among themselves.
  */
 public final class Differences {
 
@@ -50,7 +56,10 @@ public final class Differences {
         all.add(metrics.stream().map(metric -> row.differenceTo(base, metric)).toList());
       }
     }
-    List<List<Difference>> judged = together(all);
+    boolean sizes = comparison.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
+    BiPredicate<Integer, Difference> planned =
+        (row, difference) -> sizes && difference.metric().equals(Metrics.QPS) && isThroughputTest(rows.get(row).result().scenario());
+    List<List<Difference>> judged = adjusted(adjusted(all, planned), planned.negate());
     Differences differences = new Differences();
     for (int i = 0; i < rows.size(); i++) {
       differences.byRow.put(rows.get(i), judged.get(i));
@@ -58,21 +67,36 @@ public final class Differences {
     return differences;
   }
 
+  private static boolean isThroughputTest(Scenario test) {
+    return test.saturates() && !test.partOfAnother();
+  }
+
   /** Applies the Benjamini-Hochberg adjustment to all differences that have enough runs. */
   public static List<List<Difference>> together(List<List<Difference>> lists) {
+    return adjusted(lists, (list, difference) -> true);
+  }
+
+  /**
+   * Adjusts one family of differences, and leaves the others as they are.
+   *
+   * @param family gets the index of a list and one of its differences
+   */
+  private static List<List<Difference>> adjusted(
+      List<List<Difference>> lists, BiPredicate<Integer, Difference> family) {
+    BiPredicate<Integer, Difference> included = family.and((list, one) -> one.isJudged());
     double[] adjusted =
         BenjaminiHochberg.adjusted(
-            lists.stream()
-                .flatMap(List::stream)
-                .filter(Difference::isJudged)
+            IntStream.range(0, lists.size())
+                .boxed()
+                .flatMap(list -> lists.get(list).stream().filter(one -> included.test(list, one)))
                 .mapToDouble(Difference::adjustedP)
                 .toArray());
     List<List<Difference>> judged = new ArrayList<>();
     int next = 0;
-    for (List<Difference> list : lists) {
+    for (int list = 0; list < lists.size(); list++) {
       List<Difference> row = new ArrayList<>();
-      for (Difference difference : list) {
-        row.add(difference.isJudged() ? difference.withAdjustedP(adjusted[next++]) : difference);
+      for (Difference one : lists.get(list)) {
+        row.add(included.test(list, one) ? one.withAdjustedP(adjusted[next++]) : one);
       }
       judged.add(List.copyOf(row));
     }

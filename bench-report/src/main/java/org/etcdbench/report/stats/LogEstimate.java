@@ -19,6 +19,9 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
   /** With fewer pairs, trimming would leave too few degrees of freedom. */
   private static final int MIN_TRIMMED_PAIRS = 8;
 
+  /** With this many degrees of freedom, Student's t is practically the normal distribution. */
+  private static final double NORMAL_FREEDOM = 1e6;
+
   /** Estimates one value; empty with fewer than {@link #MIN_RUNS} scores. */
   public static Optional<LogEstimate> of(double... scores) {
     return ofLogs(RatioEstimate.logarithms(scores));
@@ -72,6 +75,21 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
                 / (Math.pow(standardError / error, 4) / degreesOfFreedom
                     + Math.pow(base.standardError / error, 4) / base.degreesOfFreedom);
     return new LogEstimate(meanLog - base.meanLog, error, freedom);
+  }
+
+  /**
+   * Adds an independent error of known size, with the Welch-Satterthwaite degrees of freedom (JCGM
+   * 100:2008, sections 5.1.2 and G.4).
+   *
+   * @param logError the standard deviation of that error's logarithm
+   */
+  public LogEstimate withError(double logError) {
+    if (logError == 0) {
+      return this;
+    }
+    double error = Math.hypot(standardError, logError);
+    return new LogEstimate(
+        meanLog, error, Math.min(NORMAL_FREEDOM, degreesOfFreedom * Math.pow(error / standardError, 4)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.etcdbench.report.summary;
 
+import org.etcdbench.report.stats.BenjaminiHochberg;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -220,15 +221,18 @@ final class Headlines {
     }
     boolean significant =
         source.modeled()
-            ? !interval.contains(1) && exceedsModelError(figure)
+            ? !interval.contains(1) && adjustedP(figure) <= 1 - Sample.CONFIDENCE
             : differences.of(source.row(), source.metric()).orElseThrow().shown()
                 == Difference.Shown.DIFFERENT;
     return Change.of(source.metric(), figure.estimate(), interval, significant);
   }
 
-  /** Tests against the model error, with a Bonferroni correction for the number of figures. */
-  private boolean exceedsModelError(KeyFigure figure) {
-    double p = figure.spread().orElseThrow().pBeyond(1 + figure.modelErrorPct() / 100);
-    return p * figures.size() <= 1 - Sample.CONFIDENCE;
+  /** Adjusts among the headline's figures only, as {@link Differences} does for measured ones. */
+  private double adjustedP(KeyFigure figure) {
+    double[] p =
+        figures.stream()
+            .mapToDouble(one -> one.spread().map(spread -> spread.pBeyond(1)).orElse(1.0))
+            .toArray();
+    return BenjaminiHochberg.adjusted(p)[figures.indexOf(figure)];
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.report.summary;
 
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * throughput or latency itself if nothing is compared.
  */
 public final class KeyFigure {
+  private static final double Z_95 = 1.96;
+
   private final Source source;
   private final int runs;
   private final double estimate;
@@ -26,7 +29,7 @@ public final class KeyFigure {
    *
    * @param operation names the test among the key figures, such as {@code Writes}
    * @param base the row that {@code row} is divided by; null if nothing is compared
-   * @param modeled whether it is estimated from CPU time instead of measured
+   * @param method how it is estimated from CPU time; null if it is measured
    */
   record Source(
       String operation,
@@ -34,7 +37,12 @@ public final class KeyFigure {
       Comparison.Row row,
       Comparison.@Nullable Row base,
       Metric metric,
-      boolean modeled) {}
+      @Nullable CpuTimeMethod method) {
+
+    boolean modeled() {
+      return method != null;
+    }
+  }
 
   KeyFigure(Source source, int runs, double estimate, @Nullable LogEstimate spread) {
     this.source = source;
@@ -78,10 +86,16 @@ public final class KeyFigure {
 
   /**
    * The part of the interval that more runs do not reduce, in percent: 0 for a measured figure, and
-   * the model's error for one that is estimated from CPU time.
+   * the model's error for one that is estimated from CPU time. It combines with the variation
+   * between runs as a root sum of squares.
    */
   public double modelErrorPct() {
-    return source.modeled() ? CpuBoundRate.MODEL_ERROR_PCT : 0;
+    return 100 * Math.sinh(Z_95 * methodLogError());
+  }
+
+  private double methodLogError() {
+    CpuTimeMethod method = source.method();
+    return method == null ? 0 : method.logError();
   }
 
   /**
@@ -101,22 +115,19 @@ public final class KeyFigure {
             source.group(),
             source.row(),
             source.base(),
-            source.metric(),
-            source.modeled()),
+            source.metric(), source.method()),
         runs,
         estimate,
         spread);
   }
 
   Optional<Interval> interval95() {
-    double margin = modelErrorPct() / 100;
-    return spread()
-        .map(known -> known.interval95(estimate))
-        .map(runs -> new Interval(runs.low() * (1 - margin), runs.high() * (1 + margin)));
+    return spread().map(known -> known.interval95(estimate));
   }
 
+  /** The uncertainty from the runs and from the method together. */
   Optional<LogEstimate> spread() {
-    return Optional.ofNullable(spread);
+    return Optional.ofNullable(spread).map(runs -> runs.withError(methodLogError()));
   }
 
   Source source() {

@@ -31,6 +31,7 @@ import org.etcdbench.report.summary.internal.run.CpuBoundRate;
 final class KeyFigures {
   private final Comparison comparison;
   private final MachineEffects effects;
+  private final SizeEstimates estimates;
   private final RowWords words;
   private final boolean ratios;
   private final Metric latency;
@@ -38,6 +39,7 @@ final class KeyFigures {
   KeyFigures(List<BenchResult> results, Comparison comparison) {
     this.comparison = comparison;
     this.effects = new MachineEffects(results, comparison);
+    this.estimates = new SizeEstimates(effects);
     Optional<ScenarioKey> key = comparison.key().ofScenario();
     this.words = RowWords.of(rows().toList(), key.map(Set::of).orElse(Set.of()));
     this.ratios =
@@ -147,7 +149,7 @@ final class KeyFigures {
 
   /**
    * Whether the test machine distorted a figure. Throughput tests are exempt, because their quota
-   * is intended or {@link CpuBoundRate} applies.
+   * is intended or {@link SizeEstimates} applies.
    */
   private boolean distorted(KeyFigure figure) {
     return !test(figure).saturates() && !effects.marks(figure.source().group()).isEmpty();
@@ -186,7 +188,7 @@ final class KeyFigures {
                     .map(
                         scores ->
                             new KeyFigure(
-                                new KeyFigure.Source(name(row), group, row, null, metric, false),
+                                new KeyFigure.Source(name(row), group, row, null, metric, null),
                                 result.runCount(),
                                 metric.of(Measured.of(result)),
                                 LogEstimate.of(scores).orElse(null))))
@@ -196,8 +198,7 @@ final class KeyFigures {
   private Optional<KeyFigure> ratio(
       Comparison.Group group, Comparison.Row base, Comparison.Row row) {
     Optional<KeyFigure> modeled =
-        effects.comparesSizes() && effects.limitsUnavailable(row)
-            ? modeled(group, base, row)
+        estimates.isPreferred(base, row) ? modeled(group, base, row)
             : Optional.empty();
     return modeled.or(
         () -> metrics(row).flatMap(of -> measured(group, base, row, of).stream()).findFirst());
@@ -212,7 +213,7 @@ final class KeyFigures {
     }
     return Optional.of(
         new KeyFigure(
-            new KeyFigure.Source(name(row), group, row, base, metric, false),
+            new KeyFigure.Source(name(row), group, row, base, metric, null),
             Math.min(base.result().runCount(), row.result().runCount()),
             metric.of(Measured.of(row.result())) / metric.of(Measured.of(base.result())),
             RunPairs.ratio(base, before, row, after).orElse(null)));
@@ -222,10 +223,7 @@ final class KeyFigures {
   Optional<KeyFigure> modeled(KeyFigure measured) {
     KeyFigure.Source source = measured.source();
     Comparison.Row base = source.base();
-    return base != null
-            && effects.comparesSizes()
-            && !effects.hadShare(source.row())
-            && !effects.isPlaced(source.row())
+    return base != null && !effects.hadShare(source.row())
         ? modeled(source.group(), base, source.row())
         : Optional.empty();
   }
@@ -233,21 +231,19 @@ final class KeyFigures {
   /** The ratio of throughputs that CPU time per request predicts for separate machines. */
   private Optional<KeyFigure> modeled(
       Comparison.Group group, Comparison.Row base, Comparison.Row row) {
-    double[] before = CpuBoundRate.overRuns(base.result()).orElse(null);
-    double[] after = CpuBoundRate.overRuns(row.result()).orElse(null);
-    if (before == null || after == null || timed(row.result().scenario())) {
-      return Optional.empty();
-    }
-    return Optional.of(
+    return estimates.of(base, row).map(estimate ->
         new KeyFigure(
-            new KeyFigure.Source(name(row), group, row, base, Metrics.QPS, true),
-            Math.min(before.length, after.length),
-            Math.exp(meanLog(after) - meanLog(before)),
-            RunPairs.ratio(base, before, row, after).orElse(null)));
+            new KeyFigure.Source(name(row), group, row, base, Metrics.QPS, estimate.method()),
+            estimate.runs(), estimate.ratio(), estimate.spread()));
   }
 
-  private static double meanLog(double[] scores) {
-    return Arrays.stream(scores).map(Math::log).average().orElseThrow();
+  /** Why a figure is not an estimate, although its members could not be limited. */
+  Optional<String> withheld(KeyFigure figure) {
+    Comparison.Row base = figure.source().base();
+    Comparison.Row row = figure.source().row();
+    return base != null && effects.limitsUnavailable(row) && estimates.isPreferred(base, row)
+        ? estimates.obstacle(base, row)
+        : Optional.empty();
   }
 
   private String name(Comparison.Row row) {

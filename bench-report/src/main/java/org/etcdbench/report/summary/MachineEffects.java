@@ -83,6 +83,22 @@ final class MachineEffects {
     return environment(row).hosts() != null || environment(row).whatIf() != null;
   }
 
+  /** Whether a delay between the row's members was simulated. */
+  boolean isDelayed(Comparison.Row row) {
+    return environment(row).peerDelay() != null;
+  }
+
+  /** Whether the row had a quota that the user did not ask for, at the same time as other sizes. */
+  boolean hadAutomaticQuota(Comparison.Row row) {
+    return hadShare(row)
+        && environment(row).sharesOfMembers().filter(cpus -> cpus.method() == MemberCpus.Method.SIMULTANEOUS_QUOTA).isPresent();
+  }
+
+  /** Whether the number of runs depended on a precision or a time limit. */
+  boolean hadGoal(Comparison.Row row) {
+    return results.get(row.source()).profile().runGoal().isPresent();
+  }
+
   /** Whether a quota that etcd-bench set determined the throughput of any row. */
   boolean limitedByOwnQuota() {
     return Results.rows(comparison)
@@ -93,11 +109,7 @@ final class MachineEffects {
   boolean limitsUnavailable(Comparison.Row row) {
     return environment(row)
         .sharesOfMembers()
-        .filter(
-            cpus ->
-                cpus.share() == null
-                    && !cpus.sideBySide()
-                    && !cpus.equals(MemberCpus.SHARED_ON_REQUEST))
+        .filter(MemberCpus::unavailable)
         .isPresent();
   }
 

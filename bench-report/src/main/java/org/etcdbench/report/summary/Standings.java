@@ -1,5 +1,6 @@
 package org.etcdbench.report.summary;
 
+import java.util.OptionalInt;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,7 +27,12 @@ final class Standings {
 
   private Standings() {}
 
-  static Standing of(List<BenchResult> results, List<TestRow> tests) {
+  /**
+   * Determines the standing.
+   *
+   * @param headlineRuns the runs behind a headline that may have more of them than other tests
+   */
+  static Standing of(List<BenchResult> results, List<TestRow> tests, OptionalInt headlineRuns) {
     BenchResult last = results.get(results.size() - 1);
     List<Figures> measured =
         tests.stream()
@@ -57,6 +63,12 @@ final class Standings {
           NextRun.saturated(last));
     }
     int fewest = measured.stream().mapToInt(Figures::runs).min().orElse(0);
+    if (fewest < ReliableResult.MIN_RUNS && headlineRuns.orElse(0) >= ReliableResult.MIN_RUNS) {
+      return new Standing(
+          Badge.RESULT,
+          headlineRuns.getAsInt() + " runs for the headline, " + fewest + " for other tests.",
+          "");
+    }
     String workers =
         NextRun.hadWorkers(last)
             ? " Use --runs " + ReliableResult.MIN_RUNS + " on every worker."

@@ -51,6 +51,7 @@ final class Summarizer {
   private final Metric latency;
   private final MachineEffects effects;
   private final KeyFigures keyFigures;
+  private final List<KeyFigure> figures;
 
   /** Creates a summarizer for a comparison of one or more results. */
   Summarizer(List<BenchResult> results, Comparison comparison, List<Slo> slos) {
@@ -62,6 +63,7 @@ final class Summarizer {
     this.words = RowWords.of(rows, comparison.key().ofScenario().map(Set::of).orElse(Set.of()));
     this.effects = new MachineEffects(results, comparison);
     this.keyFigures = new KeyFigures(results, comparison);
+    this.figures = keyFigures.all();
     this.latency = keyFigures.latency();
   }
 
@@ -77,7 +79,6 @@ final class Summarizer {
     List<TestRow> tests = comparison.groups().stream().map(test).toList();
     List<TestRow> wholes = tests.stream().filter(one -> !one.part()).toList();
     List<TestRow> headlineTests = headlineGroups().map(test).toList();
-    List<KeyFigure> figures = keyFigures.all();
     Function<KeyFigure, TestRow> testOf = figure -> test.apply(figure.source().group());
     Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
     String tolerance = effects.comparesSizes() ? FaultTolerance.change(comparison.values()) : "";
@@ -102,7 +103,7 @@ final class Summarizer {
     remarks.addAll(aboutMembers(explanation));
     return new Summary(
         Title.of(results, comparison),
-        Standings.of(results, wholes),
+        Standings.of(results, wholes, headlineRuns()),
         text,
         headline.isEmpty() ? answer.certainty() : headlines.certainty(),
         comparison.key(),
@@ -116,6 +117,16 @@ final class Summarizer {
         notes(),
         headline,
         remarks);
+  }
+
+  /** The fewest runs behind the headline of a comparison of sizes; empty for other summaries. */
+  private OptionalInt headlineRuns() {
+    return figures.stream().filter(one -> effects.comparesSizes()).mapToInt(KeyFigure::runs).min();
+  }
+
+  /** The table omits a change that the headline estimates, so that the two cannot disagree. */
+  private boolean isEstimated(Comparison.Row row) {
+    return figures.stream().map(KeyFigure::source).anyMatch(source -> source.modeled() && source.row().source() == row.source() && source.row().result().scenario().equals(row.result().scenario()));
   }
 
   private Stream<Comparison.Group> headlineGroups() {
@@ -223,7 +234,7 @@ final class Summarizer {
     boolean comparable =
         result.verdict().valid()
             && group.rows().get(0).result().verdict().valid()
-            && !effects.showsContention(group);
+            && !effects.showsContention(group) && !isEstimated(row);
     Measured measured = Measured.of(result);
     return new Figures(
         row.value(),
@@ -300,11 +311,9 @@ final class Summarizer {
   }
 
   private List<Figures> phases(ScenarioResult row) {
-    List<Figures> figures = new ArrayList<>();
-    for (PhaseLine phase : row.measuredAnything() ? PhaseLine.of(row) : List.<PhaseLine>of()) {
+    List<Figures> phases = new ArrayList<>(); for (PhaseLine phase : row.measuredAnything() ? PhaseLine.of(row) : List.<PhaseLine>of()) {
       Measured measured = phase.measured();
-      figures.add(
-          new Figures(
+      phases.add( new Figures(
               phase.label(),
               row.runCount(),
               Metrics.QPS.of(measured),
@@ -320,9 +329,7 @@ final class Summarizer {
               List.of(),
               ms(Metrics.LATENCY_MEAN, measured),
               servedPerSec(row, measured)));
-    }
-    return figures;
-  }
+    } return phases; }
 
   /** Names the bottleneck, separately for each side if compared results differ. */
   private String bottleneck(List<TestRow> tests) {

@@ -1,5 +1,11 @@
 package org.etcdbench.report.summary;
 
+import org.etcdbench.report.stats.BenjaminiHochberg;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.compare.Comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -54,6 +60,23 @@ class SizeAnswerTest {
     assertThat(figures.get(1).degreesOfFreedom()).isEqualTo(4);
     assertThat(figures.get(1).halfWidthPct())
         .hasValueCloseTo(50 * (change.high() - change.low()) / change.ratio(), within(1e-9));
+  }
+
+  @Test
+  void theThroughputOfThroughputTestsIsAdjustedOnlyAmongThoseTests() {
+    Comparison comparison = Comparison.by(ScenarioKey.MEMBERS, UNDER_QUOTA);
+    Differences differences = Differences.of(comparison);
+    List<Difference> planned =
+        comparison.groups().stream()
+            .map(group -> group.rows().get(1))
+            .filter(row -> row.result().scenario().saturates())
+            .map(row -> differences.of(row, Metrics.QPS).orElseThrow())
+            .toList();
+    double[] p = planned.stream().mapToDouble(one -> one.estimate().orElseThrow().p()).toArray();
+
+    assertThat(planned.stream().mapToDouble(Difference::adjustedP).toArray())
+        .hasSize(4)
+        .containsExactly(BenjaminiHochberg.adjusted(p));
   }
 
   @Test
@@ -161,7 +184,7 @@ class SizeAnswerTest {
     KeyFigure writes = KeyFigure.of(result).get(1);
 
     assertThat(writes.estimate()).isCloseTo(0.8 * 2, within(0.05));
-    assertThat(writes.halfWidthPct().orElseThrow()).isBetween(15.0, 20.0);
+    assertThat(writes.halfWidthPct().orElseThrow()).isBetween(writes.modelErrorPct(), writes.modelErrorPct() + 2);
     assertThat(summary.headline().heading()).contains("estimate");
     assertThat(summary.headline().lines().get(1).change().ratio()).isEqualTo(writes.estimate());
     assertThat(summary.tests().get(2).of("7").orElseThrow().throughput()).isEqualTo(Change.NONE);

@@ -60,7 +60,11 @@ final class SizeSamples {
     result.test(Consistency.LINEARIZABLE, Target.LEADER, 1, 1.5);
     result.test(Consistency.SERIALIZABLE, Target.LEADER, 1, 1);
     result.test(Consistency.SERIALIZABLE, Target.ALL, 100, 0.4);
-    BenchResult empty = result.samples.build();
+    return of(cpus, result.rows);
+  }
+
+  static BenchResult of(MemberCpus cpus, List<ScenarioResult> rows) {
+    BenchResult empty = new ResultSamples().build();
     return new BenchResult(
         empty.schemaVersion(),
         empty.id(),
@@ -68,8 +72,7 @@ final class SizeSamples {
         empty.startedAt(),
         empty.endedAt(),
         empty.profile(),
-        environment(cpus),
-        result.rows);
+        environment(cpus), rows);
   }
 
   private void test(@Nullable Consistency reads, Target target, int clients, double slowdown) {

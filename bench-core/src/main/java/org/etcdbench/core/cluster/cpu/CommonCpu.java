@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberCpus;
 
 /**
- * Runs the single members of all compared variants on the same CPU. They then see the same clock
+ * Runs the members of all compared variants or sizes on the same CPU. They then see the same clock
  * speed, cache and interference, so that the ratio of their CPU time varies least. Needs no
  * privileges.
  *

@@ -1,5 +1,6 @@
 package org.etcdbench.core.cluster.cpu;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.util.List;
 import org.etcdbench.core.result.MemberCpus;
@@ -50,6 +51,12 @@ public interface CpuLimits extends AutoCloseable {
    */
   static CpuLimits prepare(CpuShare asked, int largest, Time time) throws InterruptedException {
     return prepare(CpuDemand.of(asked, largest), time);
+  }
+
+  /** Runs all members on the same CPU; empty if this machine cannot pin processes. */
+  static Optional<CpuLimits> oneCpu() throws InterruptedException {
+    CommonCpu cpu = CommonCpu.open(CpuList.HERE);
+    return cpu.prefix().isEmpty() ? Optional.empty() : Optional.of(cpu);
   }
 
   /** Selects a limiting mechanism for a whole plan's demand. */

@@ -53,6 +53,10 @@ record ClusterStarter(
 
   /** Returns a copy without CPU limits. */
   ClusterStarter unlimited() {
-    return new ClusterStarter(settings, access, time, ports, lifetime, CpuLimits.NONE, relay);
+    return with(CpuLimits.NONE);
+  }
+
+  ClusterStarter with(CpuLimits others) {
+    return new ClusterStarter(settings, access, time, ports, lifetime, others, relay);
   }
 }

@@ -182,6 +182,11 @@ public final class LocalClusters implements ClusterProvider {
   }
 
   @Override
+  public Optional<ClusterProvider> onOneCpu() throws InterruptedException {
+    return CpuLimits.oneCpu().map(cpu -> new LocalClusters(settings, work, access, starter.with(cpu)));
+  }
+
+  @Override
   public Cluster restore(ClusterRequest request, Path database)
       throws ClusterException, InterruptedException {
     return (request.unlimited() ? starter.unlimited() : starter)

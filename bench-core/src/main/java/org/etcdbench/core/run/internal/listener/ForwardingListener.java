@@ -38,6 +38,11 @@ abstract class ForwardingListener implements RunListener {
   }
 
   @Override
+  public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
+    forward(to -> to.oneCpuRunStarted(scenario, run, position, total));
+  }
+
+  @Override
   public void clusterReady(Cluster cluster) {
     forward(to -> to.clusterReady(cluster));
   }

@@ -33,6 +33,11 @@ public final class RepetitionListener extends ForwardingListener {
   }
 
   @Override
+  public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
+    super.oneCpuRunStarted(scenario, run, runsBefore + position, runsBefore + total + runsAfter);
+  }
+
+  @Override
   public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
     super.runMeasured(scenario, run, whole.apply(soFar));
   }

@@ -1,5 +1,7 @@
 package org.etcdbench.core.run.internal.order;
 
+import org.etcdbench.core.run.internal.scenario.Sessions;
+import org.etcdbench.core.cluster.ClusterProvider;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,13 +30,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterPool {
   private final Session session;
+  private final Optional<ClusterProvider> oneCpu;
   private final FreshMembers fresh;
   private final RunListener listener;
   private final Map<RunOrder.ClusterKey, Loan> kept = new ConcurrentHashMap<>();
   private final AtomicInteger shared = new AtomicInteger();
 
-  public ClusterPool(Session session, FreshMembers fresh) {
+  /**
+   * Creates an empty pool.
+   *
+   * @param oneCpu starts the clusters of extra runs on one CPU
+   */
+  public ClusterPool(Session session, Optional<ClusterProvider> oneCpu, FreshMembers fresh) {
     this.session = session;
+    this.oneCpu = oneCpu;
     this.fresh = fresh;
     this.listener = session.listener();
   }
@@ -91,8 +100,7 @@ public final class ClusterPool {
     String name = entry.scenario().id() + ".r" + entry.run();
     InitialData data = InitialData.of(List.of(entry.scenario()), List.of());
     HeldCluster held =
-        HeldCluster.open(
-            session,
+        HeldCluster.open( entry.oneCpu() ? Sessions.on(session, oneCpu.orElseThrow()) : session,
             new ClusterRequest(
                 entry.scenario().members(), name, entry.run(), entry.unlimited(), false),
             data);

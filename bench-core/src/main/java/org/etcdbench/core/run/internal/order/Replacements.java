@@ -90,8 +90,9 @@ public final class Replacements {
             .count();
   }
 
+  /** Runs on one CPU are never replaced: the generator does not affect CPU time per request. */
   public boolean availableFor(RunOrder.Turn turn) {
-    return turn.entries().stream()
+    return !turn.oneCpu() && turn.entries().stream()
         .map(RunOrder.Entry::scenario)
         .allMatch(test -> used.getOrDefault(test, 0) < allowed.applyAsInt(test));
   }

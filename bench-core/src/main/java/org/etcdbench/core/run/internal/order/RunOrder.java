@@ -34,12 +34,13 @@ public final class RunOrder {
    *
    * @param run number of the repetition, from 1
    * @param unlimited whether its members are exempt from the provider's CPU share
+   * @param oneCpu whether it is an extra run with all sizes on one CPU
    */
-  public record Entry(Scenario scenario, int run, boolean unlimited) {
+  public record Entry(Scenario scenario, int run, boolean unlimited, boolean oneCpu) {
 
     /** Equal for runs that can use the same cluster. */
     ClusterKey cluster() {
-      return new ClusterKey(run, scenario.members(), unlimited, scenario.stored());
+      return new ClusterKey(run, scenario.members(), unlimited, oneCpu, scenario.stored());
     }
 
     boolean sharesClusterWith(Entry other) {
@@ -48,7 +49,7 @@ public final class RunOrder {
   }
 
   /** Identifies a cluster that the tests of a repetition can share. */
-  public record ClusterKey(int run, int members, boolean unlimited, Optional<Database> database) {}
+  public record ClusterKey(int run, int members, boolean unlimited, boolean oneCpu, Optional<Database> database) {}
 
   /** Runs that take place at the same time, each on its own cluster. */
   public record Turn(List<Entry> entries) {
@@ -56,6 +57,10 @@ public final class RunOrder {
     /** The number of the repetition, from 1. */
     public int run() {
       return entries.get(0).run();
+    }
+
+    public boolean oneCpu() {
+      return entries.get(0).oneCpu();
     }
 
     public Set<ClusterKey> clusters() {
@@ -70,18 +75,22 @@ public final class RunOrder {
 
   private final List<Scenario> scenarios;
   private final Optional<MemberCpus> cpus;
+  private final boolean oneCpu;
 
-  private RunOrder(List<Scenario> scenarios, Optional<MemberCpus> cpus) {
+  private RunOrder(List<Scenario> scenarios, Optional<MemberCpus> cpus, boolean oneCpu) {
     this.scenarios = scenarios;
     this.cpus = cpus.filter(given -> given.equalShare().isPresent());
+    this.oneCpu = oneCpu;
   }
 
-  public static List<Turn> of(
-      List<Scenario> scenarios, int runs, FreshMembers fresh, Optional<MemberCpus> cpus) {
-    RunOrder order = new RunOrder(scenarios, cpus);
-    return IntStream.rangeClosed(1, runs)
-        .mapToObj(run -> fresh == FreshMembers.TEST ? order.byRow(run) : order.byCluster(run))
-        .flatMap(List::stream)
+  /** The turns of one repetition, which is counted from 1. */
+  public static List<Turn> of(PlannedRuns repetitions, int run, Optional<MemberCpus> cpus) {
+    boolean fresh = repetitions.plan().freshMembers() == FreshMembers.TEST;
+    // the extra runs go first, because the generator is compiled meanwhile on another CPU
+    return Stream.of(
+            new RunOrder(repetitions.oneCpuTests(), cpus, true),
+            new RunOrder(repetitions.tests(run), cpus, false))
+        .flatMap(order -> (fresh ? order.byRow(run) : order.byCluster(run)).stream())
         .toList();
   }
 
@@ -108,14 +117,13 @@ public final class RunOrder {
   }
 
   private boolean simultaneous(Scenario test) {
-    return cpus.filter(
-            share ->
+    return oneCpu || cpus.filter( share ->
                 share.method() == MemberCpus.Method.SIMULTANEOUS_QUOTA && share.appliesTo(test))
         .isPresent();
   }
 
   private Entry entry(Scenario test, int run) {
-    return new Entry(test, run, cpus.filter(share -> !share.appliesTo(test)).isPresent());
+    return new Entry(test, run, cpus.filter(share -> !share.appliesTo(test)).isPresent(), oneCpu);
   }
 
   /** Groups in the order of their first elements. */

@@ -1,5 +1,7 @@
 package org.etcdbench.core.run.internal.scenario;
 
+import org.etcdbench.core.result.Verdict;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +20,8 @@ public final class MeasuredRows {
   private final Judge judge;
   private final Map<Scenario, List<RunResult>> runs = new LinkedHashMap<>();
   private final Map<Scenario, List<ScenarioResult>> judged = new HashMap<>();
+
+  private final Map<String, ScenarioResult> onOneCpuById = new HashMap<>();
 
   /** Creates empty rows, in the order of the given scenarios. */
   public MeasuredRows(Judge judge, List<Scenario> scenarios) {
@@ -49,6 +53,16 @@ public final class MeasuredRows {
   /** Adds a run to this row only. */
   public void add(Scenario scenario, RunResult run) {
     changing(scenario).add(run);
+  }
+
+  /** Adds an extra run on one CPU to the row that has the same ID. */
+  public void addOnOneCpu(Scenario shortened, RunResult run) {
+    List<RunResult> all = new ArrayList<>();
+    Optional.ofNullable(onOneCpuById.get(shortened.id())).ifPresent(row -> all.addAll(row.runs()));
+    all.add(run);
+    // the bottleneck is the CPU by design, and waiting for it would look like a slow disk
+    Verdict verdict = judge.judge(shortened, all).verdict();
+    onOneCpuById.put(shortened.id(), new ScenarioResult(shortened, all, verdict, null, null, null));
   }
 
   public void replaceLast(Scenario scenario, MeasuredRun measured) {
@@ -83,7 +97,31 @@ public final class MeasuredRows {
             rows.addAll(judged.computeIfAbsent(scenario, key -> withParts(judge.judge(key, row))));
           }
         });
-    return rows;
+    return rows.stream().map(this::withOneCpu).toList();
+  }
+
+  /** The rows that have extra runs on one CPU, for a repetition that measures nothing else. */
+  public List<ScenarioResult> onlyOnOneCpu() {
+    return runs.keySet().stream()
+        .map(test -> withOneCpu(new ScenarioResult(test, List.of(), new Verdict(List.of()), null, null, null)))
+        .filter(row -> row.onOneCpu() != null)
+        .toList();
+  }
+
+  /** Diverged data is a fault of etcd under any load, so it invalidates the test itself too. */
+  private ScenarioResult withOneCpu(ScenarioResult row) {
+    ScenarioResult extra = onOneCpuById.get(row.scenario().id());
+    if (extra == null || row.scenario().partOfAnother()) {
+      return row;
+    }
+    List<Finding> findings =
+        Stream.concat(
+                row.verdict().findings().stream(),
+                extra.verdict().findings().stream()
+                    .filter(finding -> finding.code() == Finding.Code.DATA_DIFFERS))
+            .toList();
+    return new ScenarioResult(
+        row.scenario(), row.runs(), new Verdict(findings, row.verdict().withheld()), row.cause(), null, extra);
   }
 
   private List<ScenarioResult> withParts(ScenarioResult whole) {

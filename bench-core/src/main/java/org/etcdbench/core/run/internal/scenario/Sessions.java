@@ -1,5 +1,6 @@
 package org.etcdbench.core.run.internal.scenario;
 
+import org.etcdbench.core.cluster.ClusterProvider;
 import java.time.Instant;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
@@ -30,6 +31,11 @@ public final class Sessions {
         session.ownDrivers(),
         session.crew(),
         session.images());
+  }
+
+  /** Returns a copy that gets its clusters from another provider. */
+  public static Session on(Session session, ClusterProvider clusters) {
+    return new Session(session.id(), clusters, session.toolVersion(), session.time(), session.listener(), session.ownDrivers(), session.crew(), session.images());
   }
 
   /**

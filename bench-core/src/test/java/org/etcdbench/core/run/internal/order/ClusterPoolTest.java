@@ -81,8 +81,7 @@ class ClusterPoolTest {
             put.warmup(),
             put.measurement(),
             put.timeout()),
-        run,
-        false);
+        run, false, false);
   }
 
   private static RunResult run(ClusterSnapshot after, int failed, Finding... findings) {
@@ -117,7 +116,7 @@ class ClusterPoolTest {
   }
 
   private ClusterPool sharing(FreshMembers fresh) {
-    return new ClusterPool(new Session("test", clusters, "test", Time.SYSTEM, listening), fresh);
+    return new ClusterPool(new Session("test", clusters, "test", Time.SYSTEM, listening), Optional.empty(), fresh);
   }
 
   /** Simulates successful runs in sequence, and returns each one's place on its cluster. */

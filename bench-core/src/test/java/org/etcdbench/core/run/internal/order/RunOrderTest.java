@@ -1,6 +1,13 @@
 package org.etcdbench.core.run.internal.order;
 
+import java.util.stream.IntStream;
+import java.util.Locale;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.run.Plan;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +23,22 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class RunOrderTest {
 
+  private static List<RunOrder.Turn> turns(
+      List<Scenario> tests, int runs, FreshMembers fresh, Optional<MemberCpus> cpus) {
+    PlannedRuns planned = new PlannedRuns(plan("fresh-members=" + fresh.name().toLowerCase(Locale.ROOT)).with(tests), false);
+    return IntStream.rangeClosed(1, runs).boxed().flatMap(run -> RunOrder.of(planned, run, cpus).stream()).toList();
+  }
+
+  private static Plan plan(String override) {
+    return assertDoesNotThrow(() -> Profiles.parse("order.yaml", "scenarios: [{operation: put}]", List.of(ProfileOverride.parse(override)), MemberNames.ours()));
+  }
+
   private static List<String> order(int runs, Scenario... scenarios) {
     return order(FreshMembers.TEST, runs, scenarios);
   }
 
   private static List<String> order(FreshMembers fresh, int runs, Scenario... scenarios) {
-    return RunOrder.of(List.of(scenarios), runs, fresh, Optional.empty()).stream()
+    return turns(List.of(scenarios), runs, fresh, Optional.empty()).stream()
         .flatMap(turn -> turn.entries().stream())
         .map(
             entry ->
@@ -96,7 +113,7 @@ class RunOrderTest {
             Scenarios.put(7, 50),
             Scenarios.put(3, 100),
             Scenarios.put(7, 100));
-    return RunOrder.of(tests, 1, fresh, Optional.of(new MemberCpus(0.1, "by a test", method)))
+    return turns(tests, 1, fresh, Optional.of(new MemberCpus(0.1, "by a test", method)))
         .stream()
         .map(
             turn ->
@@ -144,7 +161,7 @@ class RunOrderTest {
       }
     }
 
-    List<RunOrder.Turn> order = RunOrder.of(scenarios, 5, fresh, Optional.empty());
+    List<RunOrder.Turn> order = turns(scenarios, 5, fresh, Optional.empty());
 
     assertThat(order).hasSize(9 * 4 * 5).doesNotHaveDuplicates();
   }

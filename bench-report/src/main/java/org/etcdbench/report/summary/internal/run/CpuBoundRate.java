@@ -1,47 +1,40 @@
 package org.etcdbench.report.summary.internal.run;
 
-import java.util.Optional;
+import java.util.Arrays;
 import java.util.OptionalDouble;
-import org.etcdbench.core.result.Cause;
+import java.util.Optional;
+import java.util.List;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.ServerCount;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.Consistency;
 
 /**
  * The requests that a cluster serves per CPU second of its busiest member. With a machine for each
  * member, that member limits the throughput, so the ratio of two such rates estimates the ratio of
- * throughputs on separate machines.
- *
- * <p>Only loads that kept all CPUs busy are used: with fewer clients, part of the CPU time is not
- * spent on requests. Compared with members that had equal shares, such ratios were off by up to
- * 15%. The rates themselves were off by up to 90%, so they are never printed.
+ * throughputs on separate machines. The rates themselves depend on how the CPUs were shared, so
+ * they are never printed.
  */
 public final class CpuBoundRate {
-  /** The maximum error of an estimated ratio, relative to the ratio on separate machines. */
-  public static final double MODEL_ERROR_PCT = 15;
 
   private CpuBoundRate() {}
 
-  /** One rate for each measured run; empty unless the row was CPU-bound and every run has one. */
-  public static Optional<double[]> overRuns(ScenarioResult row) {
-    boolean cpuBound =
-        row.foundCause()
-            .filter(
-                cause -> cause.kind() == Cause.Kind.CPU || cause.also().contains(Cause.Kind.CPU))
-            // these bottlenecks would remain on separate machines
-            .filter(
-                cause ->
-                    cause.kind() != Cause.Kind.SLOW_DISKS
-                        && cause.kind() != Cause.Kind.DISTANT_MEMBERS)
-            .isPresent();
+  /** One rate for each measured run; empty unless every run has one. */
+  public static Optional<double[]> overRuns(ScenarioResult row, CpuTimeMethod method) {
+    boolean countMembers = method == CpuTimeMethod.IN_TURN && local(row);
     double[] rates =
         row.measuredRuns().stream()
-            .flatMapToDouble(run -> (local(row) ? servingMembers(run) : of(run)).stream())
+            .flatMapToDouble(run -> (countMembers ? servingMembers(run) : of(run)).stream())
             .toArray();
-    boolean complete = rates.length > 0 && rates.length == row.measuredRuns().size();
-    return cpuBound && row.scenario().saturates() && complete
-        ? Optional.of(rates)
-        : Optional.empty();
+    return Optional.of(rates).filter(all -> all.length > 0 && all.length == row.measuredRuns().size());
+  }
+
+  /** Whether every run has the kernel's CPU times, which are more precise than etcd's own. */
+  public static boolean isExact(ScenarioResult row) {
+    return row.measuredRuns().stream().allMatch(run -> exact(run).isPresent());
   }
 
   private static boolean local(ScenarioResult row) {
@@ -51,20 +44,40 @@ public final class CpuBoundRate {
 
   /**
    * Counts the members that receive requests. A serializable read involves only one member, so
-   * throughput is proportional to this count. CPU time would mislead, because on shared CPUs each
-   * member of a larger cluster handles smaller batches.
+   * throughput is proportional to this count. If sizes take turns, CPU time misleads, because each
+   * member of a larger cluster then handles smaller batches.
    */
   private static OptionalDouble servingMembers(RunResult run) {
     return run.pinned().isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(run.pinned().size());
   }
 
   private static OptionalDouble of(RunResult run) {
-    return run.observations().stream()
-        .flatMap(observed -> observed.members().stream())
-        .flatMapToDouble(member -> member.cpuPct().stream())
-        .filter(cpuPct -> cpuPct > 0)
-        .map(cpuPct -> run.okPerSec() / (cpuPct / 100))
-        .filter(rate -> rate > 0)
-        .min();
+    OptionalDouble exact = exact(run);
+    return exact.isPresent()
+        ? exact
+        : members(run).stream()
+            .flatMapToDouble(member -> member.cpuPct().stream())
+            .filter(cpuPct -> cpuPct > 0)
+            .map(cpuPct -> run.okPerSec() / (cpuPct / 100))
+            .filter(rate -> rate > 0)
+            .min();
+  }
+
+  /** Counts all requests between the two readings, including those outside the windows. */
+  private static OptionalDouble exact(RunResult run) {
+    long requests =
+        run.observations().flatMap(Observations::countedByServer).map(ServerCount::client).orElse(0L);
+    double[] seconds =
+        members(run).stream()
+            .flatMap(member -> member.counter(MemberMetrics.CPU_RAN).stream())
+            .mapToDouble(MetricReading.Counter::increase)
+            .toArray();
+    return requests > 0 && seconds.length == members(run).size()
+        ? Arrays.stream(seconds).filter(ran -> ran > 0).map(ran -> requests / ran).min()
+        : OptionalDouble.empty();
+  }
+
+  static List<MemberMetrics> members(RunResult run) {
+    return run.observations().map(Observations::members).orElse(List.of());
   }
 }

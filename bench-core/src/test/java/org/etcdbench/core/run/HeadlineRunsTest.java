@@ -1,0 +1,212 @@
+package org.etcdbench.core.run;
+
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.io.IOException;
+import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.result.Fingerprint;
+import org.junit.jupiter.api.Test;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.time.Duration;
+import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.time.Time;
+import org.etcdbench.core.cluster.FakeCluster;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.Scenario;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/** Tests which runs a comparison of sizes gets, with and without CPU limits. */
+class HeadlineRunsTest {
+  private static final IterationLength SHORT = new IterationLength.Time(Duration.ofMillis(20));
+  private static final MemberCpus QUOTA =
+      new MemberCpus(0.1, "by a test", MemberCpus.Method.SIMULTANEOUS_QUOTA);
+  private static final MemberCpus UNAVAILABLE = new MemberCpus(null, "not available", null);
+  private static final Plan PLAN = plan(test(3, 1), test(7, 1), test(3, 32), test(7, 32));
+
+  private final List<FakeCluster> onOneCpu = new CopyOnWriteArrayList<>();
+
+  private static Scenario test(int members, int clients) {
+    return Scenarios.put(members, Target.ALL, new ClosedLoad(1, clients), 0, 1, SHORT);
+  }
+
+  /** Has 3 runs for the headline and 1 for other tests, or else 2 for every test. */
+  private static Plan plan(Scenario... tests) {
+    Plan plan = Plans.of(2, tests);
+    return new Plan(plan.source(), plan.scenarios(), plan.runs(), plan.etcdVersion(), plan.etcdArgs(), plan.maxErrorPct(), plan.generatorWarmup(), plan.iterationLimit(), plan.security(), ObserveSettings.DEFAULT, plan.stopRules(), plan.machine(), plan.freshMembers(), false, false, plan.etcdEnv(), new SizeRuns(3, 1));
+  }
+
+  private Session session(MemberCpus cpus, RunListener listener) {
+    return new Session("test-id", new Clusters(cpus, new CopyOnWriteArrayList<>(), onOneCpu), "1.2.3", Time.SYSTEM, listener);
+  }
+
+  private BenchResult run(Plan plan, MemberCpus cpus) {
+    return new Benchmark(plan, session(cpus, new RunListener() {}), null).run().result();
+  }
+
+  private static List<Integer> runs(BenchResult result) {
+    return result.scenarios().stream().map(ScenarioResult::runCount).toList();
+  }
+
+  private static List<Integer> oneCpuRuns(BenchResult result) {
+    return result.scenarios().stream()
+        .map(row -> Optional.ofNullable(row.onOneCpu()).map(ScenarioResult::runCount).orElse(0))
+        .toList();
+  }
+
+  @Test
+  void throughputTestsGetTheHeadlineRunsUnderAQuota() {
+    BenchResult result = run(PLAN, QUOTA);
+
+    assertThat(runs(result)).containsExactly(1, 1, 3, 3);
+    assertThat(onOneCpu).isEmpty();
+  }
+
+  @Test
+  void theHeadlineRunsAreExtraRunsOnOneCpuWithoutLimits() {
+    BenchResult result = run(PLAN, UNAVAILABLE);
+
+    assertThat(runs(result)).containsExactly(1, 1, 1, 1);
+    assertThat(oneCpuRuns(result)).containsExactly(0, 0, 3, 3);
+    assertThat(onOneCpu).hasSize(6).allMatch(FakeCluster::closed);
+  }
+
+  @Test
+  void extraRunsKeepTheResultComparableWithOneThatHasNone() {
+    BenchResult with = run(PLAN, UNAVAILABLE);
+    BenchResult without = run(PLAN.withoutSizeRuns(), MemberCpus.SHARED_ON_REQUEST);
+
+    assertThat(oneCpuRuns(without)).containsOnly(0);
+    assertThat(Fingerprint.of(with).mismatches(Fingerprint.of(without))).isEmpty();
+  }
+
+  @Test
+  void aSingleSizeGetsTheOrdinaryNumberOfRuns() {
+    BenchResult result = run(plan(test(3, 1), test(3, 32)), UNAVAILABLE);
+
+    assertThat(runs(result)).containsExactly(2, 2);
+    assertThat(onOneCpu).isEmpty();
+  }
+
+  @Test
+  void comparedVariantsGetNoExtraRuns() {
+    Plan plan = plan(test(3, 32), test(7, 32)).withoutSizeRuns();
+    Session session = session(UNAVAILABLE, new RunListener() {});
+
+    List<Benchmark.End> ends =
+        InTurn.run(List.of(new Benchmark(plan, session, null), new Benchmark(plan, session, null)));
+
+    assertThat(ends).allSatisfy(end -> assertThat(runs(end.result())).containsExactly(2, 2));
+    assertThat(onOneCpu).isEmpty();
+  }
+
+  @Test
+  void extraRunsAreCountedButAddNoLatenciesToTheLog() {
+    List<String> events = new ArrayList<>();
+    RunListener listener =
+        new RunListener() {
+          @Override
+          public void runStarted(Scenario scenario, int run, int position, int total) {
+            events.add(position + "/" + total);
+          }
+
+          @Override
+          public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
+            events.add(position + "/" + total + " extra");
+          }
+
+          @Override
+          public void intervals(Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> all) {
+            events.add("log");
+          }
+        };
+
+    new Benchmark(plan(test(3, 32), test(7, 32)), session(UNAVAILABLE, listener), null).run();
+
+    assertThat(events).containsExactly("1/8 extra", "2/8 extra", "3/8", "log", "4/8", "log", "5/8 extra", "6/8 extra", "7/8 extra", "8/8 extra");
+  }
+
+  @Test
+  void resumingAddsTheMissingExtraRuns() {
+    BenchResult stored = run(PLAN, UNAVAILABLE).withFirstRuns(2);
+    Session session = session(UNAVAILABLE, new RunListener() {});
+
+    BenchResult result =
+        new RepeatedBenchmark(PLAN, PLAN, PLAN.source(), session, Optional.of(stored))
+            .run(2, (soFar, done) -> PLAN.repetitions())
+            .result();
+
+    assertThat(oneCpuRuns(stored)).containsExactly(0, 0, 2, 2);
+    assertThat(runs(result)).containsExactly(1, 1, 1, 1);
+    assertThat(Objects.requireNonNull(result.scenarios().get(3).onOneCpu()).runs())
+        .extracting(RunResult::run, RunResult::position)
+        .containsExactly(tuple(1, 2), tuple(2, 7), tuple(3, 10));
+  }
+
+  @Test
+  void extraRunsSurviveSavingAndLoading(@TempDir Path folder) throws IOException {
+    try (ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), "sizes")) {
+      Clusters clusters = new Clusters(UNAVAILABLE, new CopyOnWriteArrayList<>(), onOneCpu);
+      store.finish(new Benchmark(PLAN, store.id(), clusters, "1.2.3", Time.SYSTEM, new RunListener() {}).run().result());
+
+      assertThat(oneCpuRuns(ResultStore.load(store.directory()))).containsExactly(0, 0, 3, 3);
+      assertThat(ResultStore.loadSummary(store.directory()).scenarios()).hasSize(4);
+    }
+  }
+
+  /** Fake clusters, with a view for one CPU. */
+  private record Clusters(MemberCpus cpus, List<FakeCluster> opened, List<FakeCluster> openedOnOneCpu)
+      implements ClusterProvider {
+
+    @Override
+    public String describe() {
+      return "fakes";
+    }
+
+    @Override
+    public String etcdOrigin() {
+      return "";
+    }
+
+    @Override
+    public String dataFileSystem() {
+      return "ext4";
+    }
+
+    @Override
+    public Optional<MemberCpus> memberCpus() {
+      return Optional.of(cpus);
+    }
+
+    @Override
+    public Optional<ClusterProvider> onOneCpu() {
+      return Optional.of(new Clusters(cpus, openedOnOneCpu, openedOnOneCpu));
+    }
+
+    @Override
+    public Cluster open(int members, String name) {
+      FakeCluster cluster = new FakeCluster(members);
+      opened.add(cluster);
+      return cluster;
+    }
+
+    @Override
+    public void close() {
+      // nothing to release
+    }
+  }
+}

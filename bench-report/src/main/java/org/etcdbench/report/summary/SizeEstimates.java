@@ -1,0 +1,125 @@
+package org.etcdbench.report.summary;
+
+import org.etcdbench.core.scenario.IterationLength;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.Arrays;
+import java.util.Optional;
+import java.time.Duration;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.compare.RunPairs;
+import org.etcdbench.report.summary.internal.run.OtherLimits;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
+import org.etcdbench.report.summary.internal.run.CpuBoundRate;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.compare.Comparison;
+
+/** Estimates from CPU time how throughput changes with the cluster size on separate machines. */
+final class SizeEstimates {
+  /**
+   * Members under a quota complete requests in bursts. With fewer or shorter runs than these, that
+   * makes throughput vary about twice as much as CPU time per request.
+   */
+  private static final int PRECISE_QUOTA_RUNS = 8;
+
+  private static final Duration PRECISE_QUOTA_RUN = Duration.ofSeconds(5);
+
+  private final MachineEffects effects;
+
+  SizeEstimates(MachineEffects effects) {
+    this.effects = effects;
+  }
+
+  /**
+   * An estimated ratio of throughputs.
+   *
+   * @param spread the variation between runs; null with one run
+   */
+  record Estimate(CpuTimeMethod method, int runs, double ratio, @Nullable LogEstimate spread) {}
+
+  /** Whether the headline prefers an estimate to the measured throughput. */
+  boolean isPreferred(Comparison.Row base, Comparison.Row row) {
+    return applies(row) && (effects.limitsUnavailable(row) || (isBrief(base) && isBrief(row)));
+  }
+
+  private boolean applies(Comparison.Row row) {
+    return effects.comparesSizes()
+        && row.result().scenario().saturates()
+        && !KeyFigures.timed(row.result().scenario());
+  }
+
+  /** A goal asks for as many runs as the measured throughput needs. */
+  private boolean isBrief(Comparison.Row row) {
+    ScenarioResult result = row.result();
+    return effects.hadAutomaticQuota(row)
+        && !effects.hadGoal(row)
+        && result.runCount() < PRECISE_QUOTA_RUNS
+        && result.scenario().measurement().length() instanceof IterationLength.Time each
+        && each.duration().multipliedBy(result.scenario().measurement().count()).compareTo(PRECISE_QUOTA_RUN) < 0
+        && CpuBoundRate.isExact(result);
+  }
+
+  /** The estimate; empty if the test is of another kind, or there is an {@link #obstacle}. */
+  Optional<Estimate> of(Comparison.Row base, Comparison.Row row) {
+    if (!applies(row) || obstacle(base, row).isPresent()) {
+      return Optional.empty();
+    }
+    CpuTimeMethod method = method(base, row);
+    Comparison.Row from = source(base, method);
+    Comparison.Row to = source(row, method);
+    double[] before = CpuBoundRate.overRuns(from.result(), method).orElseThrow();
+    double[] after = CpuBoundRate.overRuns(to.result(), method).orElseThrow();
+    return Optional.of(
+        new Estimate(
+            method,
+            Math.min(before.length, after.length),
+            Math.exp(meanLog(after) - meanLog(before)),
+            RunPairs.ratio(from, before, to, after).orElse(null)));
+  }
+
+  /** Why CPU time cannot predict these rows, as a clause that can follow "because". */
+  Optional<String> obstacle(Comparison.Row base, Comparison.Row row) {
+    if (effects.isPlaced(row) || effects.isDelayed(row)) {
+      return Optional.of("CPU time does not show the simulated conditions");
+    }
+    CpuTimeMethod method = method(base, row);
+    return Stream.of(base, row).flatMap(one -> obstacle(one, method).stream()).findFirst();
+  }
+
+  private static Optional<String> obstacle(Comparison.Row row, CpuTimeMethod method) {
+    ScenarioResult runs = source(row, method).result();
+    if (CpuBoundRate.overRuns(runs, method).isEmpty()) {
+      return Optional.of("the members' CPU time is unknown");
+    }
+    return method == CpuTimeMethod.ONE_CPU
+        ? OtherLimits.ofOneCpuRuns(row.result(), runs)
+        : OtherLimits.ofOwnRuns(runs);
+  }
+
+  private CpuTimeMethod method(Comparison.Row base, Comparison.Row row) {
+    if (effects.hadShare(row)) {
+      return CpuTimeMethod.QUOTA;
+    }
+    return base.source() == row.source() && hasOneCpuRuns(base) && hasOneCpuRuns(row)
+        ? CpuTimeMethod.ONE_CPU
+        : CpuTimeMethod.IN_TURN;
+  }
+
+  /** A resumed result may have them for only its last repetition, which gives no interval. */
+  private static boolean hasOneCpuRuns(Comparison.Row row) {
+    ScenarioResult extra = row.result().onOneCpu();
+    return extra != null && extra.runCount() >= Math.min(LogEstimate.MIN_RUNS, row.result().runCount());
+  }
+
+  private static Comparison.Row source(Comparison.Row row, CpuTimeMethod method) {
+    ScenarioResult extra = row.result().onOneCpu();
+    return method == CpuTimeMethod.ONE_CPU && extra != null
+        ? new Comparison.Row(row.value(), extra, row.source())
+        : row;
+  }
+
+  private static double meanLog(double[] scores) {
+    return Arrays.stream(scores).map(Math::log).average().orElseThrow();
+  }
+}

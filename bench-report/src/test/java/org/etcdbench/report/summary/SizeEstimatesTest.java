@@ -1,0 +1,224 @@
+package org.etcdbench.report.summary;
+
+import org.etcdbench.report.stats.LogEstimate;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.Map;
+import java.util.List;
+import java.time.Instant;
+import java.time.Duration;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.ServerCount;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.BenchResult;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+/**
+ * Tests the estimate of writes to the leader. The leader of 3 members needs 200 us of CPU time for
+ * each, and the leader of 7 needs 250 us, so the true ratio is 0.8.
+ */
+class SizeEstimatesTest {
+  private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
+  private static final int REQUESTS = 2_000;
+
+  private final ResultSamples samples = new ResultSamples();
+  private Cause cause = cause(Cause.Kind.CPU, 1);
+  private List<Finding> findingsOnOneCpu = List.of();
+  private double waitedPct = 100;
+
+  private static Cause cause(Cause.Kind kind, double syncMs) {
+    return new Cause(kind, List.of(), "evidence", "", Map.of(Indicator.DISK_SYNC_MEAN_MS, syncMs));
+  }
+
+  private static Scenario put(int members, int seconds) {
+    Scenario put = ResultSamples.put(members);
+    return put.with(
+        new ClosedLoad(100, 100),
+        put.warmup(),
+        new Iterations(1, new IterationLength.Time(Duration.ofSeconds(seconds))));
+  }
+
+  /** The measured throughput with 7 members is half of that with 3. */
+  private List<RunResult> runs(Scenario test, int count, double cpuUs) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(number -> observed(samples.run(test, number, test.members() == 3 ? 20 : 40, 0), cpuUs))
+        .toList();
+  }
+
+  private RunResult observed(RunResult run, double cpuUs) {
+    List<MemberMetrics> members = List.of(member("m1", cpuUs / 3), member("m2", cpuUs));
+    return new RunResult(
+        run.run(), run.position(), run.startedAt(), "", List.of("m2=100"), run.before(), run.after(), run.iterations(),
+        new Observations(members, List.of(), null, null, new ServerCount("handled", REQUESTS, REQUESTS)),
+        List.of());
+  }
+
+  private MemberMetrics member(String name, double cpuUs) {
+    return new MemberMetrics(
+        name, "http://127.0.0.1:1", START, START.plusSeconds(1), 2, 0, null, false,
+        Map.of(
+            MemberMetrics.CPU_RAN, new MetricReading.Counter(REQUESTS * cpuUs / 1e6),
+            MemberMetrics.CPU_WAITED, new MetricReading.Gauge(waitedPct, waitedPct, waitedPct, waitedPct, waitedPct)));
+  }
+
+  private ScenarioResult row(Scenario test, List<RunResult> runs, @Nullable ScenarioResult extra) {
+    return new ScenarioResult(test, runs, new Verdict(List.of(ResultSamples.SHARED_HOST)), cause, null, extra);
+  }
+
+  /** In turn, the leader of 7 members seems to need 400 us. */
+  private BenchResult withoutLimits(int extraRuns) {
+    return SizeSamples.of(
+        SizeSamples.UNAVAILABLE,
+        Stream.of(put(3, 2), put(7, 2))
+            .map(test -> row(test, runs(test, 2, test.members() == 3 ? 200 : 400),
+                new ScenarioResult(test, runs(test, extraRuns, test.members() == 3 ? 200 : 250), new Verdict(findingsOnOneCpu))))
+            .toList());
+  }
+
+  private BenchResult underQuota(int runs, int seconds) {
+    return SizeSamples.of(
+        SizeSamples.QUOTA,
+        Stream.of(put(3, seconds), put(7, seconds))
+            .map(test -> row(test, runs(test, runs, test.members() == 3 ? 200 : 250), null))
+            .toList());
+  }
+
+  private static KeyFigure figure(BenchResult result) {
+    return KeyFigure.of(result).get(0);
+  }
+
+  @Test
+  void fiveRunsOnOneCpuGiveAResultAlthoughTheTestsHaveTwo() {
+    BenchResult result = withoutLimits(5);
+    Summary summary = Summary.of(result);
+
+    assertThat(figure(result).estimate()).isCloseTo(0.8, within(1e-9));
+    assertThat(figure(result).runs()).isEqualTo(5);
+    assertThat(summary.standing().badge()).isEqualTo(Standing.Badge.RESULT);
+    assertThat(summary.headline().heading()).contains("estimate");
+    assertThat(summary.headline().lines().get(0).change().kind()).isEqualTo(Change.Kind.WORSE);
+  }
+
+  @Test
+  void fourRunsOnOneCpuArePreliminary() {
+    assertThat(Summary.of(withoutLimits(4)).standing().badge()).isEqualTo(Standing.Badge.PRELIMINARY);
+  }
+
+  @Test
+  void identicalRunsLeaveTheErrorOfTheMethodInTheInterval() {
+    KeyFigure figure = figure(withoutLimits(5));
+    double halfWidth = 1.96 * CpuTimeMethod.ONE_CPU.logError();
+
+    assertThat(figure.interval95().orElseThrow().low()).isCloseTo(0.8 * Math.exp(-halfWidth), within(1e-4));
+    assertThat(figure.halfWidthPct()).hasValueCloseTo(figure.modelErrorPct(), within(1e-2));
+  }
+
+  @Test
+  void aSingleRunOnOneCpuYieldsToTwoRunsInTurn() {
+    KeyFigure figure = figure(withoutLimits(1));
+
+    assertThat(figure.source().method()).isEqualTo(CpuTimeMethod.IN_TURN);
+    assertThat(figure.estimate()).isCloseTo(0.5, within(1e-9));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SLOW_DISKS, 1, slow disks were the limit",
+    "DISTANT_MEMBERS, 1, the network was the limit",
+    "WAL_FSYNC, 11, the disk was the limit"
+  })
+  void anotherLimitWithholdsTheEstimate(Cause.Kind limit, double syncMs, String reason) {
+    cause = cause(limit, syncMs);
+
+    assertWithheld(reason);
+  }
+
+  @Test
+  void aDiskThatIsFasterThanOneCpuKeepsTheEstimate() {
+    // 100 clients keep one CPU busy for 20 ms, and two syncs take 18 ms
+    cause = cause(Cause.Kind.WAL_FSYNC, 9);
+
+    assertThat(figure(withoutLimits(5)).source().method()).isEqualTo(CpuTimeMethod.ONE_CPU);
+  }
+
+  @Test
+  void anIdleCpuWithholdsTheEstimate() {
+    waitedPct = 5;
+
+    assertWithheld("did not use up their CPU");
+  }
+
+  @Test
+  void aLostMemberOnOneCpuWithholdsTheEstimate() {
+    findingsOnOneCpu = List.of(new Finding(Finding.Code.MEMBER_LOST, "m2 exited"));
+
+    assertWithheld("m2 exited");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GENERATOR_LIMITED", "LITTLES_LAW"})
+  void aDelayedGeneratorKeepsTheEstimate(Finding.Code code) {
+    findingsOnOneCpu = List.of(new Finding(code, "delayed"));
+
+    assertThat(figure(withoutLimits(5)).source().method()).isEqualTo(CpuTimeMethod.ONE_CPU);
+  }
+
+  private void assertWithheld(String reason) {
+    BenchResult result = withoutLimits(5);
+    Summary summary = Summary.of(result);
+
+    assertThat(figure(result).modelErrorPct()).isZero();
+    assertThat(summary.standing().badge()).isEqualTo(Standing.Badge.PRELIMINARY);
+    assertThat(summary.caveats()).anyMatch(caveat -> caveat.contains(reason));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 2, 0.8", "8, 2, 0.5", "5, 6, 0.5"})
+  void aQuotaGivesAnEstimateOnlyForFewShortRuns(int runs, int seconds, double ratio) {
+    assertThat(figure(underQuota(runs, seconds)).estimate()).isCloseTo(ratio, within(0.02));
+  }
+
+  @Test
+  void theTableOmitsAChangeThatTheHeadlineEstimates() {
+    Summary summary = Summary.of(underQuota(5, 2));
+
+    assertThat(summary.tests().get(0).of("7").orElseThrow().throughput()).isEqualTo(Change.NONE);
+  }
+
+  @Test
+  void slowDisksUnderAQuotaKeepTheMeasuredChange() {
+    cause = cause(Cause.Kind.SLOW_DISKS, 28);
+
+    assertThat(figure(underQuota(5, 2)).estimate()).isCloseTo(0.5, within(0.02));
+  }
+
+  @Test
+  void anAddedErrorCombinesAsARootSumOfSquaresAndAddsDegreesOfFreedom() {
+    LogEstimate both = new LogEstimate(0.1, 0.03, 4).withError(0.04);
+
+    assertThat(both.standardError()).isCloseTo(0.05, within(1e-12));
+    assertThat(both.degreesOfFreedom()).isCloseTo(4 * 625 / 81.0, within(1e-9));
+  }
+}
