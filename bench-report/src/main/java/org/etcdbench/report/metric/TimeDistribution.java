@@ -4,9 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.HdrHistogram.Histogram;
+import java.util.function.DoubleToLongFunction;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.internal.BucketCounts;
 
 /**
  * A distribution of response times, service times or start delays. Figures without data are NaN.
@@ -79,19 +80,18 @@ public sealed interface TimeDistribution {
     }
 
     private double found(int permille) {
-      Histogram histogram = Latency.newHistogram();
-      parts.stream().map(Latency::decode).forEach(histogram::add);
-      double asked = quantileNs(histogram, permille);
+      DoubleToLongFunction percentilesNs = BucketCounts.percentilesNs(parts);
+      double asked = quantileNs(percentilesNs, permille);
       Map<Integer, Double> found = new HashMap<>(quantilesNs);
-      USUAL_PERMILLES.forEach(each -> found.put(each, quantileNs(histogram, each)));
+      USUAL_PERMILLES.forEach(each -> found.put(each, quantileNs(percentilesNs, each)));
       found.put(permille, asked);
       quantilesNs = Map.copyOf(found);
       return asked;
     }
 
     /** Capped at the maximum, because a histogram returns the upper edge of a bucket. */
-    private double quantileNs(Histogram histogram, int permille) {
-      return Math.min((double) histogram.getValueAtPercentile(permille / 10.0), maxNs());
+    private double quantileNs(DoubleToLongFunction percentilesNs, int permille) {
+      return Math.min((double) percentilesNs.applyAsLong(permille / 10.0), maxNs());
     }
   }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import java.io.IOException;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.internal.BucketCounts;
 
 /** Finds damaged histograms while reading, not when a report first needs their quantiles. */
 final class LatencyCheck extends BeanDeserializerModifier {
@@ -42,7 +43,7 @@ final class LatencyCheck extends BeanDeserializerModifier {
     }
 
     private static void check(Latency latency) {
-      long recorded = latency.decode().getTotalCount();
+      long recorded = BucketCounts.total(latency);
       if (recorded != latency.count()) {
         throw new IllegalArgumentException(
             "count is " + latency.count() + ", but the histogram contains " + recorded + " values");
