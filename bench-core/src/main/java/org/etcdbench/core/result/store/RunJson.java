@@ -53,7 +53,15 @@ final class RunJson {
   private static final String SCHEMA_VERSION = "schemaVersion";
   private static final JsonInclude.Value NO_NULLS =
       JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS);
-  static final JsonMapper MAPPER = mapper();
+  static final JsonMapper MAPPER = mapper().build();
+
+  /** For {@link #readCurrentFormat}, which leaves it to {@link #MAPPER} to describe errors. */
+  static final JsonMapper FAST =
+      mapper()
+          .addModule(
+              new SimpleModule("fast").addDeserializer(MetricReading.class, new FastMetricReader()))
+          .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+          .build();
 
   private static final JsonFactory SKIMMER = new JsonFactory();
 
@@ -127,7 +135,7 @@ final class RunJson {
       return Optional.empty();
     }
     try (Reader text = content.text()) {
-      return Optional.of(MAPPER.readValue(text, BenchResult.class));
+      return Optional.of(FAST.readValue(text, BenchResult.class));
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
@@ -241,7 +249,7 @@ final class RunJson {
         .substring(1);
   }
 
-  private static JsonMapper mapper() {
+  private static JsonMapper.Builder mapper() {
     SimpleModule module = new SimpleModule("run.json");
     StringMapping.add(module, Instant.class, Instant::toString, Instant::parse);
     StringMapping.add(module, Duration.class, Durations::format, Durations::parse);
@@ -272,8 +280,7 @@ final class RunJson {
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
         .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-        .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
-        .build();
+        .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL));
   }
 
   private static final class CostsReader extends JsonDeserializer<MemberCosts> {
