@@ -96,15 +96,19 @@ public enum MemberCost {
 
   /** Sums a counter over all members and labels; NaN if a member does not have it. */
   private static double total(List<MemberMetrics> members, String name) {
-    return members.stream()
-        .mapToDouble(
-            member ->
-                member.metrics().keySet().stream()
-                    .filter(key -> key.equals(name) || key.startsWith(name + "{"))
-                    .flatMap(key -> member.counter(key).stream())
-                    .map(MetricReading.Counter::increase)
-                    .reduce(Double::sum)
-                    .orElse(Double.NaN))
-        .sum();
+    return members.stream().mapToDouble(member -> total(member, name)).sum();
+  }
+
+  private static double total(MemberMetrics member, String name) {
+    String labeled = name + "{";
+    double total = Double.NaN;
+    // a loop, because this visits every metric of every run several times
+    for (String key : member.metrics().keySet()) {
+      if ((key.equals(name) || key.startsWith(labeled))
+          && member.metrics().get(key) instanceof MetricReading.Counter counter) {
+        total = Double.isNaN(total) ? counter.increase() : total + counter.increase();
+      }
+    }
+    return total;
   }
 }
