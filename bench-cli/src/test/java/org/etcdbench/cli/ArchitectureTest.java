@@ -76,6 +76,7 @@ class ArchitectureTest {
                             "org.etcdbench.core.internal",
                             "org.etcdbench.core.internal.diagnosis",
                             "org.etcdbench.core.result",
+                            "org.etcdbench.core.result.internal",
                             "org.etcdbench.core.result.log",
                             "org.etcdbench.core.result.member",
                             "org.etcdbench.core.text",
