@@ -1,6 +1,7 @@
 package org.etcdbench.cli;
 
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,10 @@ final class Rehearsal {
 
   private Rehearsal() {}
 
-  /** Saves the results under the directory {@code args[0]}. */
+  /**
+   * Saves the results under the directory {@code args[0]}. Further arguments may name results of
+   * real members, whose reports need code that no result without members reaches.
+   */
   public static void main(String[] args) throws ClusterException {
     String out = args[0];
     String latest = Path.of(out, "latest").toString();
@@ -33,6 +37,10 @@ final class Rehearsal {
       throw new IllegalStateException("the class-loading run failed in " + out);
     }
     call("report", latest);
+    Stream.of(args)
+        .skip(1)
+        .filter(path -> Files.exists(Path.of(path)))
+        .forEach(path -> call("report", path));
     call("compare --full", latest);
     call("trend", out);
     try (LoopbackCluster own = LoopbackCluster.start(List.of("m1"))) {

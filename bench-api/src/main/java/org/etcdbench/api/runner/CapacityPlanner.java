@@ -235,6 +235,8 @@ record CapacityPlanner(Experiment.Capacity asked) {
         profile.freshMembers(),
         profile.warmUntilSteady(),
         // each trial depends on the previous ones, so a search stays in one process
-        /* forked= */ false, profile.etcdEnv(), null);
+        /* forked= */ false,
+        profile.etcdEnv(),
+        null);
   }
 }

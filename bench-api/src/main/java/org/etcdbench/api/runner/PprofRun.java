@@ -50,7 +50,9 @@ record PprofRun(Plan plan, Session session, Path directory) {
         measured.machine(),
         FreshMembers.TEST,
         false,
-        false, measured.etcdEnv(), null);
+        false,
+        measured.etcdEnv(),
+        null);
   }
 
   private static Scenario shortened(Scenario test, Duration limit) {

@@ -41,7 +41,8 @@ final class RepetitionPlanner {
     this.profile = profile;
     this.plans = plans;
     // a goal decides the number of runs, and needs them for every test
-    this.plan = asked.goal().isPresent() ? plans.apply(profile).withoutSizeRuns() : plans.apply(profile);
+    this.plan =
+        asked.goal().isPresent() ? plans.apply(profile).withoutSizeRuns() : plans.apply(profile);
     int before = asked.resumed().map(resumed -> resumed.finishedRuns(plan)).orElse(0);
     int estimated =
         asked
@@ -106,7 +107,10 @@ final class RepetitionPlanner {
   }
 
   /** The runs that this invocation adds; with a goal, as many as are expected to fit its time. */
-  Plan added() { return hasShortRepetitions() ? plan : withRuns(profile, Math.max(1, bounds.estimated() - bounds.before()));
+  Plan added() {
+    return hasShortRepetitions()
+        ? plan
+        : withRuns(profile, Math.max(1, bounds.estimated() - bounds.before()));
   }
 
   private boolean hasShortRepetitions() {
@@ -133,7 +137,8 @@ final class RepetitionPlanner {
     introduction().forEach(listener::progress);
     RunSchedule schedule = new RunSchedule(asked.goal(), bounds, session.time());
     return new RepeatedBenchmark(
-            withEveryRepetition(profile), withEveryRepetition(profile.without(WARMUP).with(WARMUP, "0s")),
+            withEveryRepetition(profile),
+            withEveryRepetition(profile.without(WARMUP).with(WARMUP, "0s")),
             source(),
             Sessions.reportingTo(session, RunListener.both(session.listener(), schedule)),
             asked.resumed().map(Resumption::stored))

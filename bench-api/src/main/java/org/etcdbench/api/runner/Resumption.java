@@ -1,6 +1,5 @@
 package org.etcdbench.api.runner;
 
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stored result that is to be continued. It is only read: its runs are copied to a new result, so
@@ -180,7 +180,8 @@ public final class Resumption {
   }
 
   private static boolean has(@Nullable ScenarioResult row, int repetition) {
-    return row != null && row.runs().stream().anyMatch(run -> run.run() == repetition && !cutShort(run));
+    return row != null
+        && row.runs().stream().anyMatch(run -> run.run() == repetition && !cutShort(run));
   }
 
   private static boolean cutShort(RunResult run) {

@@ -1,6 +1,5 @@
 package org.etcdbench.cli.measure;
 
-import org.etcdbench.core.run.internal.order.PlannedRuns;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Durations;
@@ -45,7 +45,10 @@ final class DryRun {
   static void print(Plan plan, Duration expected, PrintWriter out) {
     out.printf(
         Locale.ROOT,
-        "%s: %s = %s, about %s%n%n", plan.source().name(), testsAndRuns(plan), Units.count(new PlannedRuns(plan, false).runs(0, plan.repetitions()), "run"),
+        "%s: %s = %s, about %s%n%n",
+        plan.source().name(),
+        testsAndRuns(plan),
+        Units.count(new PlannedRuns(plan, false).runs(0, plan.repetitions()), "run"),
         DurationText.text(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
@@ -58,7 +61,8 @@ final class DryRun {
   private static String testsAndRuns(Plan plan) {
     int most = plan.scenariosOf(plan.repetitions()).size();
     int others = plan.scenarios().size() - most;
-    return product(most, plan.repetitions()) + (others == 0 ? "" : " + " + product(others, plan.fullRepetitions()));
+    return product(most, plan.repetitions())
+        + (others == 0 ? "" : " + " + product(others, plan.fullRepetitions()));
   }
 
   private static String product(int tests, int runs) {

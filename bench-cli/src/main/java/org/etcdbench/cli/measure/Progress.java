@@ -83,7 +83,12 @@ final class Progress implements RunListener {
         DurationText.text(timeLeft.get()));
     err.println("# Benchmark: etcd." + scenario.operation().label());
     err.println("# Parameters: (" + parameters(scenario) + ")");
-    err.println("# Run: " + run + " of " + timeLeft.repetitions() + (oneCpu ? ", all sizes on one CPU, for the estimate only" : ""));
+    err.println(
+        "# Run: "
+            + run
+            + " of "
+            + timeLeft.repetitions()
+            + (oneCpu ? ", all sizes on one CPU, for the estimate only" : ""));
   }
 
   private static String parameters(Scenario scenario) {

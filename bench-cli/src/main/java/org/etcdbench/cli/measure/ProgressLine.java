@@ -149,7 +149,9 @@ final class ProgressLine implements RunListener {
             + ", "
             + DurationText.text(timeLeft.get())
             + " left: "
-            + name(scenario) + (oneCpu ? " on one CPU" : ""); show(run + ": starting");
+            + name(scenario)
+            + (oneCpu ? " on one CPU" : "");
+    show(run + ": starting");
   }
 
   private String name(Scenario scenario) {

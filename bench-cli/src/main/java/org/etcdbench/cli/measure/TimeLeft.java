@@ -1,14 +1,13 @@
 package org.etcdbench.cli.measure;
 
-import java.util.stream.IntStream;
-import java.util.function.Function;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
-import org.etcdbench.core.run.internal.order.PlannedRuns;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -23,7 +22,7 @@ final class TimeLeft {
   private final int turns;
   private Duration expectedOfRuns = Duration.ZERO;
   private PlannedRuns planned;
-  private boolean onOneCpu;
+
   private int repetitionsBefore;
   private int repetitions;
   private int runs;
@@ -53,11 +52,11 @@ final class TimeLeft {
     this.runsBefore = planned.runs(0, before);
     this.runs = planned.runs(0, total);
     Map<List<Scenario>, Duration> byTests = new HashMap<>();
-    Duration extra = sum(planned.oneCpuTests(), test -> Estimate.ofRun(plan, test));
+    Duration extra = expected(planned.oneCpuTests());
     Duration ofRuns =
         IntStream.rangeClosed(before + 1, total)
             .mapToObj(planned::tests)
-            .map(tests -> byTests.computeIfAbsent(tests, all -> sum(all, this::expected)).plus(extra))
+            .map(tests -> byTests.computeIfAbsent(tests, this::expected).plus(extra))
             .reduce(Duration.ZERO, Duration::plus);
     // each later fork repeats the generator warm-up
     this.expectedOfRuns =
@@ -66,12 +65,10 @@ final class TimeLeft {
             : ofRuns;
   }
 
-  private static Duration sum(List<Scenario> tests, Function<Scenario, Duration> each) {
-    return tests.stream().map(each).reduce(Duration.ZERO, Duration::plus);
-  }
-
-  private Duration expected(Scenario test) {
-    return Estimate.ofRun(plan, test, !planned.oneCpu());
+  private Duration expected(List<Scenario> tests) {
+    return tests.stream()
+        .map(test -> Estimate.ofRun(plan, test))
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   /** Converts a run's position in this process to its position in the whole benchmark. */
@@ -91,10 +88,11 @@ final class TimeLeft {
   /**
    * Records the start of a run.
    *
-   * @param oneCpu whether it is an extra run on one CPU; the first shows that the benchmark has them
+   * @param oneCpu whether it is an extra run on one CPU; the first shows that the benchmark has
+   *     them
    */
   void runStarted(int position, boolean oneCpu) {
-    onOneCpu = oneCpu;
+
     if (oneCpu && !planned.oneCpu()) {
       planned = new PlannedRuns(plan, true);
       expect(repetitionsBefore, repetitions);
@@ -105,13 +103,13 @@ final class TimeLeft {
   }
 
   void runEnded(Scenario scenario) {
-    expectedOfDone = expectedOfDone.plus(onOneCpu ? Estimate.ofRun(plan, scenario) : expected(scenario));
+    expectedOfDone = expectedOfDone.plus(Estimate.ofRun(plan, scenario));
   }
 
   /** Records a finished run that will be measured again. */
   void runReplaced(Scenario scenario) {
     replaced++;
-    expectedOfReplaced = expectedOfReplaced.plus(expected(scenario));
+    expectedOfReplaced = expectedOfReplaced.plus(Estimate.ofRun(plan, scenario));
     runEnded(scenario);
   }
 

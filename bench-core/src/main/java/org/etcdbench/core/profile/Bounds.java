@@ -155,6 +155,8 @@ final class Bounds {
         MemberMachine.SHARED,
         FreshMembers.TEST,
         false,
-        false, Map.of(), null);
+        false,
+        Map.of(),
+        null);
   }
 }

@@ -130,7 +130,7 @@ final class Keys {
                   .toList(),
               WHOLE,
               inside("size-runs", SIZE_RUNS),
-inside("warmup", WARMUP),
+              inside("warmup", WARMUP),
               inside("measurement", LENGTH),
               inside("etcd", List.of("version", "args", "flags.NAME", "env.NAME", "tls", "auth")),
               inside("access", ACCESS),

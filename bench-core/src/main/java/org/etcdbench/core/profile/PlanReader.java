@@ -1,6 +1,5 @@
 package org.etcdbench.core.profile;
 
-import org.etcdbench.core.run.SizeRuns;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -17,6 +16,7 @@ import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.SizeRuns;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.DatabaseQuota;
@@ -59,7 +59,7 @@ final class PlanReader {
     Axis<Integer> forks = forks();
     int runs = forks.over(top.single("runs", Bounds.RUNS)).only(Defaults.RUNS);
     Optional<SizeRuns> sizeRuns = sizeRuns(runs);
-FreshMembers fresh =
+    FreshMembers fresh =
         top.single("fresh-members", (key, value) -> FreshMembers.parse(value))
             .only(FreshMembers.TEST);
     long seed = top.single("seed", Values::whole).only(Defaults.SEED);
@@ -110,7 +110,10 @@ FreshMembers fresh =
         new MemberMachine(cpus.only(defaultShare(scenarios, pairing)), delay, pairing, whatIf),
         fresh,
         warmup.untilSteady(),
-        forks.given(), env, sizeRuns.orElse(null)); }
+        forks.given(),
+        env,
+        sizeRuns.orElse(null));
+  }
 
   private Optional<SizeRuns> sizeRuns(int runs) {
     top.exclude("forks", "size-runs");

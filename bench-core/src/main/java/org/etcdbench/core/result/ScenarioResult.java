@@ -27,7 +27,8 @@ public record ScenarioResult(
     List<RunResult> runs,
     Verdict verdict,
     @Nullable Cause cause,
-    @Nullable ImportedRow imported, @Nullable ScenarioResult onOneCpu) {
+    @Nullable ImportedRow imported,
+    @Nullable ScenarioResult onOneCpu) {
 
   /** How far an imported row's throughput × mean latency may be from its clients, in percent. */
   public static final double LITTLES_LAW_LIMIT_PCT = 2;
@@ -48,7 +49,12 @@ public record ScenarioResult(
   }
 
   /** Creates a result without extra runs on one CPU. */
-  public ScenarioResult(Scenario scenario, List<RunResult> runs, Verdict verdict, @Nullable Cause cause, @Nullable ImportedRow imported) {
+  public ScenarioResult(
+      Scenario scenario,
+      List<RunResult> runs,
+      Verdict verdict,
+      @Nullable Cause cause,
+      @Nullable ImportedRow imported) {
     this(scenario, runs, verdict, cause, imported, null);
   }
 
@@ -73,8 +79,13 @@ public record ScenarioResult(
     return new ScenarioResult(
         scenario,
         runs.stream().filter(run -> run.run() <= repetitions).toList(),
-        verdict, cause, imported,
-        Optional.ofNullable(onOneCpu).map(extra -> extra.withFirstRuns(repetitions)).filter(extra -> !extra.runs.isEmpty()).orElse(null));
+        verdict,
+        cause,
+        imported,
+        Optional.ofNullable(onOneCpu)
+            .map(extra -> extra.withFirstRuns(repetitions))
+            .filter(extra -> !extra.runs.isEmpty())
+            .orElse(null));
   }
 
   /** Returns the imported data; empty for rows that etcd-bench measured. */

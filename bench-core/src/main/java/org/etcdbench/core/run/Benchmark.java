@@ -1,8 +1,5 @@
 package org.etcdbench.core.run;
 
-import java.util.stream.IntStream;
-import org.etcdbench.core.run.internal.listener.OneCpuListener;
-import org.etcdbench.core.run.internal.order.PlannedRuns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -24,8 +22,10 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.run.internal.listener.OneCpuListener;
 import org.etcdbench.core.run.internal.listener.SeriesBuffer;
 import org.etcdbench.core.run.internal.order.ClusterPool;
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import org.etcdbench.core.run.internal.order.Replacements;
 import org.etcdbench.core.run.internal.order.RunOrder;
 import org.etcdbench.core.run.internal.order.RunTask;
@@ -279,7 +279,8 @@ public final class Benchmark {
         throws ClusterException, InterruptedException {
       boolean replaceable = replacements.availableFor(turn);
       SeriesBuffer series = new SeriesBuffer(listener);
-      List<SimultaneousRuns.Slot> slots = slots(turn, turn.oneCpu() ? new OneCpuListener(listener) : replaceable ? series : listener);
+      RunListener reportsTo = turn.oneCpu() ? new OneCpuListener(listener) : listener;
+      List<SimultaneousRuns.Slot> slots = slots(turn, replaceable ? series : reportsTo);
       List<RunTask> tasks = slots.stream().map(SimultaneousRuns.Slot::task).toList();
       SimultaneousRuns simultaneous = new SimultaneousRuns(slots);
       simultaneous.measure(!turn.oneCpu());
@@ -290,7 +291,8 @@ public final class Benchmark {
         }
         for (RunTask task : tasks) {
           simultaneous.report(task);
-          series.release(); RunResult run = turn.oneCpu() ? recordOnOneCpu(task) : record(task, startedAt);
+          series.release();
+          RunResult run = turn.oneCpu() ? recordOnOneCpu(task) : record(task, startedAt);
           listener.runEnded(task.entry().scenario(), run, result(startedAt, Status.PARTIAL));
           runs.add(run);
         }
@@ -489,6 +491,7 @@ public final class Benchmark {
 
   private BenchResult result(Instant startedAt, Status status) {
     boolean onlyExtraRuns = repetition != null && repetitions.tests(repetition).isEmpty();
-    return Sessions.result(session, plan, startedAt, status, onlyExtraRuns ? rows.onlyOnOneCpu() : rows.judged());
+    return Sessions.result(
+        session, plan, startedAt, status, onlyExtraRuns ? rows.onlyOnOneCpu() : rows.judged());
   }
 }

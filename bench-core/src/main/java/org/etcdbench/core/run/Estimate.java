@@ -90,7 +90,9 @@ public final class Estimate {
   public static Duration ofRuns(Plan plan) {
     return ofTests(plan, plan.scenarios())
         .multipliedBy(plan.fullRepetitions())
-        .plus(ofTests(plan, plan.scenariosOf(plan.repetitions())).multipliedBy((long) plan.repetitions() - plan.fullRepetitions()));
+        .plus(
+            ofTests(plan, plan.scenariosOf(plan.repetitions()))
+                .multipliedBy((long) plan.repetitions() - plan.fullRepetitions()));
   }
 
   private static Duration ofTests(Plan plan, List<Scenario> tests) {
@@ -107,17 +109,8 @@ public final class Estimate {
    * are available, so that cluster sizes can run simultaneously.
    */
   public static Duration ofRun(Plan plan, Scenario scenario) {
-    return ofRun(plan, scenario, true);
-  }
-
-  /**
-   * Estimates the duration of one run, with its share of common overhead.
-   *
-   * @param limited whether members can be limited, so that cluster sizes can run simultaneously
-   */
-  public static Duration ofRun(Plan plan, Scenario scenario, boolean limited) {
     CpuDemand demand = plan.cpuDemand();
-    boolean split = limited && demand.asked() == CpuShare.Rule.EQUAL && demand.saturates();
+    boolean split = demand.asked() == CpuShare.Rule.EQUAL && demand.saturates();
     Duration own = ofRun(scenario);
     if (plan.freshMembers() == FreshMembers.REPETITION) {
       long sharing =

@@ -1,10 +1,10 @@
 package org.etcdbench.core.run;
 
-import java.util.stream.Stream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Environment;
@@ -90,7 +90,8 @@ public final class Forks {
     for (BenchResult repetition : repetitions) {
       for (ScenarioResult row : repetition.scenarios()) {
         for (RunResult run : row.runs()) {
-          rows.add(row.scenario(), placed(run, position, clusters)); }
+          rows.add(row.scenario(), placed(run, position, clusters));
+        }
         ScenarioResult extra = row.onOneCpu();
         if (extra != null) {
           for (RunResult run : extra.runs()) {
@@ -111,7 +112,9 @@ public final class Forks {
 
   private static List<RunResult> runs(BenchResult repetition) {
     return repetition.scenarios().stream()
-        .filter(row -> !row.scenario().partOfAnother()) .flatMap(row -> Stream.concat(Stream.of(row), Stream.ofNullable(row.onOneCpu()))).flatMap(row -> row.runs().stream())
+        .filter(row -> !row.scenario().partOfAnother())
+        .flatMap(row -> Stream.concat(Stream.of(row), Stream.ofNullable(row.onOneCpu())))
+        .flatMap(row -> row.runs().stream())
         .toList();
   }
 

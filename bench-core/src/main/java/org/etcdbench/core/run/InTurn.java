@@ -23,7 +23,8 @@ public final class InTurn {
    * @return the outcomes, in the same order
    */
   public static List<Benchmark.End> run(List<Benchmark> benchmarks) {
-    List<Benchmark.Execution> executions = benchmarks.stream().map(one -> one.begin(benchmarks.size() == 1)).toList();
+    List<Benchmark.Execution> executions =
+        benchmarks.stream().map(one -> one.begin(benchmarks.size() == 1)).toList();
     try {
       executions.get(0).warmUp();
       Optional<Benchmark.End> early = early(executions);

@@ -1,6 +1,5 @@
 package org.etcdbench.core.run;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed and validated profile.
@@ -57,7 +57,7 @@ public record Plan(
     boolean warmUntilSteady,
     boolean forked,
     Map<String, String> etcdEnv,
- @Nullable SizeRuns sizeRuns) {
+    @Nullable SizeRuns sizeRuns) {
 
   /** The largest number of runs. */
   public static final int MAX_RUNS = 1000;
@@ -125,8 +125,41 @@ public record Plan(
   }
 
   /** Creates a plan with the same number of runs for every test. */
-  public Plan(ProfileSource source, List<Scenario> scenarios, int runs, String etcdVersion, List<String> etcdArgs, double maxErrorPct, Duration generatorWarmup, Duration iterationLimit, EtcdSecurity security, ObserveSettings observe, StopRules stopRules, MemberMachine machine, FreshMembers freshMembers, boolean warmUntilSteady, boolean forked, Map<String, String> etcdEnv) {
-    this(source, scenarios, runs, etcdVersion, etcdArgs, maxErrorPct, generatorWarmup, iterationLimit, security, observe, stopRules, machine, freshMembers, warmUntilSteady, forked, etcdEnv, null);
+  public Plan(
+      ProfileSource source,
+      List<Scenario> scenarios,
+      int runs,
+      String etcdVersion,
+      List<String> etcdArgs,
+      double maxErrorPct,
+      Duration generatorWarmup,
+      Duration iterationLimit,
+      EtcdSecurity security,
+      ObserveSettings observe,
+      StopRules stopRules,
+      MemberMachine machine,
+      FreshMembers freshMembers,
+      boolean warmUntilSteady,
+      boolean forked,
+      Map<String, String> etcdEnv) {
+    this(
+        source,
+        scenarios,
+        runs,
+        etcdVersion,
+        etcdArgs,
+        maxErrorPct,
+        generatorWarmup,
+        iterationLimit,
+        security,
+        observe,
+        stopRules,
+        machine,
+        freshMembers,
+        warmUntilSteady,
+        forked,
+        etcdEnv,
+        null);
   }
 
   /** Creates a plan whose managed members get no extra environment variables. */
@@ -313,7 +346,12 @@ public record Plan(
   }
 
   private Plan copy(
-      List<Scenario> scenarios, int runs, EtcdSecurity security, MemberMachine machine, @Nullable SizeRuns sizeRuns) { return new Plan(
+      List<Scenario> scenarios,
+      int runs,
+      EtcdSecurity security,
+      MemberMachine machine,
+      @Nullable SizeRuns sizeRuns) {
+    return new Plan(
         source,
         scenarios,
         runs,
@@ -328,7 +366,10 @@ public record Plan(
         machine,
         freshMembers,
         warmUntilSteady,
-        forked, etcdEnv, sizeRuns); }
+        forked,
+        etcdEnv,
+        sizeRuns);
+  }
 
   /** Returns a copy that gives every test {@link #runs} runs. */
   public Plan withoutSizeRuns() {
@@ -352,7 +393,8 @@ public record Plan(
 
   /** The tests of a repetition, which is counted from 1. */
   public List<Scenario> scenariosOf(int repetition) {
-    return isOnlyForHeadline(repetition) ? scenarios.stream().filter(Scenario::saturates).toList()
+    return isOnlyForHeadline(repetition)
+        ? scenarios.stream().filter(Scenario::saturates).toList()
         : scenarios;
   }
 
@@ -370,8 +412,16 @@ public record Plan(
   /** Returns the worst case: a copy with one extra run for each possible replacement. */
   public Plan withAllReplacements() {
     int more = maxReplacements();
-    return copy(scenarios, Math.min(MAX_RUNS, runs + more), security, machine,
-       sizeRuns == null ? null : new SizeRuns(Math.min(MAX_RUNS, sizeRuns.headline() + more), Math.min(MAX_RUNS, sizeRuns.others() + more)));
+    return copy(
+        scenarios,
+        Math.min(MAX_RUNS, runs + more),
+        security,
+        machine,
+        sizeRuns == null
+            ? null
+            : new SizeRuns(
+                Math.min(MAX_RUNS, sizeRuns.headline() + more),
+                Math.min(MAX_RUNS, sizeRuns.others() + more)));
   }
 
   public CpuDemand cpuDemand() {
@@ -422,4 +472,6 @@ public record Plan(
   public Plan onHosts(EtcdSecurity added) {
     EtcdSecurity both =
         new EtcdSecurity(security.tls() || added.tls(), security.auth() || added.auth());
-    return copy(scenarios, runs, both, MemberMachine.SHARED, sizeRuns); } }
+    return copy(scenarios, runs, both, MemberMachine.SHARED, sizeRuns);
+  }
+}

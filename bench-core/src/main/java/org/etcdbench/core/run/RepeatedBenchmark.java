@@ -1,6 +1,5 @@
 package org.etcdbench.core.run;
 
-import org.etcdbench.core.run.internal.order.PlannedRuns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.listener.RepetitionListener;
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import org.etcdbench.core.run.internal.order.Replacements;
 import org.etcdbench.core.run.internal.scenario.Sessions;
 
@@ -65,7 +65,8 @@ public final class RepeatedBenchmark {
     this.later = later;
     this.source = source;
     this.session = session;
-this.repetitions = new PlannedRuns(first, PlannedRuns.oneCpuClusters(first, session).isPresent());
+    this.repetitions =
+        new PlannedRuns(first, PlannedRuns.oneCpuClusters(first, session).isPresent());
     this.startedAt = earlier.map(BenchResult::startedAt).orElseGet(session.time()::now);
     this.earlier = earlier;
   }
@@ -123,7 +124,8 @@ this.repetitions = new PlannedRuns(first, PlannedRuns.oneCpuClusters(first, sess
     RunListener listener =
         new RepetitionListener(
             session.listener(),
-            repetitions.runs(before, repetition - 1) + replaced, repetitions.runs(repetition, before + expectedHere),
+            repetitions.runs(before, repetition - 1) + replaced,
+            repetitions.runs(repetition, before + expectedHere),
             part ->
                 result(Stream.concat(parts.stream(), Stream.of(part)).toList(), Status.PARTIAL));
     return new Benchmark(plan, Sessions.reportingTo(session, listener), repetition, replacements)

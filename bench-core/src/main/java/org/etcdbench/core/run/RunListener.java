@@ -1,6 +1,5 @@
 package org.etcdbench.core.run;
 
-import org.etcdbench.core.result.ScenarioResult;
 import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
@@ -10,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.run.internal.listener.CompositeRunListener;
 import org.etcdbench.core.scenario.Scenario;

@@ -81,7 +81,8 @@ public final class Judge {
             whole.verdict().findings().stream()
                 .filter(finding -> !OF_ALL_KINDS.contains(finding.code()))
                 .toList());
-    ScenarioResult unjudged = new ScenarioResult(part, runs, new Verdict(List.of()), null, null, null);
+    ScenarioResult unjudged =
+        new ScenarioResult(part, runs, new Verdict(List.of()), null, null, null);
     errors(unjudged, findings);
     return new ScenarioResult(part, runs, verdict(unjudged, findings), null, null, null);
   }

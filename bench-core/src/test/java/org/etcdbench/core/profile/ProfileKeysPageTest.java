@@ -218,7 +218,8 @@ class ProfileKeysPageTest {
         keys(SCENARIO, ""),
         keys("/properties/etcd", "etcd."),
         keys("/properties/access", "access."),
-        keys("/properties/observe", "observe."), keys("/properties/size-runs", "size-runs."),
+        keys("/properties/observe", "observe."),
+        keys("/properties/size-runs", "size-runs."),
         keys(SCENARIO + "/properties/warmup", "warmup."),
         keys(SCENARIO + "/properties/measurement", "measurement."));
   }

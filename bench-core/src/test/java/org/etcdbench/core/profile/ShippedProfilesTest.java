@@ -1,6 +1,5 @@
 package org.etcdbench.core.profile;
 
-import org.etcdbench.core.run.SizeRuns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.SizeRuns;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Pairing;
@@ -70,7 +70,7 @@ class ShippedProfilesTest {
         .extracting(Scenario::warmup)
         .containsOnly(once(Duration.ofMillis(400)));
     assertThat(plan.sizeRuns()).isEqualTo(new SizeRuns(5, 2));
- assertThat(Estimate.of(plan)).isLessThan(Duration.ofSeconds(120));
+    assertThat(Estimate.of(plan)).isLessThan(Duration.ofSeconds(120));
   }
 
   @ParameterizedTest

@@ -1,12 +1,13 @@
 package org.etcdbench.core.profile;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.run.Plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SizeRunsTest {
   private static final String PROFILE =

@@ -1,34 +1,37 @@
 package org.etcdbench.core.run;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import java.io.IOException;
-import org.etcdbench.core.result.store.ResultStore;
-import org.etcdbench.core.result.Fingerprint;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.Objects;
-import java.util.Optional;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.time.Duration;
-import org.etcdbench.core.record.IntervalRecording;
-import org.etcdbench.core.result.IterationResult;
-import org.etcdbench.core.time.Time;
-import org.etcdbench.core.cluster.FakeCluster;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.FakeCluster;
+import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Fingerprint;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which runs a comparison of sizes gets, with and without CPU limits. */
 class HeadlineRunsTest {
@@ -47,11 +50,33 @@ class HeadlineRunsTest {
   /** Has 3 runs for the headline and 1 for other tests, or else 2 for every test. */
   private static Plan plan(Scenario... tests) {
     Plan plan = Plans.of(2, tests);
-    return new Plan(plan.source(), plan.scenarios(), plan.runs(), plan.etcdVersion(), plan.etcdArgs(), plan.maxErrorPct(), plan.generatorWarmup(), plan.iterationLimit(), plan.security(), ObserveSettings.DEFAULT, plan.stopRules(), plan.machine(), plan.freshMembers(), false, false, plan.etcdEnv(), new SizeRuns(3, 1));
+    return new Plan(
+        plan.source(),
+        plan.scenarios(),
+        plan.runs(),
+        plan.etcdVersion(),
+        plan.etcdArgs(),
+        plan.maxErrorPct(),
+        plan.generatorWarmup(),
+        plan.iterationLimit(),
+        plan.security(),
+        ObserveSettings.DEFAULT,
+        plan.stopRules(),
+        plan.machine(),
+        plan.freshMembers(),
+        false,
+        false,
+        plan.etcdEnv(),
+        new SizeRuns(3, 1));
   }
 
   private Session session(MemberCpus cpus, RunListener listener) {
-    return new Session("test-id", new Clusters(cpus, new CopyOnWriteArrayList<>(), onOneCpu), "1.2.3", Time.SYSTEM, listener);
+    return new Session(
+        "test-id",
+        new Clusters(cpus, new CopyOnWriteArrayList<>(), onOneCpu),
+        "1.2.3",
+        Time.SYSTEM,
+        listener);
   }
 
   private BenchResult run(Plan plan, MemberCpus cpus) {
@@ -69,16 +94,23 @@ class HeadlineRunsTest {
   }
 
   @Test
-  void throughputTestsGetTheHeadlineRunsUnderAQuota() {
-    BenchResult result = run(PLAN, QUOTA);
+  void throughputTestsGetTheHeadlineRunsOnDedicatedCpus() {
+    BenchResult result = run(PLAN, new MemberCpus(1.0, "by a test", MemberCpus.Method.DEDICATED));
 
     assertThat(runs(result)).containsExactly(1, 1, 3, 3);
     assertThat(onOneCpu).isEmpty();
   }
 
   @Test
-  void theHeadlineRunsAreExtraRunsOnOneCpuWithoutLimits() {
-    BenchResult result = run(PLAN, UNAVAILABLE);
+  void aQuotaNeedsNoExtraRunsIfEveryTestHasTheSameRuns() {
+    assertThat(runs(run(PLAN.withoutSizeRuns(), QUOTA))).containsOnly(2);
+    assertThat(onOneCpu).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theHeadlineRunsAreExtraRunsOnOneCpuWithOrWithoutAQuota(boolean quota) {
+    BenchResult result = run(PLAN, quota ? QUOTA : UNAVAILABLE);
 
     assertThat(runs(result)).containsExactly(1, 1, 1, 1);
     assertThat(oneCpuRuns(result)).containsExactly(0, 0, 3, 3);
@@ -130,14 +162,26 @@ class HeadlineRunsTest {
           }
 
           @Override
-          public void intervals(Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> all) {
+          public void intervals(
+              Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> all) {
             events.add("log");
           }
         };
 
     new Benchmark(plan(test(3, 32), test(7, 32)), session(UNAVAILABLE, listener), null).run();
 
-    assertThat(events).containsExactly("1/8 extra", "2/8 extra", "3/8", "log", "4/8", "log", "5/8 extra", "6/8 extra", "7/8 extra", "8/8 extra");
+    assertThat(events)
+        .containsExactly(
+            "1/8 extra",
+            "2/8 extra",
+            "3/8",
+            "log",
+            "4/8",
+            "log",
+            "5/8 extra",
+            "6/8 extra",
+            "7/8 extra",
+            "8/8 extra");
   }
 
   @Test
@@ -161,7 +205,10 @@ class HeadlineRunsTest {
   void extraRunsSurviveSavingAndLoading(@TempDir Path folder) throws IOException {
     try (ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), "sizes")) {
       Clusters clusters = new Clusters(UNAVAILABLE, new CopyOnWriteArrayList<>(), onOneCpu);
-      store.finish(new Benchmark(PLAN, store.id(), clusters, "1.2.3", Time.SYSTEM, new RunListener() {}).run().result());
+      store.finish(
+          new Benchmark(PLAN, store.id(), clusters, "1.2.3", Time.SYSTEM, new RunListener() {})
+              .run()
+              .result());
 
       assertThat(oneCpuRuns(ResultStore.load(store.directory()))).containsExactly(0, 0, 3, 3);
       assertThat(ResultStore.loadSummary(store.directory()).scenarios()).hasSize(4);
@@ -169,7 +216,8 @@ class HeadlineRunsTest {
   }
 
   /** Fake clusters, with a view for one CPU. */
-  private record Clusters(MemberCpus cpus, List<FakeCluster> opened, List<FakeCluster> openedOnOneCpu)
+  private record Clusters(
+      MemberCpus cpus, List<FakeCluster> opened, List<FakeCluster> openedOnOneCpu)
       implements ClusterProvider {
 
     @Override

@@ -155,7 +155,8 @@ public final class ScaleOutTable {
 
   /** Whether this run alone yields the right cause and, with one client, the right slow members. */
   private static boolean isRight(Case known, Scenario test, RunResult run) {
-    ScenarioResult alone = new ScenarioResult(test, List.of(run), new Verdict(run.findings()), null);
+    ScenarioResult alone =
+        new ScenarioResult(test, List.of(run), new Verdict(run.findings()), null);
     Cause.Kind found = Causes.of(alone).orElseThrow().kind();
     Cause.Kind expected = known.causes().get(test.members());
     if (expected == null ? BLAMING.contains(found) : found != expected) {

@@ -1,6 +1,5 @@
 package org.etcdbench.jmh.sizes;
 
-import org.etcdbench.core.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
-import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.jmh.Members;
@@ -55,10 +54,7 @@ public final class SizesBenchmark {
             BuiltInProfiles.text("quick").orElseThrow(),
             overrides.stream().map(ProfileOverride::parse).toList(),
             MemberNames.ours());
-    return quick.with(
-        quick.scenarios().stream()
-            .filter(Scenario::saturates)
-            .toList());
+    return quick.with(quick.scenarios().stream().filter(Scenario::saturates).toList());
   }
 
   private static void measure(Plan plan, boolean same, Path folder)

@@ -58,6 +58,7 @@ record SizesTable(List<BenchResult> results) {
   }
 
   private static boolean differs(BenchResult result) {
-    return Summary.of(result).headline().lines().stream().anyMatch(line -> line.change().significant());
+    return Summary.of(result).headline().lines().stream()
+        .anyMatch(line -> line.change().significant());
   }
 }

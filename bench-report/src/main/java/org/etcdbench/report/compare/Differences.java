@@ -1,13 +1,13 @@
 package org.etcdbench.report.compare;
 
-import java.util.stream.IntStream;
-import java.util.function.BiPredicate;
-import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.BenjaminiHochberg;
@@ -58,7 +58,10 @@ public final class Differences {
     }
     boolean sizes = comparison.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
     BiPredicate<Integer, Difference> planned =
-        (row, difference) -> sizes && difference.metric().equals(Metrics.QPS) && isThroughputTest(rows.get(row).result().scenario());
+        (row, difference) ->
+            sizes
+                && difference.metric().equals(Metrics.QPS)
+                && isThroughputTest(rows.get(row).result().scenario());
     List<List<Difference>> judged = adjusted(adjusted(all, planned), planned.negate());
     Differences differences = new Differences();
     for (int i = 0; i < rows.size(); i++) {

@@ -1,29 +1,36 @@
 package org.etcdbench.report.metric;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.MapMaker;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.RunResult;
 
 /** The members' costs in one run. It does not refer to the run, which is a weak key in caches. */
-record RunCosts(int run, MemberCosts costs) {
+record RunCosts(int run, Supplier<MemberCosts> costs) {
   /** A jackknife combines each run many times. */
   private static final Map<RunResult, RunCosts> CACHE = new MapMaker().weakKeys().makeMap();
 
   static RunCosts of(RunResult run) {
-    return CACHE.computeIfAbsent(run, unknown -> new RunCosts(run.run(), MemberCosts.of(run)));
+    return CACHE.computeIfAbsent(run, unknown -> lazy(run.at(run.placement())));
+  }
+
+  /** Finding the costs visits every metric of every member, and most reports show none. */
+  private static RunCosts lazy(RunResult copy) {
+    return new RunCosts(copy.run(), Suppliers.memoize(() -> MemberCosts.of(copy)));
   }
 
   double get(MemberCost cost) {
-    return costs.get(cost);
+    return costs.get().get(cost);
   }
 
   double lastRevision() {
-    return costs.lastRevision();
+    return costs.get().lastRevision();
   }
 
   double memoryAt(MemberCost cost, double revision) {
-    return costs.memoryAt(cost, revision);
+    return costs.get().memoryAt(cost, revision);
   }
 }

@@ -89,7 +89,9 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
     }
     double error = Math.hypot(standardError, logError);
     return new LogEstimate(
-        meanLog, error, Math.min(NORMAL_FREEDOM, degreesOfFreedom * Math.pow(error / standardError, 4)));
+        meanLog,
+        error,
+        Math.min(NORMAL_FREEDOM, degreesOfFreedom * Math.pow(error / standardError, 4)));
   }
 
   /**

@@ -94,7 +94,8 @@ public record CapacityAnswer(
 
   /** A row without runs, which is enough to name and identify the test. */
   private static ScenarioResult row(CapacityResult search) {
-    return new ScenarioResult(search.scenario(), List.of(), new Verdict(List.of()), null, null, null);
+    return new ScenarioResult(
+        search.scenario(), List.of(), new Verdict(List.of()), null, null, null);
   }
 
   /** The values that identify a test, excluding its rate. */

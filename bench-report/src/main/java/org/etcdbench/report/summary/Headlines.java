@@ -1,6 +1,5 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.stats.BenjaminiHochberg;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +17,7 @@ import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.BenjaminiHochberg;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.summary.internal.run.Title;

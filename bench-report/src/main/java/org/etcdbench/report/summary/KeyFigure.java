@@ -1,6 +1,5 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -9,7 +8,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.LogEstimate;
-import org.etcdbench.report.summary.internal.run.CpuBoundRate;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +94,7 @@ public final class KeyFigure {
 
   private double methodLogError() {
     CpuTimeMethod method = source.method();
-    return method == null ? 0 : method.logError();
+    return method == null ? 0 : method.logError(source.row().result().scenario());
   }
 
   /**
@@ -115,7 +114,8 @@ public final class KeyFigure {
             source.group(),
             source.row(),
             source.base(),
-            source.metric(), source.method()),
+            source.metric(),
+            source.method()),
         runs,
         estimate,
         spread);

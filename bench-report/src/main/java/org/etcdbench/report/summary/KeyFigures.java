@@ -25,7 +25,6 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
-import org.etcdbench.report.summary.internal.run.CpuBoundRate;
 
 /** Chooses the test that represents each operation in the headline, and computes its figures. */
 final class KeyFigures {
@@ -198,8 +197,7 @@ final class KeyFigures {
   private Optional<KeyFigure> ratio(
       Comparison.Group group, Comparison.Row base, Comparison.Row row) {
     Optional<KeyFigure> modeled =
-        estimates.isPreferred(base, row) ? modeled(group, base, row)
-            : Optional.empty();
+        estimates.isPreferred(base, row) ? modeled(group, base, row) : Optional.empty();
     return modeled.or(
         () -> metrics(row).flatMap(of -> measured(group, base, row, of).stream()).findFirst());
   }
@@ -231,17 +229,23 @@ final class KeyFigures {
   /** The ratio of throughputs that CPU time per request predicts for separate machines. */
   private Optional<KeyFigure> modeled(
       Comparison.Group group, Comparison.Row base, Comparison.Row row) {
-    return estimates.of(base, row).map(estimate ->
-        new KeyFigure(
-            new KeyFigure.Source(name(row), group, row, base, Metrics.QPS, estimate.method()),
-            estimate.runs(), estimate.ratio(), estimate.spread()));
+    return estimates
+        .of(base, row)
+        .map(
+            estimate ->
+                new KeyFigure(
+                    new KeyFigure.Source(
+                        name(row), group, row, base, Metrics.QPS, estimate.method()),
+                    estimate.runs(),
+                    estimate.ratio(),
+                    estimate.spread()));
   }
 
-  /** Why a figure is not an estimate, although its members could not be limited. */
+  /** Why a figure is not an estimate, although one was preferred. */
   Optional<String> withheld(KeyFigure figure) {
     Comparison.Row base = figure.source().base();
     Comparison.Row row = figure.source().row();
-    return base != null && effects.limitsUnavailable(row) && estimates.isPreferred(base, row)
+    return base != null && estimates.isPreferred(base, row)
         ? estimates.obstacle(base, row)
         : Optional.empty();
   }

@@ -88,17 +88,6 @@ final class MachineEffects {
     return environment(row).peerDelay() != null;
   }
 
-  /** Whether the row had a quota that the user did not ask for, at the same time as other sizes. */
-  boolean hadAutomaticQuota(Comparison.Row row) {
-    return hadShare(row)
-        && environment(row).sharesOfMembers().filter(cpus -> cpus.method() == MemberCpus.Method.SIMULTANEOUS_QUOTA).isPresent();
-  }
-
-  /** Whether the number of runs depended on a precision or a time limit. */
-  boolean hadGoal(Comparison.Row row) {
-    return results.get(row.source()).profile().runGoal().isPresent();
-  }
-
   /** Whether a quota that etcd-bench set determined the throughput of any row. */
   boolean limitedByOwnQuota() {
     return Results.rows(comparison)
@@ -107,10 +96,7 @@ final class MachineEffects {
 
   /** Whether members were meant to get equal shares, but the machine could not limit them. */
   boolean limitsUnavailable(Comparison.Row row) {
-    return environment(row)
-        .sharesOfMembers()
-        .filter(MemberCpus::unavailable)
-        .isPresent();
+    return environment(row).sharesOfMembers().filter(MemberCpus::unavailable).isPresent();
   }
 
   private boolean queuesForCpus(Comparison.Row row) {

@@ -1,18 +1,18 @@
 package org.etcdbench.report.summary;
 
-import java.util.LinkedHashSet;
 import java.util.LinkedHashMap;
-import java.util.Set;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.report.internal.Texts;
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
-import java.util.List;
-import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.summary.internal.run.CpuBoundRate;
+import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.stats.Interval;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 
 /** Estimates the effect of cluster size if each member had its own machine. */
 final class SeparateMachines {
@@ -34,10 +34,8 @@ final class SeparateMachines {
 
   private static String basis(CpuTimeMethod method) {
     return switch (method) {
-      case QUOTA ->
-          "The headline compares CPU time per request, which varies less than the throughput in the table.";
       case ONE_CPU ->
-          "Members could not be limited, so the headline compares CPU time per request in extra runs, with all members on one CPU.";
+          "The headline compares CPU time per request in extra runs, with all members on one CPU.";
       case IN_TURN ->
           "Members could not be limited, so the headline estimates separate machines from CPU time per request. The table shows what was measured.";
     };
@@ -46,11 +44,23 @@ final class SeparateMachines {
   private static String withheld(KeyFigures keyFigures, List<KeyFigure> headline) {
     Map<String, Set<String>> operationsByReason = new LinkedHashMap<>();
     for (KeyFigure figure : headline) {
-      keyFigures.withheld(figure).ifPresent(reason ->
-          operationsByReason.computeIfAbsent(reason, key -> new LinkedHashSet<>()).add(figure.source().row().result().scenario().writes() ? "writes" : "reads"));
+      keyFigures
+          .withheld(figure)
+          .ifPresent(
+              reason ->
+                  operationsByReason
+                      .computeIfAbsent(reason, key -> new LinkedHashSet<>())
+                      .add(
+                          figure.source().row().result().scenario().writes() ? "writes" : "reads"));
     }
     return operationsByReason.entrySet().stream()
-        .map(entry -> "There is no estimate of " + String.join(" or ", entry.getValue()) + " on separate machines, because " + entry.getKey() + ".")
+        .map(
+            entry ->
+                "There is no estimate of "
+                    + String.join(" or ", entry.getValue())
+                    + " on separate machines, because "
+                    + entry.getKey()
+                    + ".")
         .collect(Collectors.joining(" "));
   }
 
@@ -60,19 +70,31 @@ final class SeparateMachines {
         headline.stream().map(one -> one.source().row().value()).distinct().count() == 1;
     List<KeyFigure> estimates =
         headline.stream()
-            .flatMap(figure -> keyFigures.modeled(figure).map(one -> one.named(figure.source().operation())).stream())
+            .flatMap(
+                figure ->
+                    keyFigures
+                        .modeled(figure)
+                        .map(one -> one.named(figure.source().operation()))
+                        .stream())
             .toList();
-    List<String> parts = estimates.stream().map(
+    List<String> parts =
+        estimates.stream()
+            .map(
                 figure ->
                     RowWords.uncapitalized(oneStep ? figure.source().operation() : figure.name())
                         + " "
-                        + Units.change(figure.estimate()))
+                        + Units.change(figure.estimate())
+                        + figure.interval95().map(SeparateMachines::range).orElse(""))
             .toList();
     return parts.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Estimated change on separate machines, from CPU time per request (\u00b1" + Units.percent(estimates.get(0).modelErrorPct(), 0) + "): "
+            "Estimated change on separate machines, from CPU time per request: "
                 + String.join("; ", parts)
                 + ".");
+  }
+
+  private static String range(Interval interval) {
+    return " (" + Units.change(interval.low()) + " to " + Units.change(interval.high()) + ")";
   }
 }

@@ -1,30 +1,19 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.core.scenario.IterationLength;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import java.util.Arrays;
 import java.util.Optional;
-import java.time.Duration;
-import org.etcdbench.core.result.IterationResult;
-import org.etcdbench.report.stats.LogEstimate;
-import org.etcdbench.report.compare.RunPairs;
-import org.etcdbench.report.summary.internal.run.OtherLimits;
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
-import org.etcdbench.report.summary.internal.run.CpuBoundRate;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RunPairs;
+import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.summary.internal.run.CpuBoundRate;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
+import org.etcdbench.report.summary.internal.run.OtherLimits;
+import org.jspecify.annotations.Nullable;
 
 /** Estimates from CPU time how throughput changes with the cluster size on separate machines. */
 final class SizeEstimates {
-  /**
-   * Members under a quota complete requests in bursts. With fewer or shorter runs than these, that
-   * makes throughput vary about twice as much as CPU time per request.
-   */
-  private static final int PRECISE_QUOTA_RUNS = 8;
-
-  private static final Duration PRECISE_QUOTA_RUN = Duration.ofSeconds(5);
-
   private final MachineEffects effects;
 
   SizeEstimates(MachineEffects effects) {
@@ -38,26 +27,21 @@ final class SizeEstimates {
    */
   record Estimate(CpuTimeMethod method, int runs, double ratio, @Nullable LogEstimate spread) {}
 
-  /** Whether the headline prefers an estimate to the measured throughput. */
+  /**
+   * Whether the headline prefers an estimate to the measured throughput. Under a quota, it does so
+   * only if there are at least as many extra runs as measured ones.
+   */
   boolean isPreferred(Comparison.Row base, Comparison.Row row) {
-    return applies(row) && (effects.limitsUnavailable(row) || (isBrief(base) && isBrief(row)));
+    boolean asManyRuns =
+        method(base, row) == CpuTimeMethod.ONE_CPU
+            && source(row, CpuTimeMethod.ONE_CPU).result().runCount() >= row.result().runCount();
+    return applies(row) && (effects.limitsUnavailable(row) || asManyRuns);
   }
 
   private boolean applies(Comparison.Row row) {
     return effects.comparesSizes()
         && row.result().scenario().saturates()
         && !KeyFigures.timed(row.result().scenario());
-  }
-
-  /** A goal asks for as many runs as the measured throughput needs. */
-  private boolean isBrief(Comparison.Row row) {
-    ScenarioResult result = row.result();
-    return effects.hadAutomaticQuota(row)
-        && !effects.hadGoal(row)
-        && result.runCount() < PRECISE_QUOTA_RUNS
-        && result.scenario().measurement().length() instanceof IterationLength.Time each
-        && each.duration().multipliedBy(result.scenario().measurement().count()).compareTo(PRECISE_QUOTA_RUN) < 0
-        && CpuBoundRate.isExact(result);
   }
 
   /** The estimate; empty if the test is of another kind, or there is an {@link #obstacle}. */
@@ -97,10 +81,7 @@ final class SizeEstimates {
         : OtherLimits.ofOwnRuns(runs);
   }
 
-  private CpuTimeMethod method(Comparison.Row base, Comparison.Row row) {
-    if (effects.hadShare(row)) {
-      return CpuTimeMethod.QUOTA;
-    }
+  private static CpuTimeMethod method(Comparison.Row base, Comparison.Row row) {
     return base.source() == row.source() && hasOneCpuRuns(base) && hasOneCpuRuns(row)
         ? CpuTimeMethod.ONE_CPU
         : CpuTimeMethod.IN_TURN;
@@ -109,7 +90,8 @@ final class SizeEstimates {
   /** A resumed result may have them for only its last repetition, which gives no interval. */
   private static boolean hasOneCpuRuns(Comparison.Row row) {
     ScenarioResult extra = row.result().onOneCpu();
-    return extra != null && extra.runCount() >= Math.min(LogEstimate.MIN_RUNS, row.result().runCount());
+    return extra != null
+        && extra.runCount() >= Math.min(LogEstimate.MIN_RUNS, row.result().runCount());
   }
 
   private static Comparison.Row source(Comparison.Row row, CpuTimeMethod method) {

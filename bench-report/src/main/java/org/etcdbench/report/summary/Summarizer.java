@@ -126,7 +126,13 @@ final class Summarizer {
 
   /** The table omits a change that the headline estimates, so that the two cannot disagree. */
   private boolean isEstimated(Comparison.Row row) {
-    return figures.stream().map(KeyFigure::source).anyMatch(source -> source.modeled() && source.row().source() == row.source() && source.row().result().scenario().equals(row.result().scenario()));
+    return figures.stream()
+        .map(KeyFigure::source)
+        .anyMatch(
+            source ->
+                source.modeled()
+                    && source.row().source() == row.source()
+                    && source.row().result().scenario().equals(row.result().scenario()));
   }
 
   private Stream<Comparison.Group> headlineGroups() {
@@ -234,7 +240,8 @@ final class Summarizer {
     boolean comparable =
         result.verdict().valid()
             && group.rows().get(0).result().verdict().valid()
-            && !effects.showsContention(group) && !isEstimated(row);
+            && !effects.showsContention(group)
+            && !isEstimated(row);
     Measured measured = Measured.of(result);
     return new Figures(
         row.value(),
@@ -311,9 +318,11 @@ final class Summarizer {
   }
 
   private List<Figures> phases(ScenarioResult row) {
-    List<Figures> phases = new ArrayList<>(); for (PhaseLine phase : row.measuredAnything() ? PhaseLine.of(row) : List.<PhaseLine>of()) {
+    List<Figures> phases = new ArrayList<>();
+    for (PhaseLine phase : row.measuredAnything() ? PhaseLine.of(row) : List.<PhaseLine>of()) {
       Measured measured = phase.measured();
-      phases.add( new Figures(
+      phases.add(
+          new Figures(
               phase.label(),
               row.runCount(),
               Metrics.QPS.of(measured),
@@ -329,7 +338,9 @@ final class Summarizer {
               List.of(),
               ms(Metrics.LATENCY_MEAN, measured),
               servedPerSec(row, measured)));
-    } return phases; }
+    }
+    return phases;
+  }
 
   /** Names the bottleneck, separately for each side if compared results differ. */
   private String bottleneck(List<TestRow> tests) {

@@ -275,6 +275,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
 
   /** A row without runs, which is enough to derive the test's name. */
   private static ScenarioResult unmeasured(TrendSeries series) {
-    return new ScenarioResult(series.scenario(), List.of(), new Verdict(List.of()), null, null, null);
+    return new ScenarioResult(
+        series.scenario(), List.of(), new Verdict(List.of()), null, null, null);
   }
 }

@@ -1,11 +1,5 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.stats.BenjaminiHochberg;
-import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.compare.Differences;
-import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.compare.Comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
@@ -16,10 +10,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.Resources;
 import org.etcdbench.report.format.TextSummary;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.BenjaminiHochberg;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -184,7 +184,8 @@ class SizeAnswerTest {
     KeyFigure writes = KeyFigure.of(result).get(1);
 
     assertThat(writes.estimate()).isCloseTo(0.8 * 2, within(0.05));
-    assertThat(writes.halfWidthPct().orElseThrow()).isBetween(writes.modelErrorPct(), writes.modelErrorPct() + 2);
+    assertThat(writes.halfWidthPct().orElseThrow())
+        .isBetween(writes.modelErrorPct(), writes.modelErrorPct() + 2);
     assertThat(summary.headline().heading()).contains("estimate");
     assertThat(summary.headline().lines().get(1).change().ratio()).isEqualTo(writes.estimate());
     assertThat(summary.tests().get(2).of("7").orElseThrow().throughput()).isEqualTo(Change.NONE);

@@ -1,39 +1,35 @@
 package org.etcdbench.report.summary;
 
-import org.etcdbench.report.stats.LogEstimate;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.time.Instant;
-import java.time.Duration;
-import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
-import org.etcdbench.core.result.ResultSamples;
-import org.etcdbench.core.result.Verdict;
-import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.Indicator;
-import org.etcdbench.core.result.Cause;
-import org.etcdbench.core.result.ServerCount;
-import org.etcdbench.core.result.Observations;
-import org.etcdbench.core.result.MetricReading;
-import org.etcdbench.core.result.MemberMetrics;
-import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.core.scenario.IterationLength;
-import org.etcdbench.core.scenario.Iterations;
-import org.etcdbench.core.scenario.ClosedLoad;
-import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.BenchResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.ServerCount;
+import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the estimate of writes to the leader. The leader of 3 members needs 200 us of CPU time for
@@ -52,57 +48,75 @@ class SizeEstimatesTest {
     return new Cause(kind, List.of(), "evidence", "", Map.of(Indicator.DISK_SYNC_MEAN_MS, syncMs));
   }
 
-  private static Scenario put(int members, int seconds) {
+  private static Scenario put(int members) {
     Scenario put = ResultSamples.put(members);
-    return put.with(
-        new ClosedLoad(100, 100),
-        put.warmup(),
-        new Iterations(1, new IterationLength.Time(Duration.ofSeconds(seconds))));
+    return put.with(new ClosedLoad(100, 100), put.warmup(), put.measurement());
   }
 
   /** The measured throughput with 7 members is half of that with 3. */
   private List<RunResult> runs(Scenario test, int count, double cpuUs) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(number -> observed(samples.run(test, number, test.members() == 3 ? 20 : 40, 0), cpuUs))
+        .mapToObj(
+            number -> observed(samples.run(test, number, test.members() == 3 ? 20 : 40, 0), cpuUs))
         .toList();
   }
 
   private RunResult observed(RunResult run, double cpuUs) {
     List<MemberMetrics> members = List.of(member("m1", cpuUs / 3), member("m2", cpuUs));
     return new RunResult(
-        run.run(), run.position(), run.startedAt(), "", List.of("m2=100"), run.before(), run.after(), run.iterations(),
-        new Observations(members, List.of(), null, null, new ServerCount("handled", REQUESTS, REQUESTS)),
+        run.run(),
+        run.position(),
+        run.startedAt(),
+        "",
+        List.of("m2=100"),
+        run.before(),
+        run.after(),
+        run.iterations(),
+        new Observations(
+            members, List.of(), null, null, new ServerCount("handled", REQUESTS, REQUESTS)),
         List.of());
   }
 
   private MemberMetrics member(String name, double cpuUs) {
     return new MemberMetrics(
-        name, "http://127.0.0.1:1", START, START.plusSeconds(1), 2, 0, null, false,
+        name,
+        "http://127.0.0.1:1",
+        START,
+        START.plusSeconds(1),
+        2,
+        0,
+        null,
+        false,
         Map.of(
             MemberMetrics.CPU_RAN, new MetricReading.Counter(REQUESTS * cpuUs / 1e6),
-            MemberMetrics.CPU_WAITED, new MetricReading.Gauge(waitedPct, waitedPct, waitedPct, waitedPct, waitedPct)));
+            MemberMetrics.CPU_WAITED,
+                new MetricReading.Gauge(waitedPct, waitedPct, waitedPct, waitedPct, waitedPct)));
   }
 
   private ScenarioResult row(Scenario test, List<RunResult> runs, @Nullable ScenarioResult extra) {
-    return new ScenarioResult(test, runs, new Verdict(List.of(ResultSamples.SHARED_HOST)), cause, null, extra);
+    return new ScenarioResult(
+        test, runs, new Verdict(List.of(ResultSamples.SHARED_HOST)), cause, null, extra);
   }
 
   /** In turn, the leader of 7 members seems to need 400 us. */
-  private BenchResult withoutLimits(int extraRuns) {
+  private BenchResult result(MemberCpus cpus, int runs, int extraRuns) {
     return SizeSamples.of(
-        SizeSamples.UNAVAILABLE,
-        Stream.of(put(3, 2), put(7, 2))
-            .map(test -> row(test, runs(test, 2, test.members() == 3 ? 200 : 400),
-                new ScenarioResult(test, runs(test, extraRuns, test.members() == 3 ? 200 : 250), new Verdict(findingsOnOneCpu))))
+        cpus,
+        Stream.of(put(3), put(7))
+            .map(
+                test ->
+                    row(
+                        test,
+                        runs(test, runs, test.members() == 3 ? 200 : 400),
+                        new ScenarioResult(
+                            test,
+                            runs(test, extraRuns, test.members() == 3 ? 200 : 250),
+                            new Verdict(findingsOnOneCpu))))
             .toList());
   }
 
-  private BenchResult underQuota(int runs, int seconds) {
-    return SizeSamples.of(
-        SizeSamples.QUOTA,
-        Stream.of(put(3, seconds), put(7, seconds))
-            .map(test -> row(test, runs(test, runs, test.members() == 3 ? 200 : 250), null))
-            .toList());
+  private BenchResult withoutLimits(int extraRuns) {
+    return result(SizeSamples.UNAVAILABLE, 2, extraRuns);
   }
 
   private static KeyFigure figure(BenchResult result) {
@@ -123,15 +137,17 @@ class SizeEstimatesTest {
 
   @Test
   void fourRunsOnOneCpuArePreliminary() {
-    assertThat(Summary.of(withoutLimits(4)).standing().badge()).isEqualTo(Standing.Badge.PRELIMINARY);
+    assertThat(Summary.of(withoutLimits(4)).standing().badge())
+        .isEqualTo(Standing.Badge.PRELIMINARY);
   }
 
   @Test
   void identicalRunsLeaveTheErrorOfTheMethodInTheInterval() {
     KeyFigure figure = figure(withoutLimits(5));
-    double halfWidth = 1.96 * CpuTimeMethod.ONE_CPU.logError();
+    double halfWidth = 1.96 * CpuTimeMethod.ONE_CPU.logError(put(7));
 
-    assertThat(figure.interval95().orElseThrow().low()).isCloseTo(0.8 * Math.exp(-halfWidth), within(1e-4));
+    assertThat(figure.interval95().orElseThrow().low())
+        .isCloseTo(0.8 * Math.exp(-halfWidth), within(1e-4));
     assertThat(figure.halfWidthPct()).hasValueCloseTo(figure.modelErrorPct(), within(1e-2));
   }
 
@@ -195,14 +211,15 @@ class SizeEstimatesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5, 2, 0.8", "8, 2, 0.5", "5, 6, 0.5"})
-  void aQuotaGivesAnEstimateOnlyForFewShortRuns(int runs, int seconds, double ratio) {
-    assertThat(figure(underQuota(runs, seconds)).estimate()).isCloseTo(ratio, within(0.02));
+  @CsvSource({"2, 5, 0.8", "2, 2, 0.8", "8, 2, 0.5"})
+  void aQuotaYieldsToTheEstimateUnlessItHasMoreRuns(int runs, int extraRuns, double ratio) {
+    assertThat(figure(result(SizeSamples.QUOTA, runs, extraRuns)).estimate())
+        .isCloseTo(ratio, within(0.02));
   }
 
   @Test
   void theTableOmitsAChangeThatTheHeadlineEstimates() {
-    Summary summary = Summary.of(underQuota(5, 2));
+    Summary summary = Summary.of(result(SizeSamples.QUOTA, 2, 5));
 
     assertThat(summary.tests().get(0).of("7").orElseThrow().throughput()).isEqualTo(Change.NONE);
   }
@@ -211,7 +228,7 @@ class SizeEstimatesTest {
   void slowDisksUnderAQuotaKeepTheMeasuredChange() {
     cause = cause(Cause.Kind.SLOW_DISKS, 28);
 
-    assertThat(figure(underQuota(5, 2)).estimate()).isCloseTo(0.5, within(0.02));
+    assertThat(figure(result(SizeSamples.QUOTA, 2, 5)).estimate()).isCloseTo(0.5, within(0.02));
   }
 
   @Test

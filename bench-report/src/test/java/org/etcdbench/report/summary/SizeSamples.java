@@ -72,7 +72,8 @@ final class SizeSamples {
         empty.startedAt(),
         empty.endedAt(),
         empty.profile(),
-        environment(cpus), rows);
+        environment(cpus),
+        rows);
   }
 
   private void test(@Nullable Consistency reads, Target target, int clients, double slowdown) {

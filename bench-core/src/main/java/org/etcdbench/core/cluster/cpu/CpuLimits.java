@@ -1,8 +1,8 @@
 package org.etcdbench.core.cluster.cpu;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;

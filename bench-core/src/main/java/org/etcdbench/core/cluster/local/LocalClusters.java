@@ -183,7 +183,8 @@ public final class LocalClusters implements ClusterProvider {
 
   @Override
   public Optional<ClusterProvider> onOneCpu() throws InterruptedException {
-    return CpuLimits.oneCpu().map(cpu -> new LocalClusters(settings, work, access, starter.with(cpu)));
+    return CpuLimits.oneCpu()
+        .map(cpu -> new LocalClusters(settings, work, access, starter.with(cpu)));
   }
 
   @Override

@@ -117,6 +117,14 @@ public final class ResultStore implements Closeable {
   }
 
   /**
+   * Does the setup that the first {@link #load} needs. It is optional: a program can call it on
+   * another thread while it starts.
+   */
+  public static void prepareToLoad() {
+    RunJson.prepare();
+  }
+
+  /**
    * Reads a result without its runs, using a fraction of the time and memory.
    *
    * @param path a result's directory, or its {@code run.json} under any name

@@ -129,6 +129,11 @@ final class RunJson {
     }
   }
 
+  /** Makes Jackson inspect the records of a result, which it otherwise does while reading one. */
+  static void prepare() {
+    var unused = FAST.readerFor(BenchResult.class);
+  }
+
   /** Reads a current-format file in one pass; empty if the file is different or malformed. */
   private static Optional<BenchResult> readCurrentFormat(RunJsonSource content) throws IOException {
     if (!FastRunJsonReader.supports(content.file())) {

@@ -67,6 +67,25 @@ class LocalClustersIT {
     }
   }
 
+  @Test
+  void runsAllMembersOfAllClustersOnTheSameCpuOnRequest() throws Exception {
+    try (LocalClusters clusters = clusters();
+        Cluster one = clusters.onOneCpu().orElseThrow().open(1, "one");
+        Cluster three = clusters.onOneCpu().orElseThrow().open(3, "three")) {
+      List<String> allowed = new ArrayList<>();
+      for (Cluster cluster : List.of(one, three)) {
+        for (long id : cluster.processIds().values()) {
+          Files.readAllLines(Path.of("/proc", Long.toString(id), "status")).stream()
+              .filter(line -> line.startsWith("Cpus_allowed_list:"))
+              .forEach(allowed::add);
+        }
+      }
+
+      assertThat(allowed).hasSize(4).containsOnly(allowed.get(0));
+      assertThat(allowed.get(0)).matches("\\S+\\s+\\d+");
+    }
+  }
+
   private static void requireStatuses(Cluster cluster, List<String> names) throws Exception {
     List<MemberStatus> statuses = cluster.control().statuses();
     assertThat(statuses).extracting(MemberStatus::name).isEqualTo(names);

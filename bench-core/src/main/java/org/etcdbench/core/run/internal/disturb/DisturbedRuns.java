@@ -86,7 +86,8 @@ public final class DisturbedRuns {
         Stream.concat(first.runs().stream(), second.runs().stream()).toList(),
         new Verdict(distinct(first.verdict().findings(), second.verdict().findings())),
         null,
-        null, null);
+        null,
+        null);
   }
 
   /** A run without an audit leaves the total unknown, unless another run has lost writes. */

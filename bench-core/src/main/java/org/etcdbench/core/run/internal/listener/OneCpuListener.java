@@ -1,12 +1,12 @@
 package org.etcdbench.core.run.internal.listener;
 
 import java.util.List;
-import org.etcdbench.core.record.RequestListener;
-import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.IterationResult;
-import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Scenario;
 
 /** Reports an extra run on one CPU. Its latencies must not mix with those of the test itself. */
 public final class OneCpuListener extends ForwardingListener {

@@ -1,7 +1,5 @@
 package org.etcdbench.core.run.internal.order;
 
-import org.etcdbench.core.run.internal.scenario.Sessions;
-import org.etcdbench.core.cluster.ClusterProvider;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.ClusterSnapshot;
@@ -19,6 +18,7 @@ import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
+import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.verdict.Reusable;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +100,8 @@ public final class ClusterPool {
     String name = entry.scenario().id() + ".r" + entry.run();
     InitialData data = InitialData.of(List.of(entry.scenario()), List.of());
     HeldCluster held =
-        HeldCluster.open( entry.oneCpu() ? Sessions.on(session, oneCpu.orElseThrow()) : session,
+        HeldCluster.open(
+            entry.oneCpu() ? Sessions.on(session, oneCpu.orElseThrow()) : session,
             new ClusterRequest(
                 entry.scenario().members(), name, entry.run(), entry.unlimited(), false),
             data);

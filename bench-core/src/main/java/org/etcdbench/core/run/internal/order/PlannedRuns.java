@@ -1,25 +1,25 @@
 package org.etcdbench.core.run.internal.order;
 
 import com.google.common.collect.Comparators;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.Session;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Pairing;
-import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.cluster.ClusterProvider;
-import org.etcdbench.core.run.Session;
-import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.WhatIf;
 
 /**
- * The tests of each repetition. Where members cannot be limited, each repetition starts with extra
- * runs of the throughput tests, with all sizes on one CPU at the same time. The tests themselves
- * keep their conditions, so that they stay comparable with stored results.
+ * The tests of each repetition. Where members cannot be limited, or a quota would be too imprecise
+ * for a few short runs, each repetition starts with extra runs of the throughput tests, with all
+ * sizes on one CPU at the same time. The tests themselves keep their conditions, so that they stay
+ * comparable with stored results.
  *
  * @param oneCpu whether there are such extra runs
  */
@@ -36,9 +36,14 @@ public record PlannedRuns(Plan plan, boolean oneCpu) {
   /** The clusters for extra runs on one CPU; empty if the plan needs none, or cannot have them. */
   public static Optional<ClusterProvider> oneCpuClusters(Plan plan, Session session) {
     CpuDemand demand = plan.cpuDemand();
+    boolean brief = plan.fullRepetitions() < plan.repetitions();
     // CPU time does not show the effect of a simulated disk or network
     boolean useful =
-        session.clusters().memberCpus().filter(MemberCpus::unavailable).isPresent()
+        session
+                .clusters()
+                .memberCpus()
+                .filter(cpus -> cpus.unavailable() || (cpus.throughputTestsOnly() && brief))
+                .isPresent()
             && demand.saturates()
             && demand.pairing() == Pairing.SIMULTANEOUS
             && demand.total() <= MAX_MEMBERS_ON_ONE_CPU

@@ -92,9 +92,10 @@ public final class Replacements {
 
   /** Runs on one CPU are never replaced: the generator does not affect CPU time per request. */
   public boolean availableFor(RunOrder.Turn turn) {
-    return !turn.oneCpu() && turn.entries().stream()
-        .map(RunOrder.Entry::scenario)
-        .allMatch(test -> used.getOrDefault(test, 0) < allowed.applyAsInt(test));
+    return !turn.oneCpu()
+        && turn.entries().stream()
+            .map(RunOrder.Entry::scenario)
+            .allMatch(test -> used.getOrDefault(test, 0) < allowed.applyAsInt(test));
   }
 
   /**

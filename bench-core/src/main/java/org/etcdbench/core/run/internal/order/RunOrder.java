@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.run.FreshMembers;
@@ -49,7 +48,8 @@ public final class RunOrder {
   }
 
   /** Identifies a cluster that the tests of a repetition can share. */
-  public record ClusterKey(int run, int members, boolean unlimited, boolean oneCpu, Optional<Database> database) {}
+  public record ClusterKey(
+      int run, int members, boolean unlimited, boolean oneCpu, Optional<Database> database) {}
 
   /** Runs that take place at the same time, each on its own cluster. */
   public record Turn(List<Entry> entries) {
@@ -117,13 +117,16 @@ public final class RunOrder {
   }
 
   private boolean simultaneous(Scenario test) {
-    return oneCpu || cpus.filter( share ->
-                share.method() == MemberCpus.Method.SIMULTANEOUS_QUOTA && share.appliesTo(test))
-        .isPresent();
+    return oneCpu
+        || cpus.filter(
+                share ->
+                    share.method() == MemberCpus.Method.SIMULTANEOUS_QUOTA && share.appliesTo(test))
+            .isPresent();
   }
 
   private Entry entry(Scenario test, int run) {
-    return new Entry(test, run, cpus.filter(share -> !share.appliesTo(test)).isPresent(), oneCpu);
+    return new Entry(
+        test, run, !oneCpu && cpus.filter(share -> !share.appliesTo(test)).isPresent(), oneCpu);
   }
 
   /** Groups in the order of their first elements. */

@@ -1,17 +1,17 @@
 package org.etcdbench.core.run.internal.scenario;
 
-import org.etcdbench.core.result.Verdict;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.verdict.Judge;
 
@@ -103,7 +103,10 @@ public final class MeasuredRows {
   /** The rows that have extra runs on one CPU, for a repetition that measures nothing else. */
   public List<ScenarioResult> onlyOnOneCpu() {
     return runs.keySet().stream()
-        .map(test -> withOneCpu(new ScenarioResult(test, List.of(), new Verdict(List.of()), null, null, null)))
+        .map(
+            test ->
+                withOneCpu(
+                    new ScenarioResult(test, List.of(), new Verdict(List.of()), null, null, null)))
         .filter(row -> row.onOneCpu() != null)
         .toList();
   }
@@ -121,7 +124,12 @@ public final class MeasuredRows {
                     .filter(finding -> finding.code() == Finding.Code.DATA_DIFFERS))
             .toList();
     return new ScenarioResult(
-        row.scenario(), row.runs(), new Verdict(findings, row.verdict().withheld()), row.cause(), null, extra);
+        row.scenario(),
+        row.runs(),
+        new Verdict(findings, row.verdict().withheld()),
+        row.cause(),
+        null,
+        extra);
   }
 
   private List<ScenarioResult> withParts(ScenarioResult whole) {

@@ -1,10 +1,10 @@
 package org.etcdbench.core.run.internal.scenario;
 
-import org.etcdbench.core.cluster.ClusterProvider;
 import java.time.Instant;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -35,7 +35,15 @@ public final class Sessions {
 
   /** Returns a copy that gets its clusters from another provider. */
   public static Session on(Session session, ClusterProvider clusters) {
-    return new Session(session.id(), clusters, session.toolVersion(), session.time(), session.listener(), session.ownDrivers(), session.crew(), session.images());
+    return new Session(
+        session.id(),
+        clusters,
+        session.toolVersion(),
+        session.time(),
+        session.listener(),
+        session.ownDrivers(),
+        session.crew(),
+        session.images());
   }
 
   /**

@@ -81,7 +81,9 @@ class ClusterPoolTest {
             put.warmup(),
             put.measurement(),
             put.timeout()),
-        run, false, false);
+        run,
+        false,
+        false);
   }
 
   private static RunResult run(ClusterSnapshot after, int failed, Finding... findings) {
@@ -116,7 +118,8 @@ class ClusterPoolTest {
   }
 
   private ClusterPool sharing(FreshMembers fresh) {
-    return new ClusterPool(new Session("test", clusters, "test", Time.SYSTEM, listening), Optional.empty(), fresh);
+    return new ClusterPool(
+        new Session("test", clusters, "test", Time.SYSTEM, listening), Optional.empty(), fresh);
   }
 
   /** Simulates successful runs in sequence, and returns each one's place on its cluster. */

@@ -1,20 +1,20 @@
 package org.etcdbench.core.run.internal.order;
 
-import java.util.stream.IntStream;
-import java.util.Locale;
-import org.etcdbench.core.profile.MemberNames;
-import org.etcdbench.core.profile.ProfileOverride;
-import org.etcdbench.core.profile.Profiles;
-import org.etcdbench.core.run.Plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.run.FreshMembers;
+import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
@@ -25,12 +25,23 @@ class RunOrderTest {
 
   private static List<RunOrder.Turn> turns(
       List<Scenario> tests, int runs, FreshMembers fresh, Optional<MemberCpus> cpus) {
-    PlannedRuns planned = new PlannedRuns(plan("fresh-members=" + fresh.name().toLowerCase(Locale.ROOT)).with(tests), false);
-    return IntStream.rangeClosed(1, runs).boxed().flatMap(run -> RunOrder.of(planned, run, cpus).stream()).toList();
+    PlannedRuns planned =
+        new PlannedRuns(
+            plan("fresh-members=" + fresh.name().toLowerCase(Locale.ROOT)).with(tests), false);
+    return IntStream.rangeClosed(1, runs)
+        .boxed()
+        .flatMap(run -> RunOrder.of(planned, run, cpus).stream())
+        .toList();
   }
 
   private static Plan plan(String override) {
-    return assertDoesNotThrow(() -> Profiles.parse("order.yaml", "scenarios: [{operation: put}]", List.of(ProfileOverride.parse(override)), MemberNames.ours()));
+    return assertDoesNotThrow(
+        () ->
+            Profiles.parse(
+                "order.yaml",
+                "scenarios: [{operation: put}]",
+                List.of(ProfileOverride.parse(override)),
+                MemberNames.ours()));
   }
 
   private static List<String> order(int runs, Scenario... scenarios) {
@@ -113,8 +124,7 @@ class RunOrderTest {
             Scenarios.put(7, 50),
             Scenarios.put(3, 100),
             Scenarios.put(7, 100));
-    return turns(tests, 1, fresh, Optional.of(new MemberCpus(0.1, "by a test", method)))
-        .stream()
+    return turns(tests, 1, fresh, Optional.of(new MemberCpus(0.1, "by a test", method))).stream()
         .map(
             turn ->
                 turn.entries().stream()

@@ -1,16 +1,17 @@
 package org.etcdbench.report.summary.internal.run;
 
 import java.util.Arrays;
-import java.util.OptionalDouble;
-import java.util.Optional;
 import java.util.List;
-import org.etcdbench.core.scenario.Consistency;
-import org.etcdbench.core.result.MetricReading;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import org.etcdbench.core.result.MemberMetrics;
-import org.etcdbench.core.result.ServerCount;
+import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.ServerCount;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Scenario;
 
 /**
  * The requests that a cluster serves per CPU second of its busiest member. With a machine for each
@@ -24,22 +25,18 @@ public final class CpuBoundRate {
 
   /** One rate for each measured run; empty unless every run has one. */
   public static Optional<double[]> overRuns(ScenarioResult row, CpuTimeMethod method) {
-    boolean countMembers = method == CpuTimeMethod.IN_TURN && local(row);
+    boolean countMembers = method == CpuTimeMethod.IN_TURN && isLocal(row.scenario());
     double[] rates =
         row.measuredRuns().stream()
             .flatMapToDouble(run -> (countMembers ? servingMembers(run) : of(run)).stream())
             .toArray();
-    return Optional.of(rates).filter(all -> all.length > 0 && all.length == row.measuredRuns().size());
+    return Optional.of(rates)
+        .filter(all -> all.length > 0 && all.length == row.measuredRuns().size());
   }
 
-  /** Whether every run has the kernel's CPU times, which are more precise than etcd's own. */
-  public static boolean isExact(ScenarioResult row) {
-    return row.measuredRuns().stream().allMatch(run -> exact(run).isPresent());
-  }
-
-  private static boolean local(ScenarioResult row) {
-    return row.scenario().kinds().stream()
-        .allMatch(kind -> kind.consistency() == Consistency.SERIALIZABLE);
+  /** Whether one member answers each request alone. */
+  static boolean isLocal(Scenario test) {
+    return test.kinds().stream().allMatch(kind -> kind.consistency() == Consistency.SERIALIZABLE);
   }
 
   /**
@@ -66,7 +63,10 @@ public final class CpuBoundRate {
   /** Counts all requests between the two readings, including those outside the windows. */
   private static OptionalDouble exact(RunResult run) {
     long requests =
-        run.observations().flatMap(Observations::countedByServer).map(ServerCount::client).orElse(0L);
+        run.observations()
+            .flatMap(Observations::countedByServer)
+            .map(ServerCount::client)
+            .orElse(0L);
     double[] seconds =
         members(run).stream()
             .flatMap(member -> member.counter(MemberMetrics.CPU_RAN).stream())

@@ -1,18 +1,16 @@
 package org.etcdbench.report.summary.internal.run;
 
-import java.util.stream.Stream;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
-import java.util.List;
-import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.MetricReading;
-import org.etcdbench.core.result.MemberMetrics;
-import org.etcdbench.core.result.Indicator;
-import org.etcdbench.core.result.Finding;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 
 /**
@@ -52,14 +50,22 @@ public final class OtherLimits {
     return lasting(row)
         .or(() -> slowDisk(row, onOneCpu))
         .or(() -> invalid(onOneCpu))
-        .or(() -> Optional.of("the members did not use up their CPU").filter(any -> !onOneCpu.measuredRuns().stream().allMatch(OtherLimits::usedUpCpu)));
+        .or(
+            () ->
+                Optional.of("the members did not use up their CPU")
+                    .filter(
+                        any -> !onOneCpu.measuredRuns().stream().allMatch(OtherLimits::usedUpCpu)));
   }
 
   private static Optional<String> lasting(ScenarioResult row) {
     return kinds(row)
         .filter(LASTING::contains)
         .findFirst()
-        .map(kind -> kind == Cause.Kind.SLOW_DISKS ? "slow disks were the limit" : "the network was the limit");
+        .map(
+            kind ->
+                kind == Cause.Kind.SLOW_DISKS
+                    ? "slow disks were the limit"
+                    : "the network was the limit");
   }
 
   /** Syncs limit writes if they take longer than a whole CPU would need to serve every client. */
