@@ -50,7 +50,7 @@ final class ChangeText {
     return " (" + from + " to " + to + ")";
   }
 
-  private static String times(double ratio) {
+  static String times(double ratio) {
     return Units.fixed(ratio, ratio < 1.05 ? 3 : ratio < 9.95 ? 1 : 0) + "x";
   }
 

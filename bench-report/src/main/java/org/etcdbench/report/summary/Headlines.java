@@ -175,11 +175,28 @@ final class Headlines {
     Change change = showsContention(figure) ? Change.NONE : change(figure);
     String text =
         showsContention(figure) ? measurements(source, what) : ChangeText.of(change, what);
+    boolean slowMembers =
+        effects.comparesSizes()
+            && MachineEffects.showsSlowMembers(source.row())
+            && !Metrics.LATENCY_MEAN.withheldBy(source.row().result().verdict());
     return new Headline.Line(
         operation,
         comparison.values().size() > 2 ? source.row().value() : "",
-        (text + " " + label(figure, test, throughput)).strip(),
+        slowMembers && !change.significant()
+            ? slowdown(source)
+            : (text + " " + label(figure, test, throughput)).strip(),
         change);
+  }
+
+  /**
+   * Such as {@code 17x the mean latency}. The members' sync times prove the cause, so "not
+   * significant" would mislead, even if there are too few runs for a useful interval.
+   */
+  private static String slowdown(KeyFigure.Source source) {
+    double before =
+        Metrics.LATENCY_MEAN.of(Measured.of(Objects.requireNonNull(source.base()).result()));
+    double after = Metrics.LATENCY_MEAN.of(Measured.of(source.row().result()));
+    return ChangeText.times(after / before) + " the mean latency";
   }
 
   private boolean showsContention(KeyFigure figure) {

@@ -94,11 +94,12 @@ final class KeyFigures {
    * by operation as in the profile, then by compared value.
    */
   List<KeyFigure> all() {
-    List<KeyFigure> candidates =
+    List<KeyFigure> all =
         comparison.groups().stream()
             .filter(group -> inHeadline(group.rows().get(0).result().scenario()))
             .flatMap(this::candidates)
             .toList();
+    List<KeyFigure> candidates = all.stream().filter(one -> !hidesSlowMembers(one, all)).toList();
     boolean throughputTests = candidates.stream().anyMatch(one -> test(one).saturates());
     Comparator<KeyFigure> preference =
         Comparator.comparing((KeyFigure one) -> !distorted(one))
@@ -109,7 +110,10 @@ final class KeyFigures {
             .thenComparing(one -> test(one).target().equals(Target.ALL));
     Map<String, KeyFigure> chosen = new HashMap<>();
     candidates.stream()
-        .filter(one -> !(throughputTests && distorted(one)))
+        .filter(
+            one ->
+                !(throughputTests && distorted(one))
+                    || MachineEffects.showsSlowMembers(one.source().row()))
         .forEach(one -> chosen.merge(one.name(), one, BinaryOperator.maxBy(preference)));
     List<String> order = candidates.stream().map(KeyFigure::name).distinct().toList();
     List<KeyFigure> figures =
@@ -118,6 +122,25 @@ final class KeyFigures {
             figures.stream().flatMap(figure -> toLeader(figure, candidates).stream()),
             figures.stream())
         .toList();
+  }
+
+  /**
+   * Whether a throughput test must yield to a lighter load of writes that shows slow members. With
+   * little CPU for each member, writes queue for so long that a slow disk hardly matters.
+   */
+  private boolean hidesSlowMembers(KeyFigure figure, List<KeyFigure> all) {
+    Comparison.Row row = figure.source().row();
+    boolean littleCpu =
+        effects.limitsUnavailable(row) || !effects.quota(figure.source().group()).isEmpty();
+    return effects.comparesSizes()
+        && littleCpu
+        && test(figure).writes()
+        && test(figure).saturates()
+        && all.stream()
+            .map(other -> other.source().row())
+            .anyMatch(
+                other ->
+                    other.value().equals(row.value()) && MachineEffects.showsSlowMembers(other));
   }
 
   /**

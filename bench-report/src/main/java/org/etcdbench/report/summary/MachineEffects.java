@@ -16,6 +16,7 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.summary.internal.run.OtherLimits;
 
 /** Finds the rows of a comparison that a CPU quota or shared CPUs affected. */
 final class MachineEffects {
@@ -55,6 +56,12 @@ final class MachineEffects {
         && group.rows().stream()
             .map(this::environment)
             .allMatch(setup -> setup.whatIf() == null && setup.peerDelay() == null);
+  }
+
+  /** Whether a light load of writes waited for slow members, so that CPUs mattered little. */
+  static boolean showsSlowMembers(Comparison.Row row) {
+    Scenario test = row.result().scenario();
+    return test.writes() && !test.saturates() && OtherLimits.bySlowMembers(row.result());
   }
 
   /** Such as {@code 0.12 CPU per member}; empty unless etcd-bench set a quota for these rows. */

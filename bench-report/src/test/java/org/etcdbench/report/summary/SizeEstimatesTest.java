@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the estimate of writes to the leader. The leader of 3 members needs 200 us of CPU time for
@@ -222,6 +224,28 @@ class SizeEstimatesTest {
     Summary summary = Summary.of(result(SizeSamples.QUOTA, 2, 5));
 
     assertThat(summary.tests().get(0).of("7").orElseThrow().throughput()).isEqualTo(Change.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void oneClientThatWaitsForSlowDisksReplacesTheEstimateOfWrites(boolean quota) {
+    MemberCpus cpus = quota ? SizeSamples.QUOTA : SizeSamples.UNAVAILABLE;
+    List<ScenarioResult> rows = new ArrayList<>(result(cpus, 2, 5).scenarios());
+    for (int members : List.of(3, 7)) {
+      Scenario test =
+          put(members).with(new ClosedLoad(1, 1), put(3).warmup(), put(3).measurement());
+      cause = cause(members == 3 ? Cause.Kind.NONE : Cause.Kind.SLOW_DISKS, 1);
+      List<RunResult> runs =
+          IntStream.rangeClosed(1, 2)
+              .mapToObj(run -> samples.run(test, run, members == 3 ? 5 : 35, 0))
+              .toList();
+      rows.add(row(test, runs, null));
+    }
+
+    Headline headline = Summary.of(SizeSamples.of(cpus, rows)).headline();
+
+    assertThat(headline.lines()).hasSize(1);
+    assertThat(headline.lines().get(0).text()).matches("(6\\.9|7\\.[01])x the mean latency");
   }
 
   @Test

@@ -34,6 +34,11 @@ public final class OtherLimits {
 
   private OtherLimits() {}
 
+  /** Whether slow disks or distant members limited the row. */
+  public static boolean bySlowMembers(ScenarioResult row) {
+    return lasting(row).isPresent();
+  }
+
   /** For an estimate from the row's own runs; empty if the CPUs were their limit. */
   public static Optional<String> ofOwnRuns(ScenarioResult row) {
     boolean cpuBound =
