@@ -100,13 +100,7 @@ class ArchitectureTest {
         knows("schedule..", "scenario.."),
         knows("workload..", "scenario.."),
         knows("result", "result.member..", "scenario.."),
-        knows(
-            "result.store..",
-            "result",
-            "result.internal",
-            "result.member..",
-            "scenario..",
-            "text.."),
+        resultStore(),
         knows("result.member.."),
         knows("result.log.."),
         knows("result.internal", "result"),
@@ -156,6 +150,11 @@ class ArchitectureTest {
             "scenario..",
             "time.."),
         knows("profile..", "access..", "disturb..", "run..", "result", "scenario..", "text.."));
+  }
+
+  private static ArchRule resultStore() {
+    return knows(
+        "result.store..", "result", "result.internal", "result.member..", "scenario..", "text..");
   }
 
   private static Stream<ArchRule> diagnosisArrows() {

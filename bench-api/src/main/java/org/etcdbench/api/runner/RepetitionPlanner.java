@@ -78,7 +78,7 @@ final class RepetitionPlanner {
 
   private void requireSomethingToAdd(Resumption resumed) {
     int before = bounds.before();
-    String has = Units.count(before, "run") + " per test";
+    String has = Units.count(before, "run") + perWhat();
     boolean complete = resumed.stored().status() == BenchResult.Status.COMPLETE;
     if (asked.goal().isEmpty() && complete && plan.repetitions() <= before) {
       throw resumed.refusal(
@@ -115,6 +115,10 @@ final class RepetitionPlanner {
 
   private boolean hasShortRepetitions() {
     return plan.fullRepetitions() < plan.repetitions();
+  }
+
+  private String perWhat() {
+    return hasShortRepetitions() ? " of the headline" : " per test";
   }
 
   private Plan withEveryRepetition(RunProfile of) {
@@ -172,7 +176,7 @@ final class RepetitionPlanner {
                         + resumed.stored().id()
                         + " after "
                         + Units.count(bounds.before(), "finished run")
-                        + " per test"));
+                        + perWhat()));
     asked
         .goal()
         .ifPresent(

@@ -70,7 +70,7 @@ class ShippedProfilesTest {
         .extracting(Scenario::warmup)
         .containsOnly(once(Duration.ofMillis(400)));
     assertThat(plan.sizeRuns()).isEqualTo(new SizeRuns(5, 2));
-    assertThat(Estimate.of(plan)).isLessThan(Duration.ofSeconds(120));
+    assertThat(Estimate.of(plan)).isLessThan(Duration.ofMinutes(2));
   }
 
   @ParameterizedTest

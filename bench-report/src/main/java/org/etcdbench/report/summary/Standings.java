@@ -180,6 +180,7 @@ final class Standings {
     int runs =
         result.scenarios().stream()
             .filter(row -> !row.scenario().partOfAnother())
+            .flatMap(row -> Stream.concat(Stream.of(row), Stream.ofNullable(row.onOneCpu())))
             .mapToInt(ScenarioResult::runCount)
             .sum();
     String after =
