@@ -111,7 +111,7 @@ public final class MeasuredRows {
         .toList();
   }
 
-  /** Diverged data is a fault of etcd under any load, so it invalidates the test itself too. */
+  /** A violated guarantee is a fault of etcd under any load, so it invalidates the test too. */
   private ScenarioResult withOneCpu(ScenarioResult row) {
     ScenarioResult extra = onOneCpuById.get(row.scenario().id());
     if (extra == null || row.scenario().partOfAnother()) {
@@ -121,7 +121,10 @@ public final class MeasuredRows {
         Stream.concat(
                 row.verdict().findings().stream(),
                 extra.verdict().findings().stream()
-                    .filter(finding -> finding.code() == Finding.Code.DATA_DIFFERS))
+                    .filter(
+                        finding ->
+                            finding.code() == Finding.Code.DATA_DIFFERS
+                                || finding.code() == Finding.Code.PROMISE_BROKEN))
             .toList();
     return new ScenarioResult(
         row.scenario(),

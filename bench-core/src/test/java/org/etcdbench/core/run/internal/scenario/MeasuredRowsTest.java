@@ -13,6 +13,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.verdict.Judge;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MeasuredRowsTest {
   private static final Scenario SMALL = Scenarios.put(3, 1);
@@ -71,5 +73,14 @@ class MeasuredRowsTest {
         .extracting(row -> row.verdict().label())
         .containsExactly("MEMBER_LOST", "VALID");
     assertThat(rows.judged().get(0).runs().get(0).findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DATA_DIFFERS, DATA_DIFFERS", "PROMISE_BROKEN, PROMISE_BROKEN", "MEMBER_LOST, VALID"})
+  void onlyAViolatedGuaranteeOnOneCpuInvalidatesTheTest(Code found, String verdict) {
+    rows.add(SMALL, run(1));
+    rows.addOnOneCpu(SMALL, run(1).with(new Finding(found, "found")));
+
+    assertThat(rows.judged().get(0).verdict().label()).isEqualTo(verdict);
   }
 }
