@@ -16,7 +16,6 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.metric.Measured;
@@ -83,7 +82,7 @@ public final class Row {
   }
 
   private boolean custom() {
-    return details.scenario().operation() == Operation.CALL;
+    return details.scenario().custom();
   }
 
   boolean has(Map<String, ?> keys) {

@@ -103,7 +103,7 @@ class ArchitectureTest {
         resultStore(),
         knows("result.member.."),
         knows("result.log.."),
-        knows("result.internal", "result"),
+        knows("result.internal", "result", "scenario"),
         knows("cause..", "result", "result.member..", "scenario.."),
         knows("record..", "result", "scenario.."),
         knows(
@@ -221,6 +221,7 @@ class ArchitectureTest {
             "observe..",
             "record..",
             "result",
+            "result.internal",
             "result.member..",
             "scenario..",
             "time.."));

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.capacity.RateSearch;
 import org.etcdbench.core.run.CapacityPlan;
@@ -122,21 +125,13 @@ record CapacityPlanner(Experiment.Capacity asked) {
       throw new RunRefusedException("specify at least one target, such as --slo 'put.p99<20ms'");
     }
     List<Criterion> criteria = criteria(targets);
-    List<Operation> operations =
-        profile.scenarios().stream()
-            .flatMap(scenario -> test(scenario, 1).operations().stream())
-            .distinct()
-            .toList();
-    for (Slo target : targets) {
-      checkOperation(target, operations);
-    }
+    List<Scenario> all = profile.scenarios().stream().map(scenario -> test(scenario, 1)).toList();
+    targets.forEach(target -> checkOperation(target, all));
     checkRequests(criteria);
     Map<List<Object>, Integer> conns = new LinkedHashMap<>();
     Map<List<Object>, Scenario> tests = new LinkedHashMap<>();
     for (Scenario scenario : profile.scenarios()) {
-      if (targets.stream()
-          .anyMatch(
-              slo -> slo.only().stream().allMatch(test(scenario, 1).operations()::contains))) {
+      if (targets.stream().anyMatch(slo -> slo.concerns(test(scenario, 1)))) {
         if (scenario.operation().waitsForLeases()) {
           throw new RunRefusedException(
               scenario.operation().label()
@@ -153,17 +148,24 @@ record CapacityPlanner(Experiment.Capacity asked) {
         with(profile, searched, 1), targets, asked.effort(), asked.atLeastPerSec());
   }
 
-  private static void checkOperation(Slo target, List<Operation> operations) {
-    Optional<Operation> only = target.only();
-    if (only.isPresent() && !operations.contains(only.get())) {
+  private static void checkOperation(Slo target, List<Scenario> tests) {
+    if (tests.stream().noneMatch(target::concerns)) {
       throw new RunRefusedException(
           SLO
               + " "
               + target.text()
               + ": the profile has no "
-              + only.get().label()
+              + Objects.requireNonNullElseGet(
+                  target.test(), () -> target.only().orElseThrow().label())
               + ", only "
-              + String.join(", ", operations.stream().map(Operation::label).toList()));
+              + tests.stream()
+                  .flatMap(
+                      test ->
+                          test.custom()
+                              ? Stream.of(test.name())
+                              : test.operations().stream().map(Operation::label))
+                  .distinct()
+                  .collect(Collectors.joining(", ")));
     }
   }
 

@@ -19,7 +19,6 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.WriteForecast;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Durations;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
@@ -191,7 +190,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   }
 
   private boolean hasCustomCode() {
-    return plan.scenarios().stream().anyMatch(test -> test.operation() == Operation.CALL);
+    return plan.scenarios().stream().anyMatch(Scenario::custom);
   }
 
   private String writes() {

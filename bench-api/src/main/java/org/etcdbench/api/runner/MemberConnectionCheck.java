@@ -11,7 +11,6 @@ import org.etcdbench.core.preflight.internal.MemberFiles;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.slf4j.Logger;
@@ -44,7 +43,7 @@ record MemberConnectionCheck(ExistingMembers cluster, MemberPages pages) {
 
   private long peakConnections(Plan plan, int member) {
     return plan.scenarios().stream()
-        .filter(test -> test.operation() != Operation.CALL && targets(test, member))
+        .filter(test -> !test.custom() && targets(test, member))
         .mapToLong(test -> connectionsPerMember(plan, test))
         .max()
         .orElse(0);

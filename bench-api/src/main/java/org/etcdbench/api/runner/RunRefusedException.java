@@ -11,6 +11,14 @@ public final class RunRefusedException extends IllegalArgumentException {
     super(message);
   }
 
+  /** Returns a copy with another message, for a caller whose users have other means. */
+  public RunRefusedException withMessage(String message) {
+    RunRefusedException refused = new RunRefusedException(message);
+    refused.initCause(getCause());
+    refused.setStackTrace(getStackTrace());
+    return refused;
+  }
+
   /** Returns a value whose computation validates user input. */
   static <T> T checked(Supplier<T> value) {
     try {

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes a step's impact on the clients of one operation. Times are in nanoseconds since the load
  * started.
+ *
+ * @param test see {@link RequestImpact#test}
  */
-public record Impacts(Operation operation, RequestLog log) {
+public record Impacts(Operation operation, RequestLog log, @Nullable String test) {
   /** Recovery requires this many consecutive seconds of normal latency. */
   static final int STEADY_SECONDS = 5;
 
@@ -54,6 +56,11 @@ public record Impacts(Operation operation, RequestLog log) {
 
   private static final Duration MIN_DISTURBED = Duration.ofSeconds(10);
   private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
+
+  /** For a built-in operation. */
+  public Impacts(Operation operation, RequestLog log) {
+    this(operation, log, null);
+  }
 
   /**
    * Computes the impact of a step.
@@ -125,7 +132,8 @@ public record Impacts(Operation operation, RequestLog log) {
         recoveredNs.isPresent() ? (recoveredNs.getAsLong() - atNs) / NS_PER_S : null,
         null,
         pausedNs == 0 ? null : pausedNs / NS_PER_S,
-        recoveryKnown ? null : true);
+        recoveryKnown ? null : true,
+        test);
   }
 
   /** The requests that were due in a period. */

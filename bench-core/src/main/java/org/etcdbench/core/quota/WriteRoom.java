@@ -12,7 +12,6 @@ import org.etcdbench.core.observe.ClusterWatch;
 import org.etcdbench.core.observe.Room;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
@@ -64,7 +63,7 @@ public final class WriteRoom {
    */
   public static void require(Scenario scenario, long freeBytes) throws ClusterException {
     double keys = ScenarioWrites.before(scenario);
-    boolean custom = scenario.operation() == Operation.CALL;
+    boolean custom = scenario.custom();
     double first =
         custom
             ? UNSEEN_BYTES
@@ -116,7 +115,7 @@ public final class WriteRoom {
   }
 
   private double pendingBytes(Room room) {
-    if (scenario.operation() == Operation.CALL) {
+    if (scenario.custom()) {
       growth.record(room);
       return growth.bytesWithin(
           UNCOMMITTED.plus(MAX_CHECK_INTERVAL).plusNanos(time.nanoTime() - room.askedNs()));

@@ -84,8 +84,7 @@ public enum MemberCost {
   /** Members also serve the requests that start and drain an iteration. */
   private static double requests(RunResult run) {
     return run.observations()
-        .flatMap(Observations::countedByServer)
-        .map(ServerCount::client)
+        .flatMap(Observations::sent)
         .orElseGet(() -> run.measured().stream().mapToLong(IterationResult::requests).sum());
   }
 

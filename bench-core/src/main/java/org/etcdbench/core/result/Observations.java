@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param serverCount the members' request counts; null if unknown
  * @param membersHere names of members known to run on the generator's machine; null if not checked
  * @param roundTrips null for tests without writes, under a CPU quota, and in older results
+ * @param calls the calls of custom code in that time, even outside the windows; null for other
+ *     tests
  */
 public record Observations(
     List<MemberMetrics> members,
@@ -23,7 +25,20 @@ public record Observations(
     @Nullable MachineUse machine,
     @Nullable ServerCount serverCount,
     @Nullable List<String> membersHere,
-    @Nullable RoundTrips roundTrips) {
+    @Nullable RoundTrips roundTrips,
+    @Nullable Long calls) {
+  /** Creates observations of a built-in operation. */
+  public Observations(
+      List<MemberMetrics> members,
+      List<MemberEvents> logs,
+      @Nullable GeneratorPauses pauses,
+      @Nullable MachineUse machine,
+      @Nullable ServerCount serverCount,
+      @Nullable List<String> membersHere,
+      @Nullable RoundTrips roundTrips) {
+    this(members, logs, pauses, machine, serverCount, membersHere, roundTrips, null);
+  }
+
   /** Creates observations without round trip times. */
   public Observations(
       List<MemberMetrics> members,
@@ -32,7 +47,7 @@ public record Observations(
       @Nullable MachineUse machine,
       @Nullable ServerCount serverCount,
       @Nullable List<String> membersHere) {
-    this(members, logs, pauses, machine, serverCount, membersHere, null);
+    this(members, logs, pauses, machine, serverCount, membersHere, null, null);
   }
 
   public Observations {
@@ -69,6 +84,11 @@ public record Observations(
   /** Returns the members' request counts, if known. */
   public Optional<ServerCount> countedByServer() {
     return Optional.ofNullable(serverCount);
+  }
+
+  /** Returns the number of requests or calls that the members' metrics cover, if known. */
+  public Optional<Long> sent() {
+    return countedByServer().map(ServerCount::client).or(() -> Optional.ofNullable(calls));
   }
 
   /** Returns the named member's metrics, if they were read. */

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     errors and maximum latency lower bounds; null without a pause
  * @param recoveryUnknown true if there is neither a recovery time nor evidence that latency stayed
  *     high; otherwise null
+ * @param test the name and parameters of a custom test; null for a built-in operation
  */
 public record RequestImpact(
     Operation operation,
@@ -49,11 +50,50 @@ public record RequestImpact(
     @Nullable Double recoverySeconds,
     @Nullable StepEffect effect,
     @Nullable Double loadPausedSeconds,
-    @Nullable Boolean recoveryUnknown) {
+    @Nullable Boolean recoveryUnknown,
+    @Nullable String test) {
   public RequestImpact {
     Objects.requireNonNull(operation, "operation is null");
     memberGapsMs = Collections.unmodifiableMap(new LinkedHashMap<>(memberGapsMs));
     failedWhereDown = Collections.unmodifiableMap(new LinkedHashMap<>(failedWhereDown));
+  }
+
+  /** An impact on a built-in operation. */
+  public RequestImpact(
+      Operation operation,
+      double gapMs,
+      Map<String, Double> memberGapsMs,
+      long dueInGap,
+      long failed,
+      Map<String, Long> failedWhereDown,
+      long requests,
+      double longestMs,
+      @Nullable Double p50BeforeMs,
+      @Nullable Double p99BeforeMs,
+      @Nullable Double p99MeanwhileMs,
+      @Nullable Double p99AfterMs,
+      @Nullable Double recoverySeconds,
+      @Nullable StepEffect effect,
+      @Nullable Double loadPausedSeconds,
+      @Nullable Boolean recoveryUnknown) {
+    this(
+        operation,
+        gapMs,
+        memberGapsMs,
+        dueInGap,
+        failed,
+        failedWhereDown,
+        requests,
+        longestMs,
+        p50BeforeMs,
+        p99BeforeMs,
+        p99MeanwhileMs,
+        p99AfterMs,
+        recoverySeconds,
+        effect,
+        loadPausedSeconds,
+        recoveryUnknown,
+        null);
   }
 
   /** An impact that was measured without a pause. */
@@ -87,6 +127,7 @@ public record RequestImpact(
         p99AfterMs,
         recoverySeconds,
         effect,
+        null,
         null,
         null);
   }
@@ -122,6 +163,7 @@ public record RequestImpact(
         recoverySeconds,
         null,
         null,
+        null,
         null);
   }
 
@@ -143,7 +185,8 @@ public record RequestImpact(
         recoverySeconds,
         checked,
         loadPausedSeconds,
-        recoveryUnknown);
+        recoveryUnknown,
+        test);
   }
 
   /** Returns the effect attributed to the step, if it was analyzed. */

@@ -30,9 +30,7 @@ public record CapacityPlan(
   }
 
   List<Slo> targets(Scenario test) {
-    return targets.stream()
-        .filter(slo -> slo.only().stream().allMatch(test.operations()::contains))
-        .toList();
+    return targets.stream().filter(slo -> slo.concerns(test)).toList();
   }
 
   static List<Criterion> criteria(List<Slo> targets) {

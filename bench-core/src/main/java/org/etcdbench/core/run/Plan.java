@@ -436,15 +436,12 @@ public record Plan(
             : Pairing.ALTERNATING);
   }
 
-  /**
-   * Loads stay in step only if their lengths are fixed, and a user's code may not be thread-safe.
-   */
+  /** Loads stay in step only if their lengths are fixed. */
   private static boolean canRunInStep(Scenario scenario) {
-    return scenario.driver() != DriverKind.OTHER
-        && Stream.of(scenario.warmup(), scenario.measurement())
-            .allMatch(
-                iterations ->
-                    iterations.count() == 0 || iterations.length() instanceof IterationLength.Time);
+    return Stream.of(scenario.warmup(), scenario.measurement())
+        .allMatch(
+            iterations ->
+                iterations.count() == 0 || iterations.length() instanceof IterationLength.Time);
   }
 
   /** Whether members compact their history under load, for simulated API servers or an event. */

@@ -365,19 +365,24 @@ public record Scenario(
     return kinds().stream().anyMatch(kind -> kind.operation.writes());
   }
 
+  /** Returns whether the test calls a library user's code, whose requests are unknown. */
+  public boolean custom() {
+    return operation == Operation.CALL;
+  }
+
   /** Returns whether any request changes data, or is custom code, which may do so. */
   public boolean mayWrite() {
-    return operation == Operation.CALL || writes();
+    return custom() || writes();
   }
 
   /** Returns the name of a custom test, or else that of the operation. */
   public String name() {
-    return operation == Operation.CALL && keys != null ? keys : operation.label();
+    return custom() && keys != null ? keys : operation.label();
   }
 
   /** Returns the parameters of a custom test, in the order of their declaration. */
   public Map<String, String> parameters() {
-    return operation == Operation.CALL && variant != null ? ParameterText.parse(variant) : Map.of();
+    return custom() && variant != null ? ParameterText.parse(variant) : Map.of();
   }
 
   /** Returns the gRPC methods called, as they appear in etcd's metrics. */

@@ -17,8 +17,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operation the operation it applies to; null for all
  * @param limit the threshold in milliseconds, requests per second or percent
+ * @param test the custom test that it applies to, written as {@code call(name).p99<50ms}; null for
+ *     all tests of the operation
  */
-public record Slo(@Nullable Operation operation, Figure figure, double limit) {
+public record Slo(
+    @Nullable Operation operation, Figure figure, double limit, @Nullable String test) {
+  private static final Pattern CUSTOM = Pattern.compile("call\\((?<test>[\\w-]+)\\)(?=\\.)");
   private static final Pattern FORM =
       Pattern.compile(
           "(?:(?<operation>[a-z][a-z-]*)\\.)?(?<figure>qps|errors|mean|max|p\\d\\d(?:\\.9)?)\\s*(?<sign>[<>])=?"
@@ -29,6 +33,11 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
     if (!(limit > 0 && Double.isFinite(limit))) {
       throw new IllegalArgumentException("the limit of a target must be > 0, got: " + limit);
     }
+  }
+
+  /** Creates an objective that names no custom test. */
+  public Slo(@Nullable Operation operation, Figure figure, double limit) {
+    this(operation, figure, limit, null);
   }
 
   /** The figures that an objective can limit. */
@@ -108,7 +117,10 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
    * @throws IllegalArgumentException if the text is malformed
    */
   public static Slo parse(String text) {
-    Matcher matcher = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
+    Matcher custom = CUSTOM.matcher(text.strip());
+    String test = custom.lookingAt() ? custom.group("test") : null;
+    String unnamed = test == null ? text.strip() : custom.replaceFirst(Operation.CALL.label());
+    Matcher matcher = FORM.matcher(unnamed.toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
           "a target must be a metric and a limit, like put.p99<50ms, errors<0.1% or range.qps>1000,"
@@ -132,7 +144,8 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
       throw new IllegalArgumentException(figure.label + figure.form() + ", got: " + text);
     }
     double limit = Double.parseDouble(matcher.group("number")) * factor(unit);
-    return new Slo(operation(matcher.group("operation")), figure, Math.rint(limit * 1000) / 1000);
+    return new Slo(
+        operation(matcher.group("operation")), figure, Math.rint(limit * 1000) / 1000, test);
   }
 
   private static @Nullable Operation operation(@Nullable String label) {
@@ -166,6 +179,18 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
     return Optional.ofNullable(operation);
   }
 
+  /** Returns whether this objective applies to a test, or to any of its operations. */
+  public boolean concerns(Scenario scenario) {
+    return test != null
+        ? scenario.custom() && scenario.name().equals(test)
+        : only().stream().allMatch(scenario.operations()::contains);
+  }
+
+  /** Returns whether this objective applies to a row of a result, which has one operation. */
+  public boolean appliesTo(Scenario row) {
+    return only().stream().allMatch(row.operation()::equals) && (test == null || concerns(row));
+  }
+
   /** Returns whether the value meets this objective. NaN never does. */
   public boolean isMetBy(double value) {
     return figure.atMost() ? value <= limit : value >= limit;
@@ -177,7 +202,9 @@ public record Slo(@Nullable Operation operation, Figure figure, double limit) {
         limit == Math.rint(limit)
             ? String.format(Locale.ROOT, "%.0f", limit)
             : String.format(Locale.ROOT, "%.3f", limit).replaceFirst("0+$", "");
-    return (operation == null ? "" : operation.label() + ".")
+    return (operation == null
+            ? ""
+            : operation.label() + (test == null ? "" : "(" + test + ")") + ".")
         + figure.label
         + (figure.atMost() ? "<" : ">")
         + number

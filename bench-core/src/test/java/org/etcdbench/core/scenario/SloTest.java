@@ -15,7 +15,8 @@ class SloTest {
     "p99.9 < 1s,p99.9<1000ms",
     "range.mean<=500us,range.mean<0.5ms",
     "range.qps>1000,range.qps>1000",
-    "errors<0.1%,errors<0.1%"
+    "errors<0.1%,errors<0.1%",
+    "call(casLoop_2).P99<1s,call(casLoop_2).p99<1000ms"
   })
   void readsATargetAndWritesItBack(String text, String written) {
     Slo slo = Slo.parse(text);

@@ -12,7 +12,6 @@ import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 
@@ -108,7 +107,7 @@ public final class RowLabels {
       }
     }
     addLoad(words, row);
-    boolean custom = scenario.operation() == Operation.CALL;
+    boolean custom = scenario.custom();
     for (ScenarioKey key : IF_VARYING) {
       if (key == ScenarioKey.VARIANT && named.contains(key) && !scenario.parameters().isEmpty()) {
         scenario.parameters().forEach((name, value) -> words.add(name + "=" + value));

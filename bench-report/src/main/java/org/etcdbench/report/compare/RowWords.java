@@ -20,6 +20,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.report.internal.StatedKeys;
 
 /**
  * Names scenarios in words: {@code linearizable reads over all members at 100 clients}. Settings
@@ -137,7 +138,7 @@ public final class RowWords {
 
   /** The request and its target: {@code linearizable reads over all members}. */
   public String subject(ScenarioResult row) {
-    return row.key(ScenarioKey.TARGET).isPresent()
+    return StatedKeys.of(row, ScenarioKey.TARGET).isPresent()
         ? request(row) + ' ' + target(row.scenario())
         : request(row);
   }
@@ -225,12 +226,14 @@ public final class RowWords {
   }
 
   private boolean names(ScenarioKey key, ScenarioResult row) {
-    return named.contains(key) && row.key(key).isPresent() && !row.scenario().partOfMix();
+    return named.contains(key)
+        && StatedKeys.of(row, key).isPresent()
+        && !row.scenario().partOfMix();
   }
 
   /** The operation in words: {@code writes}, {@code linearizable reads}. */
   public static String operation(ScenarioResult row) {
-    boolean custom = row.scenario().operation() == Operation.CALL;
+    boolean custom = row.scenario().custom();
     String noun =
         row.scenario().operation().noun()
             + extent(row)

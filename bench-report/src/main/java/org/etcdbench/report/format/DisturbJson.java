@@ -143,6 +143,9 @@ public final class DisturbJson {
 
   private static void put(ObjectNode node, RequestImpact impact) {
     node.put("operation", impact.operation().label());
+    if (impact.test() != null) {
+      node.put("test", impact.test());
+    }
     node.put("gap_ms", impact.gapMs());
     impact.memberGapsMs().forEach(node.putObject("member_gaps_ms")::put);
     node.put("due_in_gap", impact.dueInGap());

@@ -22,6 +22,7 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
@@ -170,18 +171,18 @@ public record DisturbAnswer(
    * @param treated the text between the two, such as {@code " disturbed"}
    */
   static String title(BenchResult result, String treated) {
-    Map<Operation, Double> perSec = new LinkedHashMap<>();
+    Map<RequestKind, Double> perSec = new LinkedHashMap<>();
     for (ScenarioResult row : result.scenarios()) {
       // loads on other databases run at other times
       if (row.scenario().stored().equals(result.scenarios().get(0).scenario().stored())
           && row.scenario().load() instanceof OpenLoad load
           && load.rate() instanceof Rate.Constant rate) {
-        perSec.merge(row.scenario().operation(), rate.perSec(), Double::sum);
+        perSec.merge(RequestKind.of(row.scenario()), rate.perSec(), Double::sum);
       }
     }
     String loads =
         perSec.entrySet().stream()
-            .map(load -> Units.number(load.getValue()) + " " + words(load.getKey()) + "/s")
+            .map(load -> Units.number(load.getValue()) + " " + load.getKey().perSecond())
             .collect(Collectors.joining(" and "));
     int members =
         result.scenarios().stream().mapToInt(row -> row.scenario().members()).max().orElse(0);

@@ -15,7 +15,7 @@ import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Check;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.result.internal.RequestKind;
 
 /**
  * Describes which events had an effect.
@@ -84,16 +84,17 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
   /** Describes each operation's longest unavailability, with one sentence per event. */
   private List<String> gaps() {
     Map<DisturbedEvent, List<String>> worst = new LinkedHashMap<>();
-    for (Operation operation : Operation.values()) {
+    for (RequestKind kind :
+        impacts().map(RequestKind::of).distinct().sorted(RequestKind.ORDER).toList()) {
       events.stream()
-          .filter(event -> event.only(operation).range(Figure.GAP_MS).isPresent())
-          .filter(event -> !event.checked() || event.only(operation).caused(Figure.GAP_MS))
-          .max(Comparator.comparingDouble(event -> gapMs(event, operation)))
+          .filter(event -> event.only(kind).range(Figure.GAP_MS).isPresent())
+          .filter(event -> !event.checked() || event.only(kind).caused(Figure.GAP_MS))
+          .max(Comparator.comparingDouble(event -> gapMs(event, kind)))
           .ifPresent(
               event ->
                   worst
                       .computeIfAbsent(event, known -> new ArrayList<>())
-                      .add(Units.time(gapMs(event, operation)) + " for " + operation.noun()));
+                      .add(Units.time(gapMs(event, kind)) + " for " + kind.noun()));
     }
     return worst.entrySet().stream()
         .map(
@@ -107,8 +108,8 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
         .toList();
   }
 
-  private static double gapMs(DisturbedEvent event, Operation operation) {
-    return event.only(operation).range(Figure.GAP_MS).orElseThrow().median();
+  private static double gapMs(DisturbedEvent event, RequestKind kind) {
+    return event.only(kind).range(Figure.GAP_MS).orElseThrow().median();
   }
 
   private static String name(DisturbedEvent event) {

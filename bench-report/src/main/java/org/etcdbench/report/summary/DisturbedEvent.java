@@ -13,8 +13,8 @@ import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Database;
-import org.etcdbench.core.scenario.Operation;
 
 /**
  * One event of a script, over all runs that reached it.
@@ -87,8 +87,8 @@ public record DisturbedEvent(List<DisturbStep> runs) {
     return impact.checked().filter(effect -> effect.check(figure).attributed()).isPresent();
   }
 
-  /** Returns a copy that has only the requests of one operation. */
-  DisturbedEvent only(Operation operation) {
+  /** Returns a copy that has only the requests of one kind. */
+  DisturbedEvent only(RequestKind kind) {
     return new DisturbedEvent(
         runs.stream()
             .map(
@@ -100,7 +100,7 @@ public record DisturbedEvent(List<DisturbStep> runs) {
                         step.atSeconds(),
                         step.tookSeconds(),
                         step.impacts().stream()
-                            .filter(impact -> impact.operation() == operation)
+                            .filter(impact -> RequestKind.of(impact).equals(kind))
                             .toList(),
                         step.seen(),
                         step.joined(),

@@ -94,7 +94,7 @@ public final class KeyFigure {
 
   private double methodLogError() {
     CpuTimeMethod method = source.method();
-    return method == null ? 0 : method.logError(source.row().result().scenario());
+    return method == null ? 0 : method.logError(source.row().result());
   }
 
   /**

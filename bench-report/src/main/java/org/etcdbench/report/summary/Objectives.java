@@ -46,8 +46,7 @@ final class Objectives {
       List<Comparison.Row> rows =
           Results.rows(comparison)
               .filter(row -> row.value().equals(value))
-              .filter(
-                  row -> slo.only().stream().allMatch(row.result().scenario().operation()::equals))
+              .filter(row -> slo.appliesTo(row.result().scenario()))
               .toList();
       List<ScenarioResult> deciding =
           rows.stream()

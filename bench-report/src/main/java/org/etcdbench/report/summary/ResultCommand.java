@@ -15,7 +15,6 @@ import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.status.GentleRun;
@@ -70,8 +69,7 @@ public final class ResultCommand {
   /** Whether the result measured a library user's code, which no command can repeat. */
   public static boolean hasCustomCode(BenchResult result) {
     return !result.imported()
-        && result.scenarios().stream()
-            .anyMatch(row -> row.scenario().operation() == Operation.CALL);
+        && result.scenarios().stream().anyMatch(row -> row.scenario().custom());
   }
 
   /** Whether the result records a command line that names its profile or files. */

@@ -3,13 +3,16 @@ package org.etcdbench.report.summary;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RunPairs;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.summary.internal.run.CpuBoundRate;
 import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import org.etcdbench.report.summary.internal.run.OtherLimits;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 import org.jspecify.annotations.Nullable;
 
 /** Estimates from CPU time how throughput changes with the cluster size on separate machines. */
@@ -29,13 +32,18 @@ final class SizeEstimates {
 
   /**
    * Whether the headline prefers an estimate to the measured throughput. Under a quota, it does so
-   * only if there are at least as many extra runs as measured ones.
+   * only if there are at least as many extra runs as measured ones. Custom code always has as many,
+   * so its estimate is preferred only if its client left too little CPU for the quotas.
    */
   boolean isPreferred(Comparison.Row base, Comparison.Row row) {
     boolean asManyRuns =
         method(base, row) == CpuTimeMethod.ONE_CPU
             && source(row, CpuTimeMethod.ONE_CPU).result().runCount() >= row.result().runCount();
-    return applies(row) && (effects.limitsUnavailable(row) || asManyRuns);
+    boolean measuredWell =
+        row.result().scenario().custom()
+            && row.result().runCount() >= ReliableResult.MIN_RUNS
+            && !Results.has(row.result().verdict().findings(), Finding.Code.CLUSTERS_INTERFERED);
+    return applies(row) && (effects.limitsUnavailable(row) || (asManyRuns && !measuredWell));
   }
 
   private boolean applies(Comparison.Row row) {

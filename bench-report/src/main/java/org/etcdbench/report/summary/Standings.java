@@ -221,7 +221,7 @@ final class Standings {
     List<String> reasons = bad.stream().flatMap(Figures::problems).distinct().toList();
     String why =
         reasons.stream().limit(MAX_REASONS).collect(Collectors.joining("; "))
-            + (reasons.size() > MAX_REASONS ? "; ..." : "");
+            + (reasons.size() > MAX_REASONS ? "; and more" : "");
     return bad.size()
         + " of "
         + Units.count(all, "measurement")

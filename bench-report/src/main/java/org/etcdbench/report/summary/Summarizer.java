@@ -28,6 +28,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -217,7 +218,7 @@ final class Summarizer {
     return new TestRow(
         RowWords.capitalized(words.subject(first)),
         RowWords.capitalized(words.request(first)),
-        first.key(ScenarioKey.TARGET).orElse(""),
+        StatedKeys.of(first, ScenarioKey.TARGET).orElse(""),
         words.loadAlone(first),
         words.details(first),
         KeyFigures.timed(first.scenario()),

@@ -12,6 +12,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.report.summary.DisturbAnswer;
 
 /** The text of a disturbance's event table, shared by all formats. */
@@ -68,11 +69,10 @@ public final class DisturbCells {
   /** The cells of one operation, which follow the time and event columns. */
   public static List<String> cells(RequestImpact impact) {
     if (impact.requests() == 0) {
-      return List.of(
-          DisturbAnswer.words(impact.operation()), NOT_MEASURED, "-", "-", "-", "-", "-", "-", "");
+      return List.of(RequestKind.of(impact).noun(), NOT_MEASURED, "-", "-", "-", "-", "-", "-", "");
     }
     return List.of(
-        DisturbAnswer.words(impact.operation()),
+        RequestKind.of(impact).noun(),
         gap(impact.gapMs(), List.of(impact)),
         failed(impact),
         Units.time(impact.longestMs()),

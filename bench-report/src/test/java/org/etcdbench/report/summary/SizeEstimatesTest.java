@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -23,7 +24,10 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +49,9 @@ class SizeEstimatesTest {
   private Cause cause = cause(Cause.Kind.CPU, 1);
   private List<Finding> findingsOnOneCpu = List.of();
   private double waitedPct = 100;
+  private List<Finding> findings = List.of(ResultSamples.SHARED_HOST);
+  private IntFunction<Scenario> tests = SizeEstimatesTest::put;
+  private double proposals = REQUESTS;
 
   private static Cause cause(Cause.Kind kind, double syncMs) {
     return new Cause(kind, List.of(), "evidence", "", Map.of(Indicator.DISK_SYNC_MEAN_MS, syncMs));
@@ -53,6 +60,28 @@ class SizeEstimatesTest {
   private static Scenario put(int members) {
     Scenario put = ResultSamples.put(members);
     return put.with(new ClosedLoad(100, 100), put.warmup(), put.measurement());
+  }
+
+  private static Scenario custom(int members) {
+    Scenario like = put(members);
+    return new Scenario(
+        members,
+        DriverKind.OTHER,
+        Operation.CALL,
+        null,
+        Target.ALL,
+        like.load(),
+        like.data(),
+        like.warmup(),
+        like.measurement(),
+        like.timeout(),
+        null,
+        null,
+        "mine",
+        null,
+        null,
+        null,
+        null);
   }
 
   /** The measured throughput with 7 members is half of that with 3. */
@@ -90,21 +119,23 @@ class SizeEstimatesTest {
         null,
         false,
         Map.of(
-            MemberMetrics.CPU_RAN, new MetricReading.Counter(REQUESTS * cpuUs / 1e6),
+            "etcd_server_proposals_committed_total",
+            new MetricReading.Counter(proposals),
+            MemberMetrics.CPU_RAN,
+            new MetricReading.Counter(REQUESTS * cpuUs / 1e6),
             MemberMetrics.CPU_WAITED,
-                new MetricReading.Gauge(waitedPct, waitedPct, waitedPct, waitedPct, waitedPct)));
+            new MetricReading.Gauge(waitedPct, waitedPct, waitedPct, waitedPct, waitedPct)));
   }
 
   private ScenarioResult row(Scenario test, List<RunResult> runs, @Nullable ScenarioResult extra) {
-    return new ScenarioResult(
-        test, runs, new Verdict(List.of(ResultSamples.SHARED_HOST)), cause, null, extra);
+    return new ScenarioResult(test, runs, new Verdict(findings), cause, null, extra);
   }
 
   /** In turn, the leader of 7 members seems to need 400 us. */
   private BenchResult result(MemberCpus cpus, int runs, int extraRuns) {
     return SizeSamples.of(
         cpus,
-        Stream.of(put(3), put(7))
+        Stream.of(tests.apply(3), tests.apply(7))
             .map(
                 test ->
                     row(
@@ -146,7 +177,7 @@ class SizeEstimatesTest {
   @Test
   void identicalRunsLeaveTheErrorOfTheMethodInTheInterval() {
     KeyFigure figure = figure(withoutLimits(5));
-    double halfWidth = 1.96 * CpuTimeMethod.ONE_CPU.logError(put(7));
+    double halfWidth = 1.96 * 0.04;
 
     assertThat(figure.interval95().orElseThrow().low())
         .isCloseTo(0.8 * Math.exp(-halfWidth), within(1e-4));
@@ -217,6 +248,30 @@ class SizeEstimatesTest {
   void aQuotaYieldsToTheEstimateUnlessItHasMoreRuns(int runs, int extraRuns, double ratio) {
     assertThat(figure(result(SizeSamples.QUOTA, runs, extraRuns)).estimate())
         .isCloseTo(ratio, within(0.02));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, false, 0.5", "5, true, 0.8", "2, false, 0.8"})
+  void customCodeUnderAQuotaIsEstimatedOnABusyMachineOrWithFewRuns(
+      int runs, boolean busy, double ratio) {
+    tests = SizeEstimatesTest::custom;
+    if (busy) {
+      findings =
+          List.of(ResultSamples.SHARED_HOST, new Finding(Finding.Code.CLUSTERS_INTERFERED, "busy"));
+    }
+
+    assertThat(figure(result(SizeSamples.QUOTA, runs, runs)).estimate())
+        .isCloseTo(ratio, within(0.02));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0.11", "1000000, 0.07"})
+  void customCodeThatDoesNotWriteHasTheLargestError(double committed, double logError) {
+    tests = SizeEstimatesTest::custom;
+    proposals = committed;
+
+    assertThat(figure(withoutLimits(5)).interval95().orElseThrow().low())
+        .isCloseTo(0.8 * Math.exp(-1.96 * logError), within(1e-4));
   }
 
   @Test

@@ -11,9 +11,9 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -153,10 +153,10 @@ record JmhBenchmark(
     SortedMap<String, String> params = new TreeMap<>();
     for (ScenarioKey key : ScenarioKey.values()) {
       if (key != ScenarioKey.OPERATION) {
-        row.key(key).ifPresent(value -> params.put(key.label(), value));
+        StatedKeys.of(row, key).ifPresent(value -> params.put(key.label(), value));
       }
     }
-    if (row.scenario().operation() == Operation.CALL) {
+    if (row.scenario().custom()) {
       Stream.of(ScenarioKey.KEY_SET, ScenarioKey.VARIANT)
           .forEach(key -> params.remove(key.label()));
       params.putAll(row.scenario().parameters());

@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
@@ -26,6 +26,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
@@ -35,7 +36,6 @@ import org.etcdbench.core.run.internal.load.LoadSeries;
 import org.etcdbench.core.run.internal.load.Pinning;
 import org.etcdbench.core.run.internal.scenario.Caveats;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.core.verdict.LearnerChecks;
@@ -55,7 +55,7 @@ public final class DisturbedLoads implements AutoCloseable {
   private final long originNs;
   private final int run;
   private final int ordinal;
-  private final Map<Operation, RequestLog> logs = new EnumMap<>(Operation.class);
+  private final Map<RequestKind, RequestLog> logs = new TreeMap<>(RequestKind.ORDER);
   private final WriteLedger ledger = new WriteLedger();
   private final Map<Scenario, Row> rows = new LinkedHashMap<>();
   private final Deque<DisturbedLoad> running = new ArrayDeque<>();
@@ -124,7 +124,7 @@ public final class DisturbedLoads implements AutoCloseable {
         rows.computeIfAbsent(
             scenario,
             first -> new Row(new Team(audited ? Optional.empty() : session.crew(), first)));
-    RequestLog log = logs.computeIfAbsent(scenario.operation(), operation -> new RequestLog());
+    RequestLog log = logs.computeIfAbsent(RequestKind.of(scenario), kind -> new RequestLog());
     DisturbedLoad.Part part =
         audited
             ? new DisturbedLoad.Part(
@@ -264,8 +264,8 @@ public final class DisturbedLoads implements AutoCloseable {
                     pausedNs / 1e9)));
   }
 
-  /** The requests of each operation. */
-  public Map<Operation, RequestLog> logs() {
+  /** The requests of each kind. */
+  public Map<RequestKind, RequestLog> logs() {
     return logs;
   }
 

@@ -12,7 +12,7 @@ import org.etcdbench.core.disturb.Impacts;
 import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.Span;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
-import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.result.internal.RequestKind;
 
 /**
  * Groups observed changes into steps. A change is seen after its cause, such as a new leader after
@@ -37,7 +37,7 @@ public final class ObservedSteps {
 
   /** The steps before the end of the load. The changes may be in any order. */
   public static StepImpacts of(
-      List<SeenChange> changes, Map<Operation, RequestLog> logs, long endNs) {
+      List<SeenChange> changes, Map<RequestKind, RequestLog> logs, long endNs) {
     List<StepRecord> steps = new ArrayList<>();
     for (SeenChange change :
         changes.stream().sorted(Comparator.comparingDouble(SeenChange::atSeconds)).toList()) {
@@ -47,7 +47,7 @@ public final class ObservedSteps {
       }
       long fromNs =
           logs.entrySet().stream()
-              .mapToLong(log -> startNs(new Impacts(log.getKey(), log.getValue()), seenNs))
+              .mapToLong(log -> startNs(StepImpacts.impacts(log), seenNs))
               .reduce(seenNs, Math::min);
       String what = change.what();
       while (!steps.isEmpty() && fromNs - steps.get(steps.size() - 1).toNs() <= TOGETHER_NS) {

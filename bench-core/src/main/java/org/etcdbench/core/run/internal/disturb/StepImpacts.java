@@ -4,8 +4,8 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -19,7 +19,7 @@ import org.etcdbench.core.disturb.Span;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
-import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.result.internal.RequestKind;
 
 /**
  * Divides a run into the periods of its steps and undisturbed periods, and measures each step.
@@ -49,11 +49,11 @@ public record StepImpacts(
           SeenChange.Kind.CAUGHT_UP);
 
   /**
-   * The steps with their impact on each operation.
+   * The steps with their impact on each kind of request.
    *
    * @param pausesNs the start and end of each pause of the generator
    */
-  List<DisturbStep> measure(Map<Operation, RequestLog> logs, NavigableMap<Long, Long> pausesNs) {
+  List<DisturbStep> measure(Map<RequestKind, RequestLog> logs, NavigableMap<Long, Long> pausesNs) {
     if (steps.isEmpty()) {
       return List.of();
     }
@@ -67,10 +67,7 @@ public record StepImpacts(
       long beforeNs = Math.min(atNs, Math.max(calmFromNs, atNs - BEFORE.toNanos()));
       List<RequestImpact> ofStep =
           logs.entrySet().stream()
-              .map(
-                  log ->
-                      new Impacts(log.getKey(), log.getValue())
-                          .of(baseline, beforeNs, atNs, untilNs))
+              .map(log -> impacts(log).of(baseline, beforeNs, atNs, untilNs))
               .toList();
       impacts.add(ofStep);
       double recoverySeconds =
@@ -85,13 +82,16 @@ public record StepImpacts(
         undisturbed.add(new Span(quietNs, startNs(i + 1)));
       }
     }
-    Map<Operation, Attribution> attributions = new EnumMap<>(Operation.class);
+    Map<RequestKind, Attribution> attributions = new HashMap<>();
     logs.forEach(
-        (operation, log) ->
-            attributions.put(operation, new Attribution(log, endNs, undisturbed, pausesNs)));
+        (kind, log) -> attributions.put(kind, new Attribution(log, endNs, undisturbed, pausesNs)));
     return IntStream.range(0, steps.size())
         .mapToObj(i -> attributed(i, impacts.get(i), attributions))
         .toList();
+  }
+
+  static Impacts impacts(Map.Entry<RequestKind, RequestLog> log) {
+    return new Impacts(log.getKey().operation(), log.getValue(), log.getKey().test());
   }
 
   /** The undisturbed period before the first step. */
@@ -100,10 +100,10 @@ public record StepImpacts(
   }
 
   private DisturbStep attributed(
-      int index, List<RequestImpact> impacts, Map<Operation, Attribution> attributions) {
+      int index, List<RequestImpact> impacts, Map<RequestKind, Attribution> attributions) {
     List<RequestImpact> checked = new ArrayList<>();
     for (RequestImpact impact : impacts) {
-      Attribution attribution = Objects.requireNonNull(attributions.get(impact.operation()));
+      Attribution attribution = Objects.requireNonNull(attributions.get(RequestKind.of(impact)));
       checked.add(
           attribution.of(window(index), startNs(index + 1)).map(impact::with).orElse(impact));
     }

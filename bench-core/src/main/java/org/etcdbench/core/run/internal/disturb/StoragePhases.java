@@ -13,10 +13,10 @@ import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.Span;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.StorageRun;
-import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.result.internal.RequestKind;
 
 /** Turns the steps of a run into the figures that depend on the size of the database. */
-record StoragePhases(StepImpacts run, Map<Operation, RequestLog> logs) {
+record StoragePhases(StepImpacts run, Map<RequestKind, RequestLog> logs) {
 
   List<StorageRun.Phase> measure() {
     if (run.steps().isEmpty()) {
@@ -79,7 +79,7 @@ record StoragePhases(StepImpacts run, Map<Operation, RequestLog> logs) {
   }
 
   private Stream<Impacts> impacts() {
-    return logs.entrySet().stream().map(log -> new Impacts(log.getKey(), log.getValue()));
+    return logs.entrySet().stream().map(StepImpacts::impacts);
   }
 
   private static double seconds(Span period) {

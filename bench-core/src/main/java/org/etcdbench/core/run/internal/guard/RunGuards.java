@@ -14,7 +14,6 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.StopRules;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.LearnerChecks;
@@ -69,8 +68,7 @@ public record RunGuards(
   public void requireRoom(Scenario scenario) throws ClusterException {
     OptionalLong free = Headroom.freeBytes(before, stopAtBytes());
     // the allowance for an unknown quota is below the reserve for custom code, which may only read
-    boolean exempt =
-        scenario.operation() == Operation.CALL && !cluster.limitsWithoutQuota().isEmpty();
+    boolean exempt = scenario.custom() && !cluster.limitsWithoutQuota().isEmpty();
     try {
       if (free.isPresent() && !exempt) {
         WriteRoom.require(scenario, free.getAsLong());

@@ -11,7 +11,7 @@ public interface CustomDriver extends Driver {
   /** Runs the user's set-up. All loads of this test on this cluster share its result. */
   SetUpState setUp(Cluster cluster) throws Exception;
 
-  /** Gives the driver its state, before the first request. */
+  /** Gives the driver its state. Called once, before the first request. */
   void use(SetUpState state);
 
   /** How the code distorted its own measurement so far. */

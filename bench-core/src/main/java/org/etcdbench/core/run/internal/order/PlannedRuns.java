@@ -17,9 +17,9 @@ import org.etcdbench.core.scenario.WhatIf;
 
 /**
  * The tests of each repetition. Where members cannot be limited, or a quota would be too imprecise
- * for a few short runs, each repetition starts with extra runs of the throughput tests, with all
- * sizes on one CPU at the same time. The tests themselves keep their conditions, so that they stay
- * comparable with stored results.
+ * for a few short runs or for custom code, each repetition starts with extra runs of the throughput
+ * tests, with all sizes on one CPU at the same time. The tests themselves keep their conditions, so
+ * that they stay comparable with stored results.
  *
  * @param oneCpu whether there are such extra runs
  */
@@ -36,13 +36,16 @@ public record PlannedRuns(Plan plan, boolean oneCpu) {
   /** The clusters for extra runs on one CPU; empty if the plan needs none, or cannot have them. */
   public static Optional<ClusterProvider> oneCpuClusters(Plan plan, Session session) {
     CpuDemand demand = plan.cpuDemand();
-    boolean brief = plan.fullRepetitions() < plan.repetitions();
+    // a quota leaves enough CPU for the built-in drivers, but a user's client may need far more
+    boolean imprecise =
+        plan.fullRepetitions() < plan.repetitions()
+            || plan.scenarios().stream().anyMatch(test -> test.custom() && test.saturates());
     // CPU time does not show the effect of a simulated disk or network
     boolean useful =
         session
                 .clusters()
                 .memberCpus()
-                .filter(cpus -> cpus.unavailable() || (cpus.throughputTestsOnly() && brief))
+                .filter(cpus -> cpus.unavailable() || (cpus.throughputTestsOnly() && imprecise))
                 .isPresent()
             && demand.saturates()
             && demand.pairing() == Pairing.SIMULTANEOUS

@@ -102,7 +102,8 @@ final class SharedMachine {
         machine,
         seen.serverCount(),
         seen.membersHere(),
-        seen.roundTrips());
+        seen.roundTrips(),
+        seen.calls());
   }
 
   private static Optional<Finding> interference(RunResult run) {

@@ -131,7 +131,8 @@ final class RunObservation implements AutoCloseable {
             seen.machine(),
             seen.whole() ? ServerCounts.of(scenario, sent - sentBefore, seen.members()) : null,
             cluster.sharedHost().map(SharedHost::membersHere).orElse(List.of()),
-            roundTrips);
+            roundTrips,
+            seen.whole() && scenario.custom() ? sent - sentBefore : null);
   }
 
   /** What was observed; empty if nothing was measured. */

@@ -10,6 +10,7 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
+import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class ObservedStepsTest {
 
   /** The only step of 40 s with changes at these times. */
   private RequestImpact impact(Double... seenSeconds) {
-    Map<Operation, RequestLog> logs = Map.of(Operation.PUT, log);
+    Map<RequestKind, RequestLog> logs = Map.of(new RequestKind(Operation.PUT, null), log);
     List<SeenChange> changes =
         List.of(seenSeconds).stream().map(at -> new SeenChange(at, "a change")).toList();
     List<DisturbStep> steps =

@@ -13,6 +13,7 @@ import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.Span;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
+import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 
@@ -96,7 +97,7 @@ final class SimulatedDisturbance {
           fails ? ns(0.03) : responseNs);
     }
     return new StepImpacts(steps, List.of(), ns(seconds), lead)
-        .measure(Map.of(Operation.PUT, log), pausesNs).stream()
+        .measure(Map.of(new RequestKind(Operation.PUT, null), log), pausesNs).stream()
             .map(step -> step.impacts().get(0))
             .toList();
   }

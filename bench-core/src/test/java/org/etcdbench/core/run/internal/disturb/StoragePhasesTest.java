@@ -11,6 +11,7 @@ import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.StorageRun.Kind;
 import org.etcdbench.core.result.StorageRun.Phase;
+import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Slo;
@@ -57,7 +58,7 @@ class StoragePhasesTest {
     List<Phase> phases =
         new StoragePhases(
                 new StepImpacts(steps, seen, 40_000 * MS, Duration.ZERO),
-                Map.of(Operation.PUT, log()))
+                Map.of(new RequestKind(Operation.PUT, null), log()))
             .measure();
 
     assertThat(phases)

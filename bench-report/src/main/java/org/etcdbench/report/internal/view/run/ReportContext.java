@@ -82,7 +82,7 @@ public record ReportContext(Comparison comparison, Summary summary, List<Group> 
     return summary.objectives().stream()
         .filter(objective -> !objective.loadReduced())
         .map(Objective::slo)
-        .filter(slo -> slo.only().filter(only -> only != row.scenario().operation()).isEmpty())
+        .filter(slo -> slo.appliesTo(row.scenario()))
         .toList();
   }
 

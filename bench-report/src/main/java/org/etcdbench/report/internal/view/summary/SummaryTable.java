@@ -101,7 +101,7 @@ final class SummaryTable {
     add(Head.text(""), row -> Cell.of(name(row)));
     if (isShared(TestRow::target)) {
       notes.add("Target: " + (first.target().equals("all") ? "all members" : first.target()) + ".");
-    } else {
+    } else if (any(test -> !test.target().isEmpty())) {
       add(Head.text("target"), row -> Cell.of(row.test().target()));
     }
     // each phase shows its own rate, and the rates of a mix would fill a third of the line

@@ -9,7 +9,6 @@ import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -62,11 +61,7 @@ public final class CpuBoundRate {
 
   /** Counts all requests between the two readings, including those outside the windows. */
   private static OptionalDouble exact(RunResult run) {
-    long requests =
-        run.observations()
-            .flatMap(Observations::countedByServer)
-            .map(ServerCount::client)
-            .orElse(0L);
+    long requests = run.observations().flatMap(Observations::sent).orElse(0L);
     double[] seconds =
         members(run).stream()
             .flatMap(member -> member.counter(MemberMetrics.CPU_RAN).stream())

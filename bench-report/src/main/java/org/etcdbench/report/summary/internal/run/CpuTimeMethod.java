@@ -1,5 +1,7 @@
 package org.etcdbench.report.summary.internal.run;
 
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
@@ -22,9 +24,29 @@ public enum CpuTimeMethod {
     this.serializablePct = serializablePct;
   }
 
-  /** The root mean square error of an estimate's natural logarithm, which no run reduces. */
-  public double logError(Scenario test) {
+  /**
+   * The root mean square error of an estimate's natural logarithm, which no run reduces. Custom
+   * code gets the largest error of the requests that it may mainly consist of.
+   */
+  public double logError(ScenarioResult row) {
+    Scenario test = row.scenario();
+    if (test.custom()) {
+      double throughLeaderPct = Math.max(writesPct, linearizablePct);
+      return (mostlyWrites(row) ? throughLeaderPct : Math.max(throughLeaderPct, serializablePct))
+          / 100;
+    }
     double readsPct = CpuBoundRate.isLocal(test) ? serializablePct : linearizablePct;
     return (test.writes() ? writesPct : readsPct) / 100;
+  }
+
+  /** Whether the members committed a proposal for at least every second call. */
+  private static boolean mostlyWrites(ScenarioResult row) {
+    double proposals =
+        row.measuredRuns().stream()
+            .flatMap(run -> CpuBoundRate.members(run).stream().limit(1))
+            .flatMap(member -> member.counter("etcd_server_proposals_committed_total").stream())
+            .mapToDouble(MetricReading.Counter::increase)
+            .sum();
+    return 2 * proposals >= row.requests();
   }
 }
