@@ -1,36 +1,50 @@
 package org.etcdbench.api;
 
+import com.google.common.collect.Comparators;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
 
 /** Starts all calls of asynchronous code on one thread, and checks that they do not block it. */
 final class AsyncDriver<S> extends OwnDriver<S> {
-  private final OwnOperation.WithState<S> operation;
-  private final BlockingCheck check;
+  /** A first call may connect and load classes, which can take longer than a short timeout. */
+  private static final Duration MIN_STUCK = Duration.ofSeconds(2);
 
-  /** Completions that arrive after their run has ended are discarded. */
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          daemons("own-operation"),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private static final Duration STUCK_CHECK = Duration.ofMillis(200);
+
+  private final OwnOperation.WithState<S> operation;
+  private final Time time;
+  private final BlockingCheck check;
+  private final Thread watchdog;
+
+  /** The call that has not returned its stage yet. */
+  private final AtomicReference<@Nullable Starting> starting = new AtomicReference<>();
+
+  private final ThreadPoolExecutor thread = oneThread();
+
+  private record Starting(Completion completion, long sinceNs) {}
 
   AsyncDriver(SetUp<S> setUp, OwnOperation.WithState<S> operation, Scenario test, Time time) {
     super(setUp, test);
     this.operation = operation;
+    this.time = time;
     this.check = new BlockingCheck(test.name(), time);
+    this.watchdog = daemons("own-operation-watchdog").newThread(this::watch);
+  }
+
+  @Override
+  void open() {
+    watchdog.start();
   }
 
   @Override
@@ -40,19 +54,44 @@ final class AsyncDriver<S> extends OwnDriver<S> {
 
   @Override
   void start(Completion completion) {
-    var unused =
+    if (check.isStuck()) {
+      completion.failed(Outcome.FAILED, "an earlier call blocked the thread that starts all calls");
+      return;
+    }
+    Starting call = new Starting(completion, time.nanoTime());
+    starting.set(call);
+    CompletableFuture<?> stage =
         CompletableFuture.completedFuture(nextIndex())
-            .thenCompose(index -> check.around(() -> operation.call(state(), index)))
-            .orTimeout(timeout().toNanos(), TimeUnit.NANOSECONDS)
-            .whenCompleteAsync(
-                (value, failure) -> {
-                  if (failure == null) {
-                    completion.succeeded();
-                  } else {
-                    fail(completion, failure);
-                  }
-                },
-                thread);
+            .thenCompose(index -> check.around(() -> operation.call(state(), index)));
+    if (starting.compareAndSet(call, null)) {
+      var unused =
+          stage
+              .orTimeout(timeout().toNanos(), TimeUnit.NANOSECONDS)
+              .whenCompleteAsync((value, failure) -> report(completion, failure), thread);
+    }
+  }
+
+  /**
+   * Gives up on a call that does not return. The measurement is lost by then, so a second thread
+   * only ends the remaining calls, without running the code again.
+   */
+  private void watch() {
+    long limitNs = Comparators.max(timeout(), MIN_STUCK).toNanos();
+    try {
+      Starting call;
+      do {
+        time.sleep(STUCK_CHECK);
+        call = starting.get();
+      } while (call == null
+          || time.nanoTime() - call.sinceNs() < limitNs
+          || !starting.compareAndSet(call, null));
+      check.stuck();
+      thread.setMaximumPoolSize(2);
+      thread.setCorePoolSize(2);
+      reportTimeout(call.completion());
+    } catch (InterruptedException e) {
+      // the driver was closed
+    }
   }
 
   @Override
@@ -62,6 +101,7 @@ final class AsyncDriver<S> extends OwnDriver<S> {
 
   @Override
   public void close() {
+    watchdog.interrupt();
     thread.shutdownNow();
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
@@ -30,6 +31,7 @@ import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.WorkerShare;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable description of a benchmark. Each configuration method returns a new instance. Unset
@@ -465,22 +467,24 @@ public final class Bench {
 
   private List<Result> execute(Experiment experiment, Consumer<Runner> check) {
     LogListener listener = new LogListener();
+    AtomicReference<@Nullable Throwable> setUpFailure = new AtomicReference<>();
     List<RunOutcome> outcomes =
         BenchException.unchecked(
             () -> {
-              Runner runner = prepare(experiment);
+              Runner runner = prepare(experiment, setUpFailure::set);
               check.accept(runner);
               runner.preview().notice().forEach(listener::progress);
               runner.preview().warnings().forEach(listener::warning);
               return runner.run(listener);
             });
-    outcomes.forEach(BenchException::requireComplete);
+    outcomes.forEach(outcome -> BenchException.requireComplete(outcome, setUpFailure.get()));
     return outcomes.stream()
         .map(outcome -> new Result(outcome.result(), outcome.directory()))
         .toList();
   }
 
-  Runner prepare(Experiment experiment) throws ClusterException, InterruptedException {
+  Runner prepare(Experiment experiment, Consumer<Throwable> setUpFailures)
+      throws ClusterException, InterruptedException {
     boolean builtIn = settings.containsKey("operation") || !profile.equals(ONE_TEST);
     if (!builtIn && own.operations().isEmpty()) {
       throw new IllegalArgumentException(
@@ -511,7 +515,9 @@ public final class Bench {
             placement.site(),
             placement.results(),
             placement.worker(),
-            own.operations().isEmpty() ? Optional.empty() : Optional.of(own.besideBuiltIn(builtIn)),
+            own.operations().isEmpty()
+                ? Optional.empty()
+                : Optional.of(own.forRun(builtIn, setUpFailures)),
             List.of(),
             System.getenv(),
             Time.SYSTEM,
@@ -532,8 +538,11 @@ public final class Bench {
   private RunProfile runProfile() {
     List<ProfileOverride> overrides = new ArrayList<>();
     settings.forEach(
-        (key, values) ->
-            overrides.add(new ProfileOverride(key, values, key + "=" + String.join(",", values))));
+        (key, values) -> {
+          List<String> given =
+              key.equals("slo") ? values.stream().map(own::target).toList() : values;
+          overrides.add(new ProfileOverride(key, given, key + "=" + String.join(",", given)));
+        });
     return new RunProfile(profile.name(), profile.text(), overrides);
   }
 }

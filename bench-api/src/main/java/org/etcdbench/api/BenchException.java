@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +28,12 @@ public final class BenchException extends RuntimeException {
     return Optional.ofNullable(partial);
   }
 
-  /** Throws unless the outcome is complete and saved. An interrupted thread stays interrupted. */
-  static void requireComplete(RunOutcome outcome) {
+  /**
+   * Throws unless the outcome is complete and saved. An interrupted thread stays interrupted.
+   *
+   * @param setUpFailure what a set-up of custom code threw, if anything
+   */
+  static void requireComplete(RunOutcome outcome, @Nullable Throwable setUpFailure) {
     List<String> problems = new ArrayList<>();
     boolean interrupted = outcome.result().status() == BenchResult.Status.INTERRUPTED;
     if (interrupted) {
@@ -43,8 +48,11 @@ public final class BenchException extends RuntimeException {
     problems.addAll(outcome.saveErrors());
     if (!problems.isEmpty()) {
       throw new BenchException(
-          String.join("; ", problems),
-          interrupted ? new InterruptedException() : null,
+          (setUpFailure == null
+                  ? ProgramHints.PLAIN
+                  : new ProgramHints(List.of(setUpFailure.toString())))
+              .reword(String.join("; ", problems)),
+          interrupted ? new InterruptedException() : setUpFailure,
           outcome.measured() ? new Result(outcome.result(), outcome.directory()) : null);
     }
   }
@@ -58,8 +66,10 @@ public final class BenchException extends RuntimeException {
   static <T> T unchecked(Work<T> work) {
     try {
       return work.get();
+    } catch (RunRefusedException e) {
+      throw e.withMessage(ProgramHints.PLAIN.reword(String.valueOf(e.getMessage())));
     } catch (ClusterException | IOException e) {
-      throw new BenchException(String.valueOf(e.getMessage()), e);
+      throw new BenchException(ProgramHints.PLAIN.reword(String.valueOf(e.getMessage())), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new BenchException("interrupted", e);

@@ -30,6 +30,8 @@ final class BlockingCheck {
   private final Time time;
   private volatile Tally tally = new Tally(0, 0, 0, 0, 0, 0);
 
+  private volatile boolean stuck;
+
   private record Tally(
       long calls, long waits, long waitedNs, long offCpuCalls, long firstNs, long lastNs) {}
 
@@ -74,6 +76,15 @@ final class BlockingCheck {
     return THREADS.getThreadInfo(Thread.currentThread().getId()).getWaitedCount();
   }
 
+  /** Records that a call has not returned within its timeout. Thread-safe. */
+  void stuck() {
+    stuck = true;
+  }
+
+  boolean isStuck() {
+    return stuck;
+  }
+
   Optional<Finding> finding() {
     Tally all = tally;
     boolean waited =
@@ -82,7 +93,7 @@ final class BlockingCheck {
                 || all.waitedNs() >= MATERIAL_SHARE * (all.lastNs() - all.firstNs()));
     boolean inNativeCode =
         all.offCpuCalls() >= Math.max(MIN_OFF_CPU_CALLS, OFF_CPU_SHARE * all.calls());
-    return waited || inNativeCode
+    return stuck || waited || inNativeCode
         ? Optional.of(
             new Finding(
                 Finding.Code.CODE_BLOCKED,

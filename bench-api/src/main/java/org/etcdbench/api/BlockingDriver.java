@@ -11,7 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.internal.ThreadNames;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -20,9 +20,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives each call of blocking code its own thread. A client's next call stays on that thread,
  * because a handoff would add its delay to the response time.
+ *
+ * <p>An open load records its calls on one other thread. After a stall, hundreds of new threads
+ * would otherwise allocate histograms at once, and delay the calls that have yet to return.
  */
 final class BlockingDriver<S> extends OwnDriver<S> {
-  /** Each thread has its own histograms, of about 0.3 MB. */
+  /** In a closed load, each thread has its own histograms, of about 0.3 MB. */
   static final int MAX_THREADS = 2000;
 
   private static final Duration TIMEOUT_CHECK = Duration.ofMillis(20);
@@ -31,6 +34,10 @@ final class BlockingDriver<S> extends OwnDriver<S> {
   private final Time time;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(daemons(ThreadNames.BLOCKING_CLIENT));
+  private final boolean openLoad;
+
+  private final ExecutorService recorder = oneThread();
+
   private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
 
   @SuppressWarnings("ThreadLocalUsage") // this driver owns the threads, and removes each value
@@ -41,6 +48,11 @@ final class BlockingDriver<S> extends OwnDriver<S> {
     super(setUp, test);
     this.operation = operation;
     this.time = time;
+    this.openLoad = test.load() instanceof OpenLoad;
+  }
+
+  @Override
+  void open() {
     threads.execute(this::enforceTimeouts);
   }
 
@@ -56,8 +68,9 @@ final class BlockingDriver<S> extends OwnDriver<S> {
       worker.next = completion;
       return;
     }
+    Completion recorded = openLoad ? new Recorded(completion, time.nanoTime()) : completion;
     try {
-      threads.execute(() -> new Worker().run(completion));
+      threads.execute(() -> new Worker().run(recorded));
     } catch (RejectedExecutionException e) {
       completion.failed(Outcome.FAILED, "the run has ended");
     }
@@ -71,6 +84,28 @@ final class BlockingDriver<S> extends OwnDriver<S> {
       }
     } catch (InterruptedException e) {
       // the driver was closed
+    }
+  }
+
+  /** Takes the time on the calling thread, and hands the outcome to the recorder. */
+  private final class Recorded implements Completion {
+    private final Completion target;
+    private final long sentNs;
+
+    Recorded(Completion target, long sentNs) {
+      this.target = target;
+      this.sentNs = sentNs;
+    }
+
+    @Override
+    public void succeeded() {
+      long tookNs = time.nanoTime() - sentNs;
+      recorder.execute(() -> target.succeeded(tookNs));
+    }
+
+    @Override
+    public void failed(Outcome outcome, String message) {
+      recorder.execute(() -> target.failed(outcome, message));
     }
   }
 
@@ -107,13 +142,8 @@ final class BlockingDriver<S> extends OwnDriver<S> {
         // includes the AssertionError of a test's own check
         failure = e;
       }
-      if (!end()) {
-        return;
-      }
-      if (failure == null) {
-        completion.succeeded();
-      } else {
-        fail(completion, failure);
+      if (end()) {
+        report(completion, failure);
       }
     }
 
@@ -141,7 +171,7 @@ final class BlockingDriver<S> extends OwnDriver<S> {
         running = null;
         thread.interrupt();
       }
-      late.failed(Outcome.TIMEOUT, "the call did not return within " + Durations.format(timeout()));
+      reportTimeout(late);
     }
   }
 
@@ -153,5 +183,6 @@ final class BlockingDriver<S> extends OwnDriver<S> {
   @Override
   public void close() {
     threads.shutdownNow();
+    recorder.shutdownNow();
   }
 }

@@ -102,7 +102,10 @@ public final class EtcdBench {
     return BenchException.unchecked(
         () ->
             new Members(
-                bench.measure("put").prepare(new Experiment.Run()).openClusters(new LogListener()),
+                bench
+                    .measure("put")
+                    .prepare(new Experiment.Run(), failure -> {})
+                    .openClusters(new LogListener()),
                 members));
   }
 

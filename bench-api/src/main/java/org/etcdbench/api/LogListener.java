@@ -14,12 +14,12 @@ final class LogListener implements RunnerListener, RunListener {
 
   @Override
   public void progress(String line) {
-    log.info("{}", line);
+    log.info("{}", ProgramHints.PLAIN.reword(line));
   }
 
   @Override
   public void warning(String line) {
-    log.warn("{}", line);
+    log.warn("{}", ProgramHints.PLAIN.reword(line));
   }
 
   @Override

@@ -6,17 +6,23 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.run.internal.load.CustomDriver;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.workload.Request;
+import org.jspecify.annotations.Nullable;
 
 /** A driver that calls custom code instead of sending requests. */
 abstract class OwnDriver<S> implements CustomDriver {
@@ -24,11 +30,15 @@ abstract class OwnDriver<S> implements CustomDriver {
   private final Scenario test;
   private final AtomicLong calls = new AtomicLong();
   private volatile SetUpState state = new SetUpState(null);
+  private Consumer<Throwable> setUpFailures = failure -> {};
 
   OwnDriver(SetUp<S> setUp, Scenario test) {
     this.setUp = setUp;
     this.test = test;
   }
+
+  /** Starts the driver's own threads, once the set-up has succeeded. */
+  abstract void open();
 
   /** See {@link Connection#loop}. */
   abstract Executor loop();
@@ -36,14 +46,24 @@ abstract class OwnDriver<S> implements CustomDriver {
   /** Starts one call without blocking, and completes it within the timeout. */
   abstract void start(Completion completion);
 
+  final void reportSetUpFailuresTo(Consumer<Throwable> receiver) {
+    setUpFailures = receiver;
+  }
+
   @Override
   public final SetUpState setUp(Cluster cluster) throws Exception {
-    return new SetUpState(setUp.open(new TestContext(cluster, test.parameters())));
+    try {
+      return new SetUpState(setUp.open(new TestContext(cluster, test.parameters())));
+    } catch (Throwable e) {
+      setUpFailures.accept(e);
+      throw e;
+    }
   }
 
   @Override
   public final void use(SetUpState prepared) {
     state = prepared;
+    open();
   }
 
   // the state comes from this test's set-up, and is null only if that returned null
@@ -60,10 +80,32 @@ abstract class OwnDriver<S> implements CustomDriver {
     return test.timeout();
   }
 
-  static void fail(Completion completion, Throwable failure) {
+  /** Reports a success if there is no failure. */
+  static void report(Completion completion, @Nullable Throwable failure) {
+    if (failure == null) {
+      completion.succeeded();
+    } else {
+      completion.failed(
+          failure instanceof TimeoutException ? Outcome.TIMEOUT : Outcome.FAILED,
+          Throwables.getRootCause(failure).toString());
+    }
+  }
+
+  final void reportTimeout(Completion completion) {
     completion.failed(
-        failure instanceof TimeoutException ? Outcome.TIMEOUT : Outcome.FAILED,
-        Throwables.getRootCause(failure).toString());
+        Outcome.TIMEOUT, "the call did not return within " + Durations.format(timeout()));
+  }
+
+  /** Returns an executor that discards what arrives after its run has ended. */
+  static ThreadPoolExecutor oneThread() {
+    return new ThreadPoolExecutor(
+        1,
+        1,
+        0,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(),
+        daemons("own-operation"),
+        new ThreadPoolExecutor.DiscardPolicy());
   }
 
   static ThreadFactory daemons(String name) {

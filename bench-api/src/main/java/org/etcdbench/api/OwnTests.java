@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,18 +31,22 @@ import org.etcdbench.core.scenario.Target;
  * @param operations by test name
  * @param parameters the values of each parameter, by name
  * @param withBuiltIn whether the plan's built-in tests also run
+ * @param setUpFailures receives what a set-up throws, of which a result keeps only the text
  */
 record OwnTests(
-    Map<String, Code> operations, Map<String, List<String>> parameters, boolean withBuiltIn)
+    Map<String, Code> operations,
+    Map<String, List<String>> parameters,
+    boolean withBuiltIn,
+    Consumer<Throwable> setUpFailures)
     implements RunOptions.OwnTests {
-  static final OwnTests NONE = new OwnTests(Map.of(), Map.of(), false);
+  static final OwnTests NONE = new OwnTests(Map.of(), Map.of(), false, failure -> {});
 
   private static final Pattern VALUE =
       Pattern.compile("[^,\\p{C}\\s]([^,\\p{C}]{0,58}[^,\\p{C}\\s])?");
   private static final int MAX_COMBINATIONS = 1000;
 
   /** A custom operation, as the drivers that call it. */
-  record Code(boolean blocking, Function<Scenario, Driver> driver) {}
+  record Code(boolean blocking, Function<Scenario, OwnDriver<?>> driver) {}
 
   OwnTests withOperation(String name, Code code) {
     if (!Call.NAME.matcher(name).matches()
@@ -52,7 +57,7 @@ record OwnTests(
               + name
               + "'");
     }
-    return new OwnTests(Bench.with(operations, name, code), parameters, withBuiltIn);
+    return new OwnTests(Bench.with(operations, name, code), parameters, withBuiltIn, setUpFailures);
   }
 
   OwnTests withParameter(String name, List<String> values) {
@@ -78,11 +83,21 @@ record OwnTests(
       throw new IllegalArgumentException(
           "the parameters have more than " + MAX_COMBINATIONS + " combinations; use fewer values");
     }
-    return new OwnTests(operations, all, withBuiltIn);
+    return new OwnTests(operations, all, withBuiltIn, setUpFailures);
   }
 
-  OwnTests besideBuiltIn(boolean builtIn) {
-    return new OwnTests(operations, parameters, builtIn);
+  OwnTests forRun(boolean builtIn, Consumer<Throwable> failures) {
+    return new OwnTests(operations, parameters, builtIn, failures);
+  }
+
+  /** Writes a target such as {@code increment.p99<20ms} in the form that profiles accept. */
+  String target(String text) {
+    for (String name : operations.keySet()) {
+      if (text.strip().startsWith(name + ".")) {
+        return Operation.CALL.label() + "(" + name + ")" + text.strip().substring(name.length());
+      }
+    }
+    return text;
   }
 
   @Override
@@ -103,7 +118,9 @@ record OwnTests(
 
   @Override
   public Driver driver(Scenario test) {
-    return Objects.requireNonNull(operations.get(test.name())).driver().apply(test);
+    OwnDriver<?> driver = Objects.requireNonNull(operations.get(test.name())).driver().apply(test);
+    driver.reportSetUpFailuresTo(setUpFailures);
+    return driver;
   }
 
   private Scenario calls(String name, Code code, List<String> values, Scenario like) {

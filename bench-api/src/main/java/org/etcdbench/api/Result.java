@@ -23,7 +23,10 @@ import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.gate.GateBaseline;
+import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.scaleout.Forecast;
 
 /** The result of a benchmark. */
@@ -284,6 +287,12 @@ public final class Result {
   /** Returns the summary and its table, with hints that name methods instead of options. */
   @Override
   public String toString() {
-    return ProgramSummary.of(details);
+    StringBuilder text = new StringBuilder();
+    return BenchException.unchecked(
+        () -> {
+          new TerminalWriter(TextSummary.USUAL_WIDTH, false)
+              .writeSummary(Views.of(details).withoutCommand(), text);
+          return ProgramHints.of(details).reword(text.toString());
+        });
   }
 }

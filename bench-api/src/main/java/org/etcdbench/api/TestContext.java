@@ -1,5 +1,6 @@
 package org.etcdbench.api;
 
+import com.google.common.primitives.Ints;
 import io.etcd.jetcd.ClientBuilder;
 import java.net.URI;
 import java.util.List;
@@ -56,8 +57,18 @@ public final class TestContext {
     return value;
   }
 
-  /** Like {@link #param}, for a whole number. */
+  /**
+   * Like {@link #param}, for a whole number.
+   *
+   * @throws IllegalArgumentException if there is no such parameter, or its value is not an {@code
+   *     int}
+   */
   public int intParam(String name) {
-    return Integer.parseInt(param(name));
+    Integer value = Ints.tryParse(param(name));
+    if (value == null) {
+      throw new IllegalArgumentException(
+          "parameter " + name + " must be a whole number, got: '" + param(name) + "'");
+    }
+    return value;
   }
 }

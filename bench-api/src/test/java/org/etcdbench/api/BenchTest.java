@@ -115,7 +115,7 @@ class BenchTest {
             .profile("quick")
             .rate(250.5)
             .runs(7)
-            .prepare(new Experiment.Run())
+            .prepare(new Experiment.Run(), failure -> {})
             .preview()
             .plan();
 

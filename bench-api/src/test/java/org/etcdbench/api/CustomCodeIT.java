@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,12 +20,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -135,6 +139,65 @@ class CustomCodeIT {
   }
 
   @Test
+  void anAsynchronousCallThatNeverReturnsEndsTheRunAsBlocked() {
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    AtomicInteger started = new AtomicInteger();
+
+    Row row =
+        calls(5)
+            .clients(2)
+            .set("timeout", "1s")
+            .measure(
+                "mine",
+                i -> {
+                  started.incrementAndGet();
+                  return CompletableFuture.completedFuture(released.join());
+                })
+            .run()
+            .row("mine");
+    released.complete(true);
+
+    assertThat(codes(row)).contains(Finding.Code.CODE_BLOCKED);
+    assertThat(started).hasValue(1);
+  }
+
+  @Test
+  void anOpenLoadRecordsEveryBlockingCallAndQuotesItsErrorUnchanged() {
+    AtomicLong calls = new AtomicLong();
+    BlockingOperation everySecondFails =
+        i -> {
+          if (calls.incrementAndGet() % 2 == 1) {
+            throw new IOException("unknown flag --runs");
+          }
+        };
+
+    Result result =
+        brief(members.bench())
+            .time(Duration.ofMillis(200))
+            .rate(100)
+            .measureBlocking("mine", everySecondFails)
+            .run();
+
+    assertThat(result.row("mine").details().ok().count()).isEqualTo(calls.get() / 2);
+    assertThat(result.row("mine").errors()).isEqualTo((calls.get() + 1) / 2);
+    assertThat(result.toString()).contains("--runs");
+  }
+
+  @Test
+  void aTargetThatNamesATestIsCheckedOnlyForThatTest() {
+    Result result =
+        calls(5)
+            .measureBlocking("good", i -> {})
+            .measure("bad", i -> CompletableFuture.failedFuture(new IOException()))
+            .set("slo", "good.errors<1%", "bad.errors<1%")
+            .run();
+
+    assertThat(Summary.of(result.details()).objectives())
+        .extracting(target -> target.outcomes().get(0).worst())
+        .containsExactly(0.0, 100.0);
+  }
+
+  @Test
   void eachCombinationIsSetUpAndClosedOnceAndNamedInEveryFormat() {
     List<String> steps = new CopyOnWriteArrayList<>();
     SetUp<AutoCloseable> setUp =
@@ -155,7 +218,9 @@ class CustomCodeIT {
         .extracting(line -> line.substring(line.lastIndexOf(',') + 1))
         .containsExactly("param_keys", "1", "10");
     for (String text : List.of(result.toString(), result.as("text"), result.as("md"))) {
-      assertThat(text).contains("casLoop", "keys=10").doesNotContain("etcd-bench run", "etcd.call");
+      assertThat(text)
+          .contains("casLoop", "keys=10")
+          .doesNotContain("etcd-bench run", "etcd.call", "over all members", "target = all");
     }
   }
 
@@ -165,7 +230,8 @@ class CustomCodeIT {
 
     assertThatThrownBy(bench::run)
         .isInstanceOf(BenchException.class)
-        .hasMessageContainingAll("mine", "unknown parameter 'absent'");
+        .hasMessageContainingAll("mine", "unknown parameter 'absent'")
+        .hasCauseInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
@@ -201,6 +267,36 @@ class CustomCodeIT {
 
   @SystemTest
   @Test
+  void everyCallOfASizeComparisonCountsTowardTheMembersCosts() {
+    LongAdder calls = new LongAdder();
+
+    Result result =
+        brief(EtcdBench.local(1, 3))
+            .time(Duration.ofMillis(500))
+            .clients(32)
+            .measureBlocking(
+                "mine",
+                test -> test.clientBuilder().build(),
+                (client, i) -> {
+                  calls.increment();
+                  client.getKVClient().put(KEY, KEY).get();
+                })
+            .run();
+
+    assertThat(
+            result.rows().stream()
+                .flatMap(
+                    row ->
+                        Stream.concat(
+                            Stream.of(row.details()), Stream.ofNullable(row.details().onOneCpu())))
+                .flatMap(row -> row.runs().stream())
+                .mapToLong(run -> run.observations().orElseThrow().sent().orElseThrow())
+                .sum())
+        .isEqualTo(calls.sum());
+  }
+
+  @SystemTest
+  @Test
   void aSearchSetsUpItsClusterOnce() {
     AtomicInteger setUps = new AtomicInteger();
 
@@ -216,12 +312,19 @@ class CustomCodeIT {
 
   @SystemTest
   @Test
-  void aDisturbanceAuditsWritesBesideTheCode() {
+  void aDisturbanceReportsEachTestAndAuditsWritesBesideThem() {
     Result result =
-        puts(EtcdBench.local(3)).rate(50).warmup(Duration.ofMillis(200)).disturb("kill-leader@2s");
+        puts(EtcdBench.local(3))
+            .param("n", 1, 2)
+            .rate(50)
+            .warmup(Duration.ofMillis(200))
+            .disturb("kill-leader@2s");
 
     assertThat(result.lostWrites()).isZero();
-    assertThat(result.row("mine").details().ok().count()).isPositive();
+    assertThat(result.details().disturbed().orElseThrow().steps().get(0).impacts())
+        .extracting(RequestImpact::test)
+        .containsExactly(null, "mine (n=1)", "mine (n=2)");
+    assertThat(result.as("text")).contains("calls of mine (n=2)");
     assertThat(result.toString()).doesNotContain("--runs", "--full");
   }
 
@@ -248,23 +351,30 @@ class CustomCodeIT {
         .isCloseTo(meanNs, withinPercentage(5));
   }
 
-  /** One second of five is a fifth of the requests, so p90 is half of the stall. */
+  /**
+   * One second of five is a fifth of the requests, so p90 is half of the stall. The 200 threads
+   * take some time to wake up, which the code measures itself.
+   */
   @TimingTest
   @Test
   void aStallUnderAnOpenLoadCountsForEveryRequestThatWasDue() {
     AtomicLong resumeNs = new AtomicLong(Time.SYSTEM.nanoTime());
+    LongAccumulator wakeUpNs = new LongAccumulator(Math::max, 0);
     BlockingOperation stalling =
         i -> {
           if (i == 300) {
             resumeNs.set(Time.SYSTEM.nanoTime() + 1_000_000_000);
           }
-          Time.SYSTEM.sleepUntil(resumeNs.get());
+          if (resumeNs.get() - Time.SYSTEM.nanoTime() > 0) {
+            Time.SYSTEM.sleepUntil(resumeNs.get());
+            wakeUpNs.accumulate(Time.SYSTEM.nanoTime() - resumeNs.get());
+          }
         };
 
     Row row = timed().measureBlocking("stall", stalling).rate(200).run().row("stall");
 
-    assertThat(row.details().ok().percentileNs(90)).isCloseTo(0.5e9, withinPercentage(5));
-    assertThat(row.details().ok().percentileNs(99)).isCloseTo(0.95e9, withinPercentage(5));
+    assertThat(row.details().ok().percentileNs(90)).isBetween(0.49e9, 0.525e9 + wakeUpNs.get());
+    assertThat(row.details().ok().percentileNs(99)).isBetween(0.94e9, 0.9975e9 + wakeUpNs.get());
   }
 
   private static Bench timed() {

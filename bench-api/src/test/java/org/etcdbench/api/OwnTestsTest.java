@@ -18,7 +18,7 @@ class OwnTestsTest {
       EtcdBench.local(3, 7).measureBlocking("cas", test -> test, (test, i) -> {});
 
   private static List<Scenario> tests(Bench bench, Experiment experiment) throws Exception {
-    return bench.prepare(experiment).preview().plan().scenarios();
+    return bench.prepare(experiment, failure -> {}).preview().plan().scenarios();
   }
 
   @Test
@@ -70,5 +70,31 @@ class OwnTestsTest {
     assertThat(tests(CAS.rate(100), new Experiment.Run()))
         .extracting(test -> ((OpenLoad) test.load()).maxInFlight())
         .containsOnly(2000);
+  }
+
+  @Test
+  void aTargetThatNamesATestIsSearchedOnlyForThatTest() throws Exception {
+    Bench bench =
+        CAS.measure("put")
+            .measureBlocking("casLoop", test -> test, (test, i) -> {})
+            .set("slo", "casLoop.p50<1s");
+
+    assertThat(tests(bench, CapacitySearch.meeting("casLoop.p50<1s").experiment()))
+        .extracting(Scenario::name)
+        .containsExactly("casLoop", "casLoop");
+  }
+
+  @Test
+  void aTargetForAnUnknownTestIsRefusedWithTheKnownNames() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> CAS.capacity(CapacitySearch.meeting("call(other).p50<1s")))
+        .withMessageEndingWith("no other, only cas");
+  }
+
+  @Test
+  void anInvalidSettingIsNamedAsAMethodCall() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(CAS.clients(0)::run)
+        .withMessageStartingWith("set(\"clients\", 0)");
   }
 }
