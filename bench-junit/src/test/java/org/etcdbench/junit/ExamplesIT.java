@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.etcdbench.api.Bench;
 import org.etcdbench.api.EtcdBench;
@@ -99,9 +98,11 @@ class ExamplesIT {
         sources.append(Files.readString(example));
       }
     }
-    for (String example : List.of("IncrementTest", "example/PutBenchmark")) {
-      sources.append(
-          Files.readString(Path.of("../docs/examples/consumer/src/test/java", example + ".java")));
+    try (DirectoryStream<Path> samples =
+        Files.newDirectoryStream(Path.of("../docs/samples/src/main/java/samples"))) {
+      for (Path sample : samples) {
+        sources.append(Files.readString(sample));
+      }
     }
     String source = sources.toString();
 

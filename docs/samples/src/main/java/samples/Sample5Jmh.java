@@ -1,4 +1,4 @@
-package example;
+package samples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,6 +6,7 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Members;
+import org.openjdk.jmh.Main;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -15,7 +16,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /** An ordinary JMH benchmark on members that etcd-bench starts. */
 @State(Scope.Benchmark)
-public class PutBenchmark {
+public class Sample5Jmh {
   private static final ByteSequence KEY = ByteSequence.from("key", UTF_8);
 
   @Param({"3", "7"})
@@ -39,5 +40,9 @@ public class PutBenchmark {
   @Benchmark
   public Object put() throws Exception {
     return client.getKVClient().put(KEY, KEY).get();
+  }
+
+  public static void main(String[] args) throws Exception {
+    Main.main("Sample5Jmh -f 1 -wi 3 -w 2s -i 3 -r 2s -foe true".split(" "));
   }
 }
