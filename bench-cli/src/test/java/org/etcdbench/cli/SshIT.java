@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcd.jetcd.ByteSequence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -374,6 +375,25 @@ class SshIT {
     assertThat(latest().scenarios().get(0).runs())
         .map(SshIT::placement)
         .containsExactly(List.of("h3"), List.of("h3"));
+  }
+
+  @Test
+  void runsCustomCodeWithTheHostsCertificates() {
+    ByteSequence key = ByteSequence.from(new byte[] {1});
+
+    Result result =
+        EtcdBench.ssh(Hosts.of("h3", "h4").sshConfig(hosts.sshConfig()), 1, 2)
+            .measureBlocking(
+                "mine",
+                test -> test.clientBuilder().build(),
+                (client, i) -> client.getKVClient().put(key, key).get())
+            .warmup(Duration.ofMillis(200))
+            .set("measurement.iterations", 1)
+            .set("measurement.requests", 20)
+            .runs(1)
+            .run();
+
+    assertThat(result.rows()).map(row -> row.details().ok().count()).containsExactly(20L, 20L);
   }
 
   @Test

@@ -88,7 +88,7 @@ public record PlannedRuns(Plan plan, boolean oneCpu) {
         new IterationLength.Time(
             Comparators.min(
                 time(test.warmup()).plus(time(test.measurement())),
-                test.writes() ? WRITE_TIME : READ_TIME));
+                test.mayWrite() ? WRITE_TIME : READ_TIME));
     return test.with(test.load(), new Iterations(0, length), new Iterations(1, length));
   }
 
