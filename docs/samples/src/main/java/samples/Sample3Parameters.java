@@ -11,7 +11,7 @@ import org.etcdbench.api.Row;
 
 /** Measures the cost of contention with a parameter, like JMH's {@code @Param}. */
 public class Sample3Parameters {
-  /** What the set-up returns. It is closed before the members stop. */
+  /** The result of the set-up. It is closed before the members stop. */
   record State(Client client, int counters) implements AutoCloseable {
     @Override
     public void close() {

@@ -41,8 +41,8 @@ record ProgramHints(List<String> userTexts) {
   /** The groups are a key and its values, or else an option and any number or limit after it. */
   private static final Pattern OPTION =
       Pattern.compile(
-          "(?<![\\w-])(?:-p\\s([\\w.-]*\\w)=(\\S*[^\\s.,:;])"
-              + "|(--[a-z-]+)(?:\\s(\\d+(?![\\w%]|\\.\\d)|never\\b|'[^']*'))?)");
+          "(?<![\\w-])(?:-p\\s+([\\w.-]*\\w)=(\\S*[^\\s.,:;])"
+              + "|(--[a-z-]+)(?:\\s+(\\d+(?![\\w%]|\\.\\d)|never\\b|'[^']*'))?)");
 
   /** The placeholder for the last argument of a method. */
   private static final Pattern ARGUMENT = Pattern.compile("\\w+(?=\\)$)");
