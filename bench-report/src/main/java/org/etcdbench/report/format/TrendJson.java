@@ -60,7 +60,7 @@ public final class TrendJson {
     fields.put("row", series.row());
     fields.put("scenario", keys(series.scenario()));
     fields.put("metric", metric.name());
-    fields.put("unit", unit(metric));
+    fields.put("unit", metric.unit().symbol());
     fields.put("betterIs", metric.better().name().toLowerCase(Locale.ROOT));
     fields.put("profile", series.bed().profile());
     fields.put("cluster", series.bed().cluster());
@@ -81,16 +81,6 @@ public final class TrendJson {
       key.of(scenario).ifPresent(value -> keys.put(key.label(), value));
     }
     return keys;
-  }
-
-  private static String unit(Metric metric) {
-    return switch (metric.unit()) {
-      case OPS_PER_SEC -> "1/s";
-      case NS, CPU_NS -> "ns";
-      case BYTES, BYTES_PER_WRITE -> "B";
-      case PERCENT -> "%";
-      case COUNT -> "1";
-    };
   }
 
   private static Map<String, Object> at(TrendSeries series, int index) {

@@ -8,22 +8,37 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.stats.Sample;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A named quantity that is computed from a measurement.
+ * A named quantity that is computed from a measurement. Comparisons, gates, trends and formats
+ * learn everything about a metric from this declaration.
  *
  * @param name the name in files and on the command line, such as {@code latency.p99}
  * @param leastOk the minimum number of successful requests for a meaningful value, at least 0
  * @param value computes the value; NaN without data
+ * @param title the name for people, such as {@code p99 latency}
+ * @param aggregation how the runs of a test combine into one value
+ * @param summaryValue reads the value from a summary, without the runs; null if summaries lack it
  */
 public record Metric(
-    String name, Unit unit, Better better, long leastOk, ToDoubleFunction<Measured> value) {
+    String name,
+    Unit unit,
+    Better better,
+    long leastOk,
+    ToDoubleFunction<Measured> value,
+    String title,
+    Aggregation aggregation,
+    @Nullable ToDoubleFunction<ScenarioSummary> summaryValue) {
 
   private static final double PERCENT = 100;
 
@@ -32,27 +47,105 @@ public record Metric(
     Objects.requireNonNull(unit, "unit is null");
     Objects.requireNonNull(better, "better is null");
     Objects.requireNonNull(value, "value is null");
+    Objects.requireNonNull(title, "title is null");
+    Objects.requireNonNull(aggregation, "aggregation is null");
     if (leastOk < 0) {
       throw new IllegalArgumentException("leastOk must be >= 0, got: " + leastOk);
     }
   }
 
+  /** Creates a mean that is titled by its name, and that summaries lack. */
+  public Metric(
+      String name, Unit unit, Better better, long leastOk, ToDoubleFunction<Measured> value) {
+    this(name, unit, better, leastOk, value, name, Aggregation.MEAN, null);
+  }
+
   /** Units of metrics. */
   public enum Unit {
     /** Requests per second. */
-    OPS_PER_SEC,
+    OPS_PER_SEC("1/s", "", 1, "/s"),
     /** Nanoseconds. */
-    NS,
+    NS("ns", "", Units.NS_PER_MS, "ms"),
     /** A share, in percent. */
-    PERCENT,
+    PERCENT("%", "", 1, "%"),
     /** A number of requests. */
-    COUNT,
+    COUNT("1", "", 1, ""),
     /** Nanoseconds of members' CPU time for each request. */
-    CPU_NS,
+    CPU_NS("ns", "per request", Units.NS_PER_US, "us"),
     /** Bytes of memory. */
-    BYTES,
+    BYTES("B", "", Units.BYTES_PER_MIB, "MiB"),
     /** Bytes for each write. */
-    BYTES_PER_WRITE
+    BYTES_PER_WRITE("B", "per write", 1, "B");
+
+    private final String symbol;
+    private final String basis;
+    private final double scale;
+    private final String scaledSymbol;
+
+    Unit(String symbol, String basis, double scale, String scaledSymbol) {
+      this.symbol = symbol;
+      this.basis = basis;
+      this.scale = scale;
+      this.scaledSymbol = scaledSymbol;
+    }
+
+    /** The symbol of unscaled values, such as {@code ns}. */
+    public String symbol() {
+      return symbol;
+    }
+
+    /** The work that a cost is divided by, such as {@code per write}; empty for other units. */
+    public String basis() {
+      return basis;
+    }
+
+    /** Converts a value to the size that people read, such as milliseconds. */
+    public double scaled(double value) {
+      return value / scale;
+    }
+
+    /** The symbol of {@link #scaled} values, such as {@code ms}; empty for a count. */
+    public String scaledSymbol() {
+      return scaledSymbol;
+    }
+
+    /** Formats a value for people, precisely enough to show a change of 1%. */
+    public String format(double value) {
+      double scaled = scaled(value);
+      return switch (this) {
+        case OPS_PER_SEC -> Units.fixed(scaled, Decimals.forRate(scaled)) + scaledSymbol;
+        case NS -> Units.fixed(scaled, Decimals.forMs(scaled)) + " " + scaledSymbol;
+        case CPU_NS, BYTES -> threeDigits(scaled) + " " + scaledSymbol;
+        case BYTES_PER_WRITE -> Units.number(Math.round(scaled)) + " " + scaledSymbol;
+        case PERCENT -> Units.fixed(scaled, 1) + scaledSymbol;
+        case COUNT -> Units.fixed(scaled, 0);
+      };
+    }
+
+    private static String threeDigits(double value) {
+      return value < 99.95 ? Units.fixed(value, 1) : Units.number(Math.round(value));
+    }
+  }
+
+  /** How the runs of a test combine into one value. */
+  public enum Aggregation {
+    /** A total of all runs, divided by their time or their requests. */
+    MEAN,
+    /** A quantile of the requests of all runs. */
+    QUANTILE,
+    /** The greatest value of any request. */
+    MAX,
+    /** The total of all runs. */
+    SUM,
+    /** The mean of one value for each run. Iterations and phases have no value. */
+    MEAN_OF_RUNS,
+    /** Like {@link #MEAN_OF_RUNS}, for a peak that grows with the data that the members store. */
+    MEAN_OF_PEAKS;
+
+    /** Whether there is one value for each run, instead of one for each iteration. */
+    public boolean perRun() {
+      return this == MEAN_OF_RUNS || this == MEAN_OF_PEAKS;
+    }
   }
 
   /** The direction in which a metric improves. */
@@ -92,7 +185,10 @@ public record Metric(
         leastOk,
         measured ->
             measured.meanOfRuns(
-                run -> run.memoryAt(memory.get(), revisions.getOrDefault(run.run(), Double.NaN))));
+                run -> run.memoryAt(memory.get(), revisions.getOrDefault(run.run(), Double.NaN))),
+        title,
+        aggregation,
+        null);
   }
 
   /** The value, regardless of the number of requests; NaN without data. */

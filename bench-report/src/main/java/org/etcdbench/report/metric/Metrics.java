@@ -1,11 +1,19 @@
 package org.etcdbench.report.metric;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.etcdbench.core.result.LatencySummary;
 import org.etcdbench.core.result.MemberCost;
+import org.etcdbench.core.result.ScenarioSummary;
+import org.etcdbench.report.metric.Metric.Aggregation;
 import org.etcdbench.report.metric.Metric.Better;
 import org.etcdbench.report.metric.Metric.Unit;
+import org.jspecify.annotations.Nullable;
 
 /** All metrics. Latency always means response time. */
 public final class Metrics {
@@ -15,113 +23,152 @@ public final class Metrics {
 
   private static final int PERMILLE = 1000;
 
+  /** In the order of declaration. */
+  private static final List<Metric> ALL = new ArrayList<>();
+
+  private static final Times RESPONSE =
+      new Times("latency", "latency", Measured::response, row -> Optional.of(row.latency()));
+  private static final Times SERVICE =
+      new Times("service", "service time", Measured::service, ScenarioSummary::recordedService);
+  private static final Times START_DELAY =
+      new Times("start_delay", "start delay", Measured::startDelay, null);
+
   /** Successful requests per second. */
   public static final Metric QPS =
-      new Metric("qps", Unit.OPS_PER_SEC, Better.HIGHER, 0, Measured::okPerSec);
+      declare(
+          new Metric(
+              "qps",
+              Unit.OPS_PER_SEC,
+              Better.HIGHER,
+              0,
+              Measured::okPerSec,
+              "throughput",
+              Aggregation.MEAN,
+              ScenarioSummary::successesPerSec));
 
   /** Requests per second that the schedule of an open load asked for. */
   public static final Metric OFFERED =
-      new Metric("offered", Unit.OPS_PER_SEC, Better.NEITHER, 0, Measured::offeredPerSec);
+      declare(
+          new Metric(
+              "offered",
+              Unit.OPS_PER_SEC,
+              Better.NEITHER,
+              0,
+              Measured::offeredPerSec,
+              "offered load",
+              Aggregation.MEAN,
+              null));
 
   /** Mean response time of successes. */
-  public static final Metric LATENCY_MEAN = mean("latency.mean", Measured::response);
+  public static final Metric LATENCY_MEAN = declare(RESPONSE.mean());
 
   /** Median response time of successes. */
-  public static final Metric LATENCY_P50 = quantile("latency.p50", Measured::response, 500);
+  public static final Metric LATENCY_P50 =
+      declare(RESPONSE.quantile("p50", 500, LatencySummary::medianNs));
 
   /** 90th percentile of the response time of successes. */
-  public static final Metric LATENCY_P90 = quantile("latency.p90", Measured::response, 900);
+  public static final Metric LATENCY_P90 =
+      declare(RESPONSE.quantile("p90", 900, LatencySummary::percentile90Ns));
 
   /** 99th percentile of the response time of successes. */
-  public static final Metric LATENCY_P99 = quantile("latency.p99", Measured::response, 990);
+  public static final Metric LATENCY_P99 =
+      declare(RESPONSE.quantile("p99", 990, LatencySummary::percentile99Ns));
 
   /** 99.9th percentile of the response time of successes. */
-  public static final Metric LATENCY_P999 = quantile("latency.p99.9", Measured::response, 999);
+  public static final Metric LATENCY_P999 =
+      declare(RESPONSE.quantile("p99.9", 999, LatencySummary::percentile999Ns));
 
   /** Greatest response time of a success. */
-  public static final Metric LATENCY_MAX = max("latency.max", Measured::response);
+  public static final Metric LATENCY_MAX = declare(RESPONSE.max());
 
   /** Mean service time of successes. */
-  public static final Metric SERVICE_MEAN = mean("service.mean", Measured::service);
+  public static final Metric SERVICE_MEAN = declare(SERVICE.mean());
 
   /** Median service time of successes. */
-  public static final Metric SERVICE_P50 = quantile("service.p50", Measured::service, 500);
+  public static final Metric SERVICE_P50 =
+      declare(SERVICE.quantile("p50", 500, LatencySummary::medianNs));
 
   /** 99th percentile of the service time of successes. */
-  public static final Metric SERVICE_P99 = quantile("service.p99", Measured::service, 990);
+  public static final Metric SERVICE_P99 =
+      declare(SERVICE.quantile("p99", 990, LatencySummary::percentile99Ns));
 
   /** 99.9th percentile of the start delay of successful requests. */
   public static final Metric START_DELAY_P999 =
-      quantile("start_delay.p99.9", Measured::startDelay, 999);
+      declare(START_DELAY.quantile("p99.9", 999, LatencySummary::percentile999Ns));
 
   /** Maximum start delay of a successful request. */
-  public static final Metric START_DELAY_MAX = max("start_delay.max", Measured::startDelay);
+  public static final Metric START_DELAY_MAX = declare(START_DELAY.max());
 
   /** CPU time of the generator for each request. */
   public static final Metric GENERATOR_CPU =
-      new Metric("generator.cpu", Unit.NS, Better.LOWER, 0, Measured::generatorCpuNs);
+      declare(
+          new Metric(
+              "generator.cpu",
+              Unit.NS,
+              Better.LOWER,
+              0,
+              Measured::generatorCpuNs,
+              "CPU time of the generator",
+              Aggregation.MEAN,
+              null));
 
   /** Share of the time that the busiest thread of the generator ran on a CPU. */
   public static final Metric GENERATOR_BUSIEST_THREAD =
-      new Metric(
-          "generator.busiest_thread", Unit.PERCENT, Better.LOWER, 0, Measured::busiestThreadPct);
+      declare(
+          new Metric(
+              "generator.busiest_thread",
+              Unit.PERCENT,
+              Better.LOWER,
+              0,
+              Measured::busiestThreadPct,
+              "busiest thread of the generator",
+              Aggregation.MEAN,
+              null));
 
   /** Requests that did not succeed. */
   public static final Metric ERRORS =
-      new Metric("errors", Unit.COUNT, Better.LOWER, 0, Measured::errors);
+      declare(
+          new Metric(
+              "errors",
+              Unit.COUNT,
+              Better.LOWER,
+              0,
+              Measured::errors,
+              "errors",
+              Aggregation.SUM,
+              null));
 
   /** CPU time of all members for each request. */
-  public static final Metric CPU = cost(MemberCost.CPU, Unit.CPU_NS);
+  public static final Metric CPU = declare(cost(MemberCost.CPU, Unit.CPU_NS, "CPU time"));
 
   /** Peak memory of the Go runtime in the largest member. */
-  public static final Metric MEMORY_HEAP = cost(MemberCost.HEAP, Unit.BYTES);
+  public static final Metric MEMORY_HEAP = declare(cost(MemberCost.HEAP, Unit.BYTES, "heap"));
 
   /** Peak resident memory of the largest member. */
-  public static final Metric MEMORY_RESIDENT = cost(MemberCost.RESIDENT, Unit.BYTES);
+  public static final Metric MEMORY_RESIDENT =
+      declare(cost(MemberCost.RESIDENT, Unit.BYTES, "resident memory"));
 
   /** Bytes that all members wrote to their disks for each write. */
-  public static final Metric BYTES_DISK = cost(MemberCost.DISK_BYTES, Unit.BYTES_PER_WRITE);
+  public static final Metric BYTES_DISK =
+      declare(cost(MemberCost.DISK_BYTES, Unit.BYTES_PER_WRITE, "disk output"));
 
   /** Bytes that all members appended to their write-ahead logs for each write. */
-  public static final Metric BYTES_WAL = cost(MemberCost.WAL_BYTES, Unit.BYTES_PER_WRITE);
+  public static final Metric BYTES_WAL =
+      declare(cost(MemberCost.WAL_BYTES, Unit.BYTES_PER_WRITE, "WAL size"));
 
   /** Bytes that all members sent to their peers for each write. */
-  public static final Metric BYTES_PEER = cost(MemberCost.PEER_BYTES, Unit.BYTES_PER_WRITE);
+  public static final Metric BYTES_PEER =
+      declare(cost(MemberCost.PEER_BYTES, Unit.BYTES_PER_WRITE, "peer traffic"));
 
   /** The resources that managed members use. */
   public static final List<Metric> COSTS =
-      List.of(CPU, MEMORY_HEAP, MEMORY_RESIDENT, BYTES_DISK, BYTES_WAL, BYTES_PEER);
-
-  private static final List<Metric> ALL =
-      List.of(
-          QPS,
-          OFFERED,
-          LATENCY_MEAN,
-          LATENCY_P50,
-          LATENCY_P90,
-          LATENCY_P99,
-          LATENCY_P999,
-          LATENCY_MAX,
-          SERVICE_MEAN,
-          SERVICE_P50,
-          SERVICE_P99,
-          START_DELAY_P999,
-          START_DELAY_MAX,
-          GENERATOR_CPU,
-          GENERATOR_BUSIEST_THREAD,
-          ERRORS,
-          CPU,
-          MEMORY_HEAP,
-          MEMORY_RESIDENT,
-          BYTES_DISK,
-          BYTES_WAL,
-          BYTES_PEER);
+      ALL.stream().filter(metric -> metric.cost().isPresent()).toList();
 
   private Metrics() {}
 
   /** All metrics, throughput first. */
   public static List<Metric> all() {
-    return ALL;
+    return Collections.unmodifiableList(ALL);
   }
 
   /**
@@ -142,24 +189,68 @@ public final class Metrics {
                         + ALL.stream().map(Metric::name).collect(Collectors.joining(", "))));
   }
 
-  private static Metric cost(MemberCost cost, Unit unit) {
-    return new Metric(cost.label(), unit, Better.LOWER, 0, m -> m.meanOfRuns(run -> run.get(cost)));
+  private static Metric declare(Metric metric) {
+    ALL.add(metric);
+    return metric;
   }
 
-  private static Metric mean(String name, Function<Measured, TimeDistribution> time) {
-    return new Metric(name, Unit.NS, Better.LOWER, 1, m -> time.apply(m).meanNs());
-  }
-
-  private static Metric max(String name, Function<Measured, TimeDistribution> time) {
-    return new Metric(name, Unit.NS, Better.LOWER, 1, m -> time.apply(m).maxNs());
-  }
-
-  private static Metric quantile(
-      String name, Function<Measured, TimeDistribution> time, int permille) {
-    // integer arithmetic, because 100 * (1 - 0.9) is less than 10 in doubles
-    int beyond = PERMILLE - permille;
-    int leastOk = (LEAST_BEYOND_QUANTILE * PERMILLE + beyond - 1) / beyond;
+  private static Metric cost(MemberCost cost, Unit unit, String title) {
     return new Metric(
-        name, Unit.NS, Better.LOWER, leastOk, m -> time.apply(m).quantileNs(permille));
+        cost.label(),
+        unit,
+        Better.LOWER,
+        0,
+        measured -> measured.meanOfRuns(run -> run.get(cost)),
+        title,
+        cost.memory() ? Aggregation.MEAN_OF_PEAKS : Aggregation.MEAN_OF_RUNS,
+        row -> row.recordedCosts().map(costs -> costs.get(cost)).orElse(Double.NaN));
+  }
+
+  /**
+   * A time that is recorded for every request, and whose statistics are metrics.
+   *
+   * @param summarized null if the time is not followed from result to result
+   */
+  private record Times(
+      String name,
+      String title,
+      Function<Measured, TimeDistribution> measured,
+      @Nullable Function<ScenarioSummary, Optional<LatencySummary>> summarized) {
+
+    Metric mean() {
+      return metric("mean", Aggregation.MEAN, 1, TimeDistribution::meanNs, LatencySummary::meanNs);
+    }
+
+    Metric max() {
+      return metric("max", Aggregation.MAX, 1, TimeDistribution::maxNs, LatencySummary::greatestNs);
+    }
+
+    Metric quantile(String statistic, int permille, ToDoubleFunction<LatencySummary> ofSummary) {
+      // integer arithmetic, because 100 * (1 - 0.9) is less than 10 in doubles
+      int beyond = PERMILLE - permille;
+      int leastOk = (LEAST_BEYOND_QUANTILE * PERMILLE + beyond - 1) / beyond;
+      return metric(
+          statistic, Aggregation.QUANTILE, leastOk, times -> times.quantileNs(permille), ofSummary);
+    }
+
+    private Metric metric(
+        String statistic,
+        Aggregation aggregation,
+        int leastOk,
+        ToDoubleFunction<TimeDistribution> ofTimes,
+        ToDoubleFunction<LatencySummary> ofSummary) {
+      Function<ScenarioSummary, Optional<LatencySummary>> summary = summarized;
+      return new Metric(
+          name + "." + statistic,
+          Unit.NS,
+          Better.LOWER,
+          leastOk,
+          all -> ofTimes.applyAsDouble(measured.apply(all)),
+          statistic + " " + title,
+          aggregation,
+          summary == null
+              ? null
+              : row -> summary.apply(row).map(ofSummary::applyAsDouble).orElse(Double.NaN));
+    }
   }
 }

@@ -170,8 +170,7 @@ final class Headlines {
             common(TestRow::load).isEmpty() ? test.load() : "",
             test.details());
     boolean throughput = source.metric().equals(Metrics.QPS);
-    String what =
-        throughput ? "throughput" : source.metric().name().replace("latency.", "") + " latency";
+    String what = source.metric().title();
     Change change = showsContention(figure) ? Change.NONE : change(figure);
     String text =
         showsContention(figure) ? measurements(source, what) : ChangeText.of(change, what);

@@ -222,6 +222,6 @@ public record Summary(
 
   /** The name of the latency metric, such as {@code p99 latency}. */
   public String latencyName() {
-    return latency.name().replace("latency.", "") + " latency";
+    return latency.title();
   }
 }

@@ -29,7 +29,14 @@ record SearchedCapacity(Scenario scenario, String targets, List<CapacityResult> 
   static final TrendMetric CAPACITY =
       new TrendMetric(
           new Metric(
-              "capacity", Metric.Unit.OPS_PER_SEC, Metric.Better.HIGHER, 0, measured -> Double.NaN),
+              "capacity",
+              Metric.Unit.OPS_PER_SEC,
+              Metric.Better.HIGHER,
+              0,
+              measured -> Double.NaN,
+              "capacity",
+              Metric.Aggregation.MEAN,
+              null),
           row -> Double.NaN);
 
   /** The capacities in a result, excluding searches that checked only one given rate. */

@@ -2,12 +2,11 @@ package org.etcdbench.report.trend;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.result.LatencySummary;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ScenarioSummary;
@@ -21,23 +20,12 @@ import org.etcdbench.report.metric.Metrics;
  */
 public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value) {
   private static final List<TrendMetric> ALL =
-      List.of(
-          new TrendMetric(Metrics.QPS, ScenarioSummary::successesPerSec),
-          latency(Metrics.LATENCY_MEAN, LatencySummary::meanNs),
-          latency(Metrics.LATENCY_P50, LatencySummary::medianNs),
-          latency(Metrics.LATENCY_P90, LatencySummary::percentile90Ns),
-          latency(Metrics.LATENCY_P99, LatencySummary::percentile99Ns),
-          latency(Metrics.LATENCY_P999, LatencySummary::percentile999Ns),
-          latency(Metrics.LATENCY_MAX, LatencySummary::greatestNs),
-          service(Metrics.SERVICE_MEAN, LatencySummary::meanNs),
-          service(Metrics.SERVICE_P50, LatencySummary::medianNs),
-          service(Metrics.SERVICE_P99, LatencySummary::percentile99Ns),
-          cost(Metrics.CPU, MemberCosts::get),
-          cost(Metrics.MEMORY_HEAP, MemberCosts::get),
-          cost(Metrics.MEMORY_RESIDENT, MemberCosts::get),
-          cost(Metrics.BYTES_DISK, MemberCosts::get),
-          cost(Metrics.BYTES_WAL, MemberCosts::get),
-          cost(Metrics.BYTES_PEER, MemberCosts::get));
+      Metrics.all().stream()
+          .flatMap(
+              metric ->
+                  Stream.ofNullable(metric.summaryValue())
+                      .map(value -> new TrendMetric(metric, value)))
+          .toList();
 
   private static final List<Metric> DEFAULTS =
       List.of(
@@ -92,7 +80,8 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
    * slow result put all others out of reach. Other metrics are returned unchanged.
    */
   TrendMetric atEqualWork(Stream<ScenarioSummary> rows) {
-    if (metric.cost().filter(MemberCost::memory).isEmpty()) {
+    Optional<MemberCost> memory = metric.cost().filter(MemberCost::memory);
+    if (memory.isEmpty()) {
       return this;
     }
     double[] revisions =
@@ -102,7 +91,12 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
             .sorted()
             .toArray();
     double median = revisions.length == 0 ? Double.NaN : revisions[(revisions.length - 1) / 2];
-    return cost(metric, (costs, memory) -> costs.memoryAt(memory, median));
+    return new TrendMetric(
+        metric,
+        row ->
+            row.recordedCosts()
+                .map(costs -> costs.memoryAt(memory.get(), median))
+                .orElse(Double.NaN));
   }
 
   /** The value; empty if it is missing, withheld, not positive, or from too few requests. */
@@ -114,22 +108,5 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
             && Double.isFinite(score)
             && !metric.withheldBy(row.verdict());
     return usable ? OptionalDouble.of(score) : OptionalDouble.empty();
-  }
-
-  private static TrendMetric latency(Metric metric, ToDoubleFunction<LatencySummary> value) {
-    return new TrendMetric(metric, row -> value.applyAsDouble(row.latency()));
-  }
-
-  private static TrendMetric cost(
-      Metric metric, ToDoubleBiFunction<MemberCosts, MemberCost> value) {
-    MemberCost cost = metric.cost().orElseThrow();
-    return new TrendMetric(
-        metric,
-        row -> row.recordedCosts().map(all -> value.applyAsDouble(all, cost)).orElse(Double.NaN));
-  }
-
-  private static TrendMetric service(Metric metric, ToDoubleFunction<LatencySummary> value) {
-    return new TrendMetric(
-        metric, row -> row.recordedService().map(value::applyAsDouble).orElse(Double.NaN));
   }
 }

@@ -3,6 +3,7 @@ package org.etcdbench.report.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,10 +13,12 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.trend.TrendMetric;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -221,5 +224,34 @@ class MetricsTest {
 
   private static IterationResult iteration(int timeouts) {
     return new ResultSamples().iteration(PUT, IterationResult.Kind.MEASUREMENT, 1, 1.6, timeouts);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "qps, 1633.68, 1633.7/s",
+    "latency.p99, 221249535, 221.2 ms",
+    "cpu, 96800, 96.8 us",
+    "memory.resident, 115343360, 110 MiB",
+    "bytes.wal, 1930.08, '1,930 B'",
+    "generator.busiest_thread, 10.96, 11.0%",
+    "errors, 3, 3"
+  })
+  void unitScalesAndFormatsAValue(String name, double value, String text) {
+    assertThat(Metrics.byName(name).unit().format(value)).isEqualTo(text);
+  }
+
+  @Test
+  void summaryHasTheSameValueAsTheRuns() {
+    ScenarioResult row = new ResultSamples().row(PUT, 3, 1.6).build().scenarios().get(0);
+    ScenarioSummary summary = ScenarioSummary.of(row);
+
+    assertThat(TrendMetric.all())
+        .filteredOn(metric -> metric.metric().cost().isEmpty())
+        .hasSize(10)
+        .allSatisfy(
+            metric ->
+                assertThat(metric.value().applyAsDouble(summary))
+                    .as(metric.name())
+                    .isCloseTo(metric.metric().of(Measured.of(row)), withinPercentage(0.1)));
   }
 }

@@ -70,9 +70,10 @@ record JmhBenchmark(
     List<List<Measured>> measured = measured(row);
     SortedMap<String, JmhScore> secondary = new TreeMap<>();
     for (Metric metric : Metrics.all()) {
-      // members' costs are measured once for each run
       List<List<Measured>> samples =
-          metric.cost().isPresent() ? Measured.runs(row).stream().map(List::of).toList() : measured;
+          metric.aggregation().perRun()
+              ? Measured.runs(row).stream().map(List::of).toList()
+              : measured;
       if (!metric.equals(Metrics.QPS) && hasValues(metric, samples)) {
         secondary.put(metric.name(), score(metric, samples));
       }

@@ -28,9 +28,6 @@ public final class BenchmarkActionFormat {
               Metrics.COSTS.stream())
           .toList();
 
-  /** The metrics with a confidence interval. Percentiles pooled over runs have none. */
-  private static final List<Metric> RATES_AND_MEANS = List.of(Metrics.QPS, Metrics.LATENCY_MEAN);
-
   private static final int RATE_DIGITS = 1;
   private static final int MS_DIGITS = 3;
   private static final double TEN = 10;
@@ -58,8 +55,11 @@ public final class BenchmarkActionFormat {
 
   private static BenchmarkActionFile.Entry entry(
       String label, Metric metric, Measured measured, ScenarioResult row, BenchResult result) {
+    // percentiles that are pooled over runs have no confidence interval
     double halfWidth =
-        RATES_AND_MEANS.contains(metric) ? rounded(metric, metric.halfWidth95(row)) : Double.NaN;
+        metric.aggregation() != Metric.Aggregation.QUANTILE
+            ? rounded(metric, metric.halfWidth95(row))
+            : Double.NaN;
     return new BenchmarkActionFile.Entry(
         label + ": " + metric.name(),
         unit(metric),

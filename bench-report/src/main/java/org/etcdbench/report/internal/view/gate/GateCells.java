@@ -13,7 +13,6 @@ import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
-import org.etcdbench.report.internal.MetricText;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -78,8 +77,8 @@ public final class GateCells {
     Metric metric = figure.candidate().difference().metric();
     return List.of(
         metric.name() + (throttled(figure) ? "*" : ""),
-        MetricText.of(metric, figure.candidate().difference().base()),
-        MetricText.of(metric, figure.candidate().difference().other()),
+        metric.unit().format(figure.candidate().difference().base()),
+        metric.unit().format(figure.candidate().difference().other()),
         ratio(estimate.ratio()),
         estimate.interval95().map(ci -> digits(ci.low()) + "-" + digits(ci.high())).orElse(""),
         figure.candidate().effect().map(EffectSize::brief).orElse(""),

@@ -159,7 +159,7 @@ public final class GateSentences {
       if (tests > 0 && metric.cost().isPresent()) {
         notes.add(
             "Not checked (missing from a result"
-                + (metric.unit() == Metric.Unit.BYTES
+                + (metric.aggregation() == Metric.Aggregation.MEAN_OF_PEAKS
                     ? ", or the members stored different amounts"
                     : "")
                 + "): "

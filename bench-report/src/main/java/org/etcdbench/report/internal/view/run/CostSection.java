@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.internal.MetricText;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
@@ -15,20 +14,6 @@ import org.etcdbench.report.table.Row;
 
 /** Shows the resources that the members used, and each change with its confidence interval. */
 final class CostSection {
-  private static final String PEAK = "peak memory";
-  private static final String PER_WRITE = "per write";
-
-  private static final List<Column> COLUMNS =
-      List.of(
-          new Column(Metrics.CPU, Head.figures("CPU").under("per request")),
-          new Column(Metrics.MEMORY_HEAP, Head.figures("heap").under(PEAK)),
-          new Column(Metrics.MEMORY_RESIDENT, Head.figures("resident").under(PEAK)),
-          new Column(Metrics.BYTES_DISK, Head.figures("to disk").under(PER_WRITE)),
-          new Column(Metrics.BYTES_WAL, Head.figures("to WAL").under(PER_WRITE)),
-          new Column(Metrics.BYTES_PEER, Head.figures("to peers").under(PER_WRITE)));
-
-  private record Column(Metric metric, Head head) {}
-
   private CostSection() {}
 
   /** Empty if no row has a cost. */
@@ -37,9 +22,10 @@ final class CostSection {
       return Optional.empty();
     }
     RowTable table = new RowTable(context);
-    for (Column column : COLUMNS) {
-      Metric metric = column.metric();
-      table.compared(column.head(), row -> value(row, metric), pair -> change(pair, metric));
+    for (Metric metric : Metrics.COSTS) {
+      Head head =
+          Head.figures(metric.title()).under(isPeak(metric) ? "peak" : metric.unit().basis());
+      table.compared(head, row -> value(row, metric), pair -> change(pair, metric));
     }
     table.cells(
         Head.text("verdict"), row -> row.unusable() ? ComparisonSection.verdict(row) : Cell.EMPTY);
@@ -51,8 +37,12 @@ final class CostSection {
             List.of(table.build("", note(context)))));
   }
 
+  private static boolean isPeak(Metric metric) {
+    return metric.aggregation() == Metric.Aggregation.MEAN_OF_PEAKS;
+  }
+
   private static String value(Row row, Metric metric) {
-    return row.has(metric) ? MetricText.of(metric, row.value(metric)) : "";
+    return row.has(metric) ? metric.unit().format(row.value(metric)) : "";
   }
 
   private static Cell change(Pair pair, Metric metric) {
@@ -68,7 +58,7 @@ final class CostSection {
     notes.add(
         "CPU time and bytes are sums over the members. Memory is that of the largest member.");
     ComparisonNotes.addChanges(compared, notes);
-    if (compared.stream().anyMatch(cost -> cost.metric().unit() == Metric.Unit.BYTES)) {
+    if (compared.stream().anyMatch(cost -> isPeak(cost.metric()))) {
       notes.add("Memory is an exception: its change is estimated for equal amounts of data.");
     }
     compared.stream()

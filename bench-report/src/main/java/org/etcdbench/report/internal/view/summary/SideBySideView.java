@@ -19,7 +19,6 @@ import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.GatedRow;
-import org.etcdbench.report.internal.MetricText;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;
@@ -125,7 +124,7 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
         false,
         List.of(
             Cell.of("  " + name(candidate.row())),
-            Cell.of(MetricText.of(difference.metric(), difference.base())),
+            Cell.of(difference.metric().unit().format(difference.base())),
             Cell.of(change(estimate.ratio())),
             Cell.of(
                 estimate

@@ -42,12 +42,9 @@ public record TuningView(
   private static final List<Column> COLUMNS =
       List.of(
           new Column("requests/s", Metrics.QPS, Units::number),
-          new Column("p99 (ms)", Metrics.LATENCY_P99, ns -> Units.ms(ns / Units.NS_PER_MS)),
-          new Column("CPU (us/req)", Metrics.CPU, ns -> Units.number(ns / Units.NS_PER_US)),
-          new Column(
-              "RSS (MiB)",
-              Metrics.MEMORY_RESIDENT,
-              bytes -> Units.number(bytes / Units.BYTES_PER_MIB)));
+          new Column("p99 (ms)", Metrics.LATENCY_P99, Units::ms),
+          new Column("CPU (us/req)", Metrics.CPU, Units::number),
+          new Column("RSS (MiB)", Metrics.MEMORY_RESIDENT, Units::number));
 
   private record Column(String heading, Metric metric, DoubleFunction<String> format) {}
 
@@ -159,7 +156,8 @@ public record TuningView(
     if (!isValid(row)) {
       return new Cell("invalid", "", Tone.BAD);
     }
-    double value = column.metric().ifSupported(Measured.of(row.result()));
+    Metric metric = column.metric();
+    double value = metric.unit().scaled(metric.ifSupported(Measured.of(row.result())));
     return SummaryLabels.figure(Double.isNaN(value) ? "" : column.format().apply(value));
   }
 

@@ -13,7 +13,6 @@ import org.etcdbench.report.chart.TrendChart;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.format.terminal.Sparkline;
 import org.etcdbench.report.internal.Groups;
-import org.etcdbench.report.internal.MetricText;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
@@ -161,7 +160,7 @@ final class TrendHistory {
   static String text(Metric metric, double value) {
     return metric.unit() == Metric.Unit.OPS_PER_SEC
         ? Units.number(value) + "/s"
-        : MetricText.of(metric, value);
+        : metric.unit().format(value);
   }
 
   private static Unit unit(Metric metric) {

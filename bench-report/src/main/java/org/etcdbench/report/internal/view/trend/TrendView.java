@@ -275,7 +275,7 @@ public final class TrendView {
     if (metric.cost().isEmpty()) {
       return " based on too few requests, or withheld.";
     }
-    return metric.unit() == Metric.Unit.BYTES
+    return metric.aggregation() == Metric.Aggregation.MEAN_OF_PEAKS
         ? " where memory was not measured, or the members stored a different amount of data."
         : " where " + metric.name() + " was not measured.";
   }
