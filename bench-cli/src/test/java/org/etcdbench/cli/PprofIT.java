@@ -2,11 +2,10 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Result;
 import org.etcdbench.core.cluster.EtcdForTests;
@@ -42,7 +41,7 @@ class PprofIT {
 
   @Test
   @SystemTest
-  void aComparisonNamesTheGarbageCollectorWhenItRunsConstantly() throws Exception {
+  void aComparisonPrintsCommandsForTheProfilesOfBothSides() throws Exception {
     Path etcd = EtcdForTests.any().path();
     Path results = folder.resolve("results");
     Path profile = folder.resolve("puts.yaml");
@@ -53,7 +52,7 @@ class PprofIT {
         runs: 1
         generator-warmup: 0s
         warmup: { iterations: 0 }
-        measurement: { iterations: 1, requests: 20000 }
+        measurement: { iterations: 1, requests: 500 }
         scenarios:
           - operation: put
             load: "10/50"
@@ -65,20 +64,18 @@ class PprofIT {
             profile.toString(),
             "--pprof",
             "--etcd",
-            etcd + "," + withLowGogc(etcd),
+            etcd.toString(),
+            "--against",
+            "etcd.env.GOGC=50",
             "--out",
             results.toString());
 
     assertThat(run.out())
         .as(run.err())
-        .containsPattern(
-            "CPU time, including callees.*\\R+runtime\\.(gc|scan|systemstack|mark|deductAssist)")
-        .contains("go tool pprof", "-diff_base");
-  }
-
-  private Path withLowGogc(Path etcd) throws IOException {
-    Path wrapper = folder.resolve("etcd-gogc");
-    Files.writeString(wrapper, "#!/bin/sh\nGOGC=5 exec '" + etcd + "' \"$@\"\n");
-    return Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------"));
+        .containsPattern("go tool pprof .* -diff_base .*-a/pprof/all.cpu.pprof .*-b/pprof/")
+        .containsPattern("go tool pprof .* -diff_base .*-a/pprof/all.heap.pprof .*-b/pprof/");
+    try (Stream<Path> files = Files.walk(results)) {
+      assertThat(files.filter(file -> file.endsWith("m1.heap.pprof"))).hasSize(2);
+    }
   }
 }

@@ -94,7 +94,7 @@ public final class SummaryOutput {
     print(result);
   }
 
-  /** Compares the CPU and heap profiles of each result with the first's, if both have any. */
+  /** Prints the commands that compare each result's profiles with the first's, if both have any. */
   public void printProfileChanges(List<Path> directories) {
     for (Path other : Iterables.skip(directories, 1)) {
       PprofView view =
@@ -106,8 +106,7 @@ public final class SummaryOutput {
           out.println();
           write((width, colors, to) -> new TerminalWriter(width, colors).writeSummary(changes, to));
         } catch (IOException e) {
-          throw new UsageException(
-              e.getMessage() + "; delete its directory, or run again with --pprof");
+          throw new FailedException("cannot list the profiles in " + e.getMessage(), e);
         }
       }
     }

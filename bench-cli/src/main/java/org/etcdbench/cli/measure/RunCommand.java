@@ -133,7 +133,7 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = PPROF,
       description =
-          "Collect CPU and heap profiles from managed members in an extra run that is not scored. Comparisons then list the functions whose share changed.")
+          "Collect CPU and heap profiles from managed members in an extra run that is not scored. Comparisons then print the go tool pprof commands that show the differences.")
   @SuppressWarnings("UnusedVariable") // RunSession reads it from the parse result
   private boolean pprof;
 

@@ -1,6 +1,8 @@
 package org.etcdbench.core.result;
 
+import com.google.common.math.PairedStatsAccumulator;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +19,13 @@ public final class MemberCosts {
   /** Revisions that differ by less than this fraction count as the same amount of data. */
   private static final double SAME_WORK = 0.05;
 
+  /** Covers a build that is half as fast, with a warm-up that is longer than the measurement. */
+  private static final double MAX_EXTRAPOLATION = 2;
+
   private static final String FIRST_REVISION = "revision.first";
   private static final String LAST_REVISION = "revision.last";
+
+  private static final String REVISION_SPAN = "revision.span";
 
   private static final List<String> NAMES =
       Stream.concat(
@@ -27,7 +34,10 @@ public final class MemberCosts {
                   growth(MemberCost.HEAP),
                   growth(MemberCost.RESIDENT),
                   FIRST_REVISION,
-                  LAST_REVISION))
+                  LAST_REVISION,
+                  slope(MemberCost.HEAP),
+                  slope(MemberCost.RESIDENT),
+                  REVISION_SPAN))
           .toList();
 
   /** In the order of {@link #NAMES}. An array is compact, and a trend holds one for every row. */
@@ -63,9 +73,35 @@ public final class MemberCosts {
 
   /** The means over the measured runs. A figure that one run lacks is unknown. */
   public static MemberCosts of(ScenarioResult row) {
-    List<MemberCosts> runs = row.measuredRuns().stream().map(MemberCosts::of).toList();
+    List<MemberCosts> runs = withSlopes(row.measuredRuns().stream().map(MemberCosts::of).toList());
     return from(
         name -> runs.stream().mapToDouble(run -> run.figure(name)).average().orElse(Double.NaN));
+  }
+
+  /**
+   * Adds to the costs of each run of one test how memory rises with the revision from run to run.
+   * Reads store nothing themselves, but shared members hold what earlier tests wrote.
+   */
+  public static List<MemberCosts> withSlopes(List<MemberCosts> runs) {
+    Map<String, Double> fitted = new HashMap<>();
+    DoubleSummaryStatistics revisions =
+        runs.stream().mapToDouble(MemberCosts::lastRevision).summaryStatistics();
+    if (revisions.getMax() > revisions.getMin()) {
+      fitted.put(REVISION_SPAN, revisions.getMax() - revisions.getMin());
+      for (MemberCost memory : List.of(MemberCost.HEAP, MemberCost.RESIDENT)) {
+        PairedStatsAccumulator line = new PairedStatsAccumulator();
+        runs.forEach(run -> line.add(run.lastRevision(), run.get(memory)));
+        double leastSquares = line.populationCovariance() / line.xStats().populationVariance();
+        fitted.put(slope(memory), Math.max(0, leastSquares));
+      }
+    }
+    return runs.stream()
+        .map(run -> from(name -> fitted.getOrDefault(name, run.figure(name))))
+        .toList();
+  }
+
+  private static String slope(MemberCost memory) {
+    return memory.label() + ".slope";
   }
 
   private static String growth(MemberCost memory) {
@@ -92,8 +128,9 @@ public final class MemberCosts {
   }
 
   /**
-   * Estimates a peak of memory at another revision from its growth during the measurement. NaN if
-   * that revision is further away than the measurement's own writes reach.
+   * Estimates a peak of memory at another revision from its growth during the measurement, or else
+   * from its {@linkplain #withSlopes slope between runs}. NaN if that revision is too far from the
+   * measured ones.
    *
    * @throws IllegalArgumentException if the cost is not memory
    */
@@ -103,11 +140,13 @@ public final class MemberCosts {
     }
     double distance = revision - lastRevision();
     double written = lastRevision() - figure(FIRST_REVISION);
-    if (Math.abs(distance) <= written && written > 0) {
+    double bytesPerRevision =
+        Math.abs(distance) <= MAX_EXTRAPOLATION * written && written > 0
+            ? figure(growth(cost)) / written
+            : Math.abs(distance) <= figure(REVISION_SPAN) ? figure(slope(cost)) : Double.NaN;
+    if (!Double.isNaN(bytesPerRevision)) {
       // memory that a load needs at once, such as buffers, does not grow with the revision
-      double bytesPerRevision =
-          Math.min(figure(growth(cost)) / written, get(cost) / lastRevision());
-      return get(cost) + bytesPerRevision * distance;
+      return get(cost) + Math.min(bytesPerRevision, get(cost) / lastRevision()) * distance;
     }
     return Math.abs(distance) <= SAME_WORK * lastRevision() ? get(cost) : Double.NaN;
   }

@@ -1,7 +1,9 @@
 package org.etcdbench.core.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -42,5 +44,23 @@ class MemberCostsTest {
             "revision.last",
             last);
     return MemberCosts.from(name -> figures.getOrDefault(name, Double.NaN));
+  }
+
+  @Test
+  void estimatesReadsFromTheSlopeBetweenRuns() {
+    List<MemberCosts> runs =
+        MemberCosts.withSlopes(
+            List.of(run(300, 0, 2000, 2000), run(100, 0, 0, 0), run(400, 0, 3000, 3000)));
+
+    assertThat(runs.get(2).memoryAt(MEMORY, 1500)).isCloseTo(250, within(1e-9));
+    assertThat(runs.get(0).memoryAt(MEMORY, 5500)).isNaN();
+  }
+
+  @Test
+  void memoryThatFallsWithTheRevisionCountsAsConstant() {
+    List<MemberCosts> runs =
+        MemberCosts.withSlopes(List.of(run(300, 0, 1000, 1000), run(290, 0, 2000, 2000)));
+
+    assertThat(runs.get(1).memoryAt(MEMORY, 1200)).isEqualTo(290);
   }
 }

@@ -64,7 +64,8 @@ public record Difference(
 
   /**
    * The quotient of the two figures, with a t interval. Runs of one result are compared in pairs,
-   * and single runs by their iterations, if there are enough of these.
+   * and single runs by their iterations, if there are enough of these. Members' costs in results
+   * that alternated get the same paired estimate as in {@code gate}.
    *
    * @param sameResult whether both are rows of one result, so that their runs are paired in time
    */
@@ -171,6 +172,9 @@ public record Difference(
 
   private static RatioEstimate quotient(
       Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {
+    if (!sameResult && metric.aggregation().perRun() && RunPairs.alternated(base, other)) {
+      return RatioEstimate.trimmed(scores(metric, base), scores(metric, other));
+    }
     double ratio = metric.of(Measured.of(other)) / metric.of(Measured.of(base));
     if (hasBatches(metric, base) && hasBatches(metric, other)) {
       return RatioEstimate.ofFigures(

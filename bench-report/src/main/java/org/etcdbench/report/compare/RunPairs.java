@@ -2,6 +2,7 @@ package org.etcdbench.report.compare;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.stats.LogEstimate;
@@ -24,6 +25,21 @@ public final class RunPairs {
    */
   static boolean sameRepetitions(ScenarioResult base, ScenarioResult other) {
     return base.importedRow().isEmpty() && numbers(base).equals(numbers(other));
+  }
+
+  /**
+   * Whether there are several repetitions, and both rows began each before either began the next.
+   */
+  static boolean alternated(ScenarioResult base, ScenarioResult other) {
+    List<RunResult> a = base.measuredRuns();
+    List<RunResult> b = other.measuredRuns();
+    return a.size() >= LogEstimate.MIN_RUNS
+        && sameRepetitions(base, other)
+        && IntStream.range(1, a.size())
+            .allMatch(
+                i ->
+                    a.get(i - 1).startedAt().isBefore(b.get(i).startedAt())
+                        && b.get(i - 1).startedAt().isBefore(a.get(i).startedAt()));
   }
 
   private static List<Integer> numbers(ScenarioResult row) {

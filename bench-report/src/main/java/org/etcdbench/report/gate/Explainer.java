@@ -7,17 +7,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Indicator;
-import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MetricReading.Counter;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.gate.GateExplanation.Cause;
 import org.etcdbench.report.gate.GateExplanation.Change;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -36,72 +40,114 @@ record Explainer(
 
   private static final double MIN_RATIO = 1.03;
 
-  /** Single runs do not show the noise. */
-  private static final double MIN_RATIO_WITHOUT_TEST = 1.5;
+  /** A change of this size needs less evidence, and none with single runs. */
+  private static final double LARGE_RATIO = 1.5;
 
-  /** A busy CPU lengthens syncs too, but by less. */
+  private static final double ALPHA_OF_LARGE = 0.05;
+
+  /** Busy CPUs lengthen syncs too, by about as much as they slow down the test. */
   private static final double MIN_SYNC_RATIO = 1.5;
 
   /** In percent of all CPUs. */
   private static final double MIN_MACHINE_RISE_PCT = 10;
 
-  /** A figure of one run, in the unit shown; NaN if unknown. */
-  private record Signal(String name, String unit, ToDoubleFunction<RunResult> value) {}
+  /**
+   * A figure of the members.
+   *
+   * @param values gives the figure for each run of a test, in the unit shown; NaN if unknown
+   */
+  private record Signal(String name, String unit, Function<ScenarioResult, DoubleStream> values) {
+    static Signal ofRuns(String name, String unit, ToDoubleFunction<RunResult> value) {
+      return new Signal(name, unit, row -> row.measuredRuns().stream().mapToDouble(value));
+    }
+  }
 
   private static final Signal SYNC = meanMs("WAL sync", "etcd_disk_wal_fsync_duration_seconds");
-
   private static final List<Signal> SIGNALS =
       List.of(
           SYNC,
           meanMs("backend commit", "etcd_disk_backend_commit_duration_seconds"),
           meanMs("apply time", "etcd_server_apply_duration_seconds"),
-          cost("CPU time per request", "us", MemberCost.CPU, Units.NS_PER_US),
-          cost("heap", "MiB", MemberCost.HEAP, Units.BYTES_PER_MIB),
-          cost("WAL size per write", "B", MemberCost.WAL_BYTES, 1),
-          cost("peer traffic per write", "B", MemberCost.PEER_BYTES, 1),
-          new Signal("GC cycles per 10,000 requests", "", Explainer::gcCycles));
+          Signal.ofRuns("GC cycles per 10,000 requests", "", Explainer::gcCycles));
 
-  /** Explains the tests that have a regression, the one furthest beyond its tolerance first. */
+  /**
+   * Explains the tests that have a regression, the one furthest beyond its tolerance first. Tests
+   * that are inconclusive, but estimated beyond a tolerance, follow if their cause is known.
+   */
   static List<GateExplanation> explain(List<Explainer> tests, List<GatedFigure> figures) {
-    Map<GatedRow, List<Candidate>> worse = new LinkedHashMap<>();
+    Map<GatedRow, List<GatedFigure>> worse = new LinkedHashMap<>();
     figures.stream()
-        .filter(figure -> figure.verdict() == GateVerdict.REGRESSION)
-        .map(GatedFigure::candidate)
-        .sorted(Comparator.comparingDouble(one -> (1 + one.tolerance()) / one.degradation()))
-        .forEach(one -> worse.computeIfAbsent(one.row(), row -> new ArrayList<>()).add(one));
-    return worse.keySet().stream()
-        .flatMap(row -> tests.stream().filter(test -> test.row().equals(row)).limit(1))
-        .map(test -> test.explain(worse.getOrDefault(test.row(), List.of())))
-        .toList();
+        .filter(figure -> excess(figure) > 1)
+        .sorted(
+            Comparator.comparing(Explainer::failed)
+                .thenComparingDouble(Explainer::excess)
+                .reversed())
+        .forEach(
+            one -> worse.computeIfAbsent(one.candidate().row(), row -> new ArrayList<>()).add(one));
+    List<GateExplanation> explanations = new ArrayList<>();
+    worse.forEach(
+        (row, own) ->
+            tests.stream()
+                .filter(test -> test.row().equals(row))
+                .findFirst()
+                .map(test -> test.explain(own))
+                .filter(one -> failed(own.get(0)) || one.cause() != Cause.OTHER)
+                .ifPresent(explanations::add));
+    return explanations;
   }
 
-  private GateExplanation explain(List<Candidate> worse) {
-    List<Change> changes = new ArrayList<>();
-    SIGNALS.forEach(signal -> change(signal).ifPresent(changes::add));
-    changes.sort(Comparator.comparingDouble(change -> -Math.abs(Math.log(ratio(change)))));
+  private static boolean failed(GatedFigure figure) {
+    return figure.verdict() == GateVerdict.REGRESSION;
+  }
+
+  /** Above 1 if the estimate is worse than the tolerance allows. */
+  private static double excess(GatedFigure figure) {
+    return figure.candidate().degradation() / (1 + figure.candidate().tolerance());
+  }
+
+  private static Metric metric(GatedFigure figure) {
+    return figure.candidate().difference().metric();
+  }
+
+  /** Explains the figures that are beyond their tolerance, any regression first. */
+  private GateExplanation explain(List<GatedFigure> worse) {
+    List<GatedFigure> failed = worse.stream().filter(Explainer::failed).toList();
+    List<Change> changes = changes(failed.stream().map(Explainer::metric).toList());
+    List<GatedFigure> explained = failed.isEmpty() ? worse : failed;
     Optional<Change> machine =
         machine("CPU use of other processes", Indicator.OTHERS_BUSY_PCT)
             .or(() -> machine("CPU steal time", Indicator.MACHINE_STOLEN_PCT))
             .filter(
-                any -> worse.stream().anyMatch(one -> dependsOnMachine(one.difference().metric())));
-    if (machine.isPresent()) {
-      changes.add(0, machine.get());
-      return new GateExplanation(row, Cause.MACHINE, changes);
-    }
+                any ->
+                    explained.stream()
+                        .map(Explainer::metric)
+                        .anyMatch(Explainer::dependsOnMachine));
+    machine.ifPresent(change -> changes.add(0, change));
     OptionalDouble slowdown =
         worse.stream()
-            .filter(one -> one.difference().metric().cost().isEmpty())
-            .mapToDouble(Candidate::degradation)
+            .filter(one -> metric(one).cost().isEmpty())
+            .mapToDouble(one -> one.candidate().degradation())
             .min();
+    double margin = machine.isPresent() ? MIN_SYNC_RATIO : 1;
     for (Change change : changes) {
       boolean sync = change.name().equals(SYNC.name()) && slowdown.isPresent();
-      if (sync && ratio(change) >= Math.max(MIN_SYNC_RATIO, slowdown.getAsDouble())) {
+      if (sync && ratio(change) >= Math.max(MIN_SYNC_RATIO, margin * slowdown.getAsDouble())) {
         changes.remove(change);
         changes.add(0, change);
         return new GateExplanation(row, Cause.DISK, changes);
       }
     }
-    return new GateExplanation(row, Cause.OTHER, changes);
+    return new GateExplanation(row, machine.isPresent() ? Cause.MACHINE : Cause.OTHER, changes);
+  }
+
+  /** The largest change comes first. A metric that failed does not explain itself. */
+  private List<Change> changes(List<Metric> failed) {
+    Stream<Signal> costs =
+        Metrics.COSTS.stream().filter(cost -> !failed.contains(cost)).map(this::cost);
+    return Stream.concat(SIGNALS.stream(), costs)
+        .flatMap(signal -> change(signal).stream())
+        .sorted(Comparator.comparingDouble(change -> -Math.abs(Math.log(ratio(change)))))
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   private static boolean dependsOnMachine(Metric metric) {
@@ -122,15 +168,16 @@ record Explainer(
     boolean changed =
         size >= MIN_RATIO
             && (pairs ? LogEstimate.trimmed(before, after) : LogEstimate.unpaired(before, after))
-                .map(estimate -> estimate.pBeyond(1) <= ALPHA)
-                .orElse(size >= MIN_RATIO_WITHOUT_TEST);
+                .map(
+                    estimate ->
+                        estimate.pBeyond(1) <= (size >= LARGE_RATIO ? ALPHA_OF_LARGE : ALPHA))
+                .orElse(size >= LARGE_RATIO);
     return changed ? Optional.of(change) : Optional.empty();
   }
 
   private static double[] values(List<ScenarioResult> rows, Signal signal) {
     return rows.stream()
-        .flatMap(row -> row.measuredRuns().stream())
-        .mapToDouble(signal.value())
+        .flatMapToDouble(signal.values())
         .filter(value -> value > 0 && Double.isFinite(value))
         .toArray();
   }
@@ -152,13 +199,17 @@ record Explainer(
         .orElse(Double.NaN);
   }
 
-  private static Signal cost(String name, String unit, MemberCost cost, double divisor) {
-    return new Signal(name, unit, run -> cost.of(run) / divisor);
+  private Signal cost(Metric cost) {
+    Metric scored = cost.atEqualWork(Stream.concat(baselines.stream(), Stream.of(now)).toList());
+    return new Signal(
+        Texts.join(" ", cost.title(), cost.unit().basis()),
+        cost.unit().scaledSymbol(),
+        row -> scored.supportedOverRuns(row).stream().mapToDouble(cost.unit()::scaled));
   }
 
   /** The mean of a histogram over all members and labels. */
   private static Signal meanMs(String name, String metric) {
-    return new Signal(
+    return Signal.ofRuns(
         name,
         "ms",
         run -> {

@@ -176,7 +176,7 @@ public final class Gate {
       ScenarioResult base = of(group, 0).get(0).result();
       ScenarioResult other = of(group, 1).get(0).result();
       List<Metric> metrics = checks.metrics(other, List.of(base));
-      GatedRow row = GatedRow.of(group.label(), List.of(base), other, metrics);
+      GatedRow row = GatedRow.of(group.label(), List.of(base), other, metrics, cost -> 1);
       row.checked(metrics)
           .forEach(metric -> candidates.add(candidate(checks, row, base, other, metric)));
       errors.add(GatedErrors.of(row, base, other, rules.maxErrorRate()));

@@ -3,7 +3,7 @@ package org.etcdbench.report.gate;
 import java.util.List;
 
 /**
- * What else changed in a test that has a regression.
+ * What else changed in a test that has, or may have, a regression.
  *
  * @param changes the evidence for the cause first, then the others by size; may be empty
  */

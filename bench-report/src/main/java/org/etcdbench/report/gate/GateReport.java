@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param hint advice if there is too little data to detect any difference; otherwise null
  * @param notGated the labels of rows that the baseline lacks
  * @param baselines the IDs of all baseline results, oldest first
- * @param explanations what else changed in each test with a regression, the worst test first
+ * @param explanations what else changed in each test with a regression, the worst test first, and
+ *     then in inconclusive tests whose cause is known
  */
 public record GateReport(
     String baseline,

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
@@ -41,14 +42,18 @@ public record GatedRow(
 
   /** Creates a row that is compared with these baselines, the newest last. */
   static GatedRow of(
-      String label, List<ScenarioResult> baselines, ScenarioResult now, List<Metric> metrics) {
+      String label,
+      List<ScenarioResult> baselines,
+      ScenarioResult now,
+      List<Metric> metrics,
+      ToIntFunction<Metric> minBaselines) {
     List<Metric> skipped = new ArrayList<>();
     List<Metric> withheld = new ArrayList<>();
     for (Metric metric : metrics) {
       Predicate<ScenarioResult> tooShort = row -> tooFewRequests(metric, row);
       Predicate<ScenarioResult> distorted = row -> metric.withheldBy(row.verdict());
       if (metric.cost().isPresent()) {
-        if (!comparable(metric, baselines, now)) {
+        if (comparable(metric, baselines, now) < minBaselines.applyAsInt(metric)) {
           skipped.add(metric);
         }
       } else if (tooShort.test(now) || tooShort.test(baselines.get(baselines.size() - 1))) {
@@ -61,10 +66,12 @@ public record GatedRow(
   }
 
   /** Whether the row and at least one baseline have a cost, for the same amount of work. */
-  private static boolean comparable(
-      Metric cost, List<ScenarioResult> baselines, ScenarioResult now) {
+  /** The number of baselines with which the cost can be compared. */
+  private static long comparable(Metric cost, List<ScenarioResult> baselines, ScenarioResult now) {
     Metric scored = cost.atEqualWork(Stream.concat(baselines.stream(), Stream.of(now)).toList());
-    return inEveryRun(scored, now) && baselines.stream().anyMatch(row -> inEveryRun(scored, row));
+    return inEveryRun(scored, now)
+        ? baselines.stream().filter(row -> inEveryRun(scored, row)).count()
+        : 0;
   }
 
   static boolean inEveryRun(Metric metric, ScenarioResult row) {

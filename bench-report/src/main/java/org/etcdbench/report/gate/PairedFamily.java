@@ -2,7 +2,6 @@ package org.etcdbench.report.gate;
 
 import com.google.common.primitives.Doubles;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -18,24 +17,10 @@ record PairedFamily(List<Candidate> candidates) {
   /** Compares the scores by index. There must be at least two on each side. */
   static Candidate candidate(
       GatedRow row, Difference difference, RunScores scores, double tolerance) {
-    LogEstimate logs = estimate(scores);
-    int runs = scores.base().size();
-    double ratio = Math.exp(logs.meanLog());
-    double signs =
-        IntStream.range(0, runs)
-            .mapToDouble(i -> Math.signum(scores.other().get(i) - scores.base().get(i)))
-            .sum();
     RatioEstimate estimate =
-        new RatioEstimate(
-            RatioEstimate.Design.PAIRED,
-            runs,
-            runs,
-            ratio,
-            logs.interval95(ratio),
-            logs.pBeyond(1),
-            (1 + signs / runs) / 2);
+        RatioEstimate.trimmed(Doubles.toArray(scores.base()), Doubles.toArray(scores.other()));
     // the variation of independent runs that would give the same precision
-    double cv = logs.standardError() * Math.sqrt(runs / 2.0);
+    double cv = estimate(scores).standardError() * Math.sqrt(estimate.size() / 2.0);
     return new Candidate(
         row,
         new Difference(difference.metric(), difference.base(), difference.other(), estimate, ""),

@@ -161,7 +161,8 @@ public final class ResultGate {
           usable().stream().flatMap(of -> row(of, now).stream()).toList();
       List<ScenarioResult> bases = earlier.isEmpty() ? List.of(before) : earlier;
       List<Metric> metrics = new Checks(rules, result).metrics(now, bases);
-      GatedRow row = GatedRow.of(group.label(), bases, now, metrics);
+      GatedRow row =
+          GatedRow.of(group.label(), bases, now, metrics, cost -> minBaselines(cost, bases.size()));
       row.checked(metrics).forEach(metric -> figures.add(figure(row, now, metric)));
       explainers.add(new Explainer(row, bases, now, false));
       errors.add(GatedErrors.of(row, before, now, rules.maxErrorRate()));
@@ -180,6 +181,11 @@ public final class ResultGate {
         Gate.labels(comparison.alone()),
         baselines,
         Explainer.explain(explainers, judged));
+  }
+
+  /** A cost that too few results have is skipped, so that the other metrics can still decide. */
+  private int minBaselines(Metric cost, int baselines) {
+    return spreads.of(cost).isPresent() ? 1 : Math.min(baselines, StartSpread.LEAST_RESULTS);
   }
 
   /** Limits the baseline to the results since the metric's latest confirmed change. */

@@ -1,15 +1,18 @@
 package org.etcdbench.report.metric;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberCost;
+import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScenarioSummary;
@@ -165,30 +168,51 @@ public record Metric(
 
   /**
    * Returns this metric for comparing the given tests. A faster build stores more in the same time,
-   * so memory is estimated at the lowest revision that a run with the same number reached. Other
-   * metrics are returned unchanged.
+   * so memory is estimated at one revision for all runs with the same number: their median, or the
+   * last test's if that is lower. For two tests, this is the lower of both. Other metrics are
+   * returned unchanged.
    */
   public Metric atEqualWork(List<ScenarioResult> compared) {
     Optional<MemberCost> memory = cost().filter(MemberCost::memory);
     if (memory.isEmpty()) {
       return this;
     }
+    Map<Integer, List<Double>> reached = new HashMap<>();
+    IdentityHashMap<RunCosts, MemberCosts> fitted = new IdentityHashMap<>();
+    for (ScenarioResult row : compared) {
+      List<RunCosts> runs = Measured.of(row).costs();
+      List<MemberCosts> costs = MemberCosts.withSlopes(runs.stream().map(RunCosts::all).toList());
+      for (int i = 0; i < runs.size(); i++) {
+        fitted.put(runs.get(i), costs.get(i));
+        if (costs.get(i).lastRevision() > 0) {
+          reached
+              .computeIfAbsent(runs.get(i).run(), run -> new ArrayList<>())
+              .add(costs.get(i).lastRevision());
+        }
+      }
+    }
     Map<Integer, Double> revisions =
-        compared.stream()
-            .flatMap(row -> Measured.of(row).costs().stream())
-            .filter(run -> run.lastRevision() > 0)
-            .collect(Collectors.toMap(RunCosts::run, RunCosts::lastRevision, Math::min));
+        Map.copyOf(Maps.transformValues(reached, Metric::commonRevision));
+    ToDoubleFunction<RunCosts> bytes =
+        run ->
+            fitted
+                .getOrDefault(run, run.all())
+                .memoryAt(memory.get(), revisions.getOrDefault(run.run(), Double.NaN));
     return new Metric(
         name,
         unit,
         better,
         leastOk,
-        measured ->
-            measured.meanOfRuns(
-                run -> run.memoryAt(memory.get(), revisions.getOrDefault(run.run(), Double.NaN))),
+        measured -> measured.meanOfRuns(bytes),
         title,
         aggregation,
         null);
+  }
+
+  /** The lowest revision of all would let one slow result put the others out of reach. */
+  private static double commonRevision(List<Double> reached) {
+    double lowerMedian = reached.stream().sorted().toList().get((reached.size() - 1) / 2);
+    return Math.min(lowerMedian, reached.get(reached.size() - 1));
   }
 
   /** The value, regardless of the number of requests; NaN without data. */

@@ -200,7 +200,7 @@ public final class Metrics {
         unit,
         Better.LOWER,
         0,
-        measured -> measured.meanOfRuns(run -> run.get(cost)),
+        measured -> measured.meanOfRuns(run -> run.all().get(cost)),
         title,
         cost.memory() ? Aggregation.MEAN_OF_PEAKS : Aggregation.MEAN_OF_RUNS,
         row -> row.recordedCosts().map(costs -> costs.get(cost)).orElse(Double.NaN));

@@ -4,7 +4,6 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.MapMaker;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.RunResult;
 
@@ -22,15 +21,7 @@ record RunCosts(int run, Supplier<MemberCosts> costs) {
     return new RunCosts(copy.run(), Suppliers.memoize(() -> MemberCosts.of(copy)));
   }
 
-  double get(MemberCost cost) {
-    return costs.get().get(cost);
-  }
-
-  double lastRevision() {
-    return costs.get().lastRevision();
-  }
-
-  double memoryAt(MemberCost cost, double revision) {
-    return costs.get().memoryAt(cost, revision);
+  MemberCosts all() {
+    return costs.get();
   }
 }

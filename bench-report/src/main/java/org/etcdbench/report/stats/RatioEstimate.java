@@ -162,6 +162,25 @@ public record RatioEstimate(
         (1 + signs.average().orElse(0)) / 2);
   }
 
+  /**
+   * Compares at least two pairs of runs by the {@linkplain LogEstimate#trimmed trimmed mean} of
+   * their log ratios.
+   */
+  public static RatioEstimate trimmed(double[] base, double[] other) {
+    LogEstimate logs = LogEstimate.trimmed(base, other).orElseThrow();
+    double ratio = Math.exp(logs.meanLog());
+    double signs =
+        IntStream.range(0, base.length).mapToDouble(i -> Math.signum(other[i] - base[i])).sum();
+    return new RatioEstimate(
+        Design.PAIRED,
+        base.length,
+        other.length,
+        ratio,
+        logs.interval95(ratio),
+        logs.pBeyond(1),
+        (1 + signs / base.length) / 2);
+  }
+
   /** Returns the sorted means of all pairs, including each value paired with itself. */
   static double[] walshAverages(double[] differences) {
     DoubleStream.Builder averages = DoubleStream.builder();

@@ -86,8 +86,9 @@ final class Summarizer {
     Explanation explanation = Explanation.of(comparison);
     String sufficient =
         results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
+    Headline key = headlines.headline(List.of(sufficient, uncompared(headlineTests), tolerance));
     Headline headline =
-        headlines.headline(List.of(sufficient, uncompared(headlineTests), tolerance));
+        results.size() > 1 ? new LargestChanges(comparison, words, latency, test).addTo(key) : key;
     RunSentences answer =
         new RunSentences(
             comparison.key(),

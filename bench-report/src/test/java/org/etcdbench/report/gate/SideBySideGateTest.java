@@ -148,18 +148,32 @@ class SideBySideGateTest {
 
   @Test
   void namesTheMachineIfOtherProcessesUsedMoreOfItThanInEarlierResults() {
-    List<GatedFigure> figures = judge(new Build(1, 1, 2, 4)).figures();
-    GatedRow row = figures.get(2).candidate().row();
-    Explainer explainer = new Explainer(row, List.of(withOthers(2)), withOthers(50), false);
-
-    GateExplanation explanation = Explainer.explain(List.of(explainer), figures).get(0);
+    GateExplanation explanation = onBusierMachine(new Build(1, 1, 2, 2.2));
 
     assertThat(explanation.cause()).isEqualTo(GateExplanation.Cause.MACHINE);
     assertThat(explanation.changes().get(0).value()).isEqualTo(50);
   }
 
-  private ScenarioResult withOthers(double busyPct) {
-    ScenarioResult row = result(Build.OLD).scenarios().get(1);
+  @Test
+  void namesTheDiskOnABusierMachineIfSyncsSlowedDownMuchMoreThanTheTest() {
+    GateExplanation explanation = onBusierMachine(new Build(1, 1, 2, 4));
+
+    assertThat(explanation.cause()).isEqualTo(GateExplanation.Cause.DISK);
+    assertThat(explanation.changes())
+        .extracting(GateExplanation.Change::unit)
+        .containsExactly("ms", "%");
+  }
+
+  private GateExplanation onBusierMachine(Build build) {
+    List<GatedFigure> figures = judge(build).figures();
+    GatedRow row = figures.get(2).candidate().row();
+    Explainer explainer =
+        new Explainer(row, List.of(withOthers(Build.OLD, 2)), withOthers(build, 50), false);
+    return Explainer.explain(List.of(explainer), figures).get(0);
+  }
+
+  private ScenarioResult withOthers(Build build, double busyPct) {
+    ScenarioResult row = result(build).scenarios().get(1);
     Cause cause =
         new Cause(Cause.Kind.NONE, List.of(), "", "", Map.of(Indicator.OTHERS_BUSY_PCT, busyPct));
     return new ScenarioResult(row.scenario(), row.runs(), row.verdict(), cause);

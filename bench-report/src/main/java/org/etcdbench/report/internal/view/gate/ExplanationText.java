@@ -53,9 +53,13 @@ public final class ExplanationText {
     int decimals = larger >= 100 || unit.equals("%") ? 0 : larger >= 10 ? 1 : larger >= 0.1 ? 2 : 4;
     return change.name()
         + (change.value() > change.baseline() ? " rose from " : " fell from ")
-        + Units.fixed(change.baseline(), decimals)
+        + number(change.baseline(), decimals)
         + " to "
-        + Units.fixed(change.value(), decimals)
+        + number(change.value(), decimals)
         + unit;
+  }
+
+  private static String number(double value, int decimals) {
+    return decimals == 0 ? Units.number(Math.round(value)) : Units.fixed(value, decimals);
   }
 }

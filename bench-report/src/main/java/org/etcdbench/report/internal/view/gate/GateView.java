@@ -1,16 +1,17 @@
 package org.etcdbench.report.internal.view.gate;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedRow;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
@@ -34,6 +35,7 @@ public final class GateView {
           Head.text("verdict"));
   private static final List<Integer> ALL_COLUMNS =
       IntStream.range(0, HEADS.size()).boxed().toList();
+  private static final List<Integer> FAILURE_COLUMNS = List.of(0, 1, 2, 3, 4, 7);
   private static final List<Integer> SUMMARY_COLUMNS = List.of(0, 1, 2, 3, 7);
 
   private record Check(GateVerdict verdict, List<String> cells) {
@@ -41,8 +43,8 @@ public final class GateView {
       return verdict == GateVerdict.REGRESSION;
     }
 
-    boolean needsAttention() {
-      return failed() || verdict == GateVerdict.INCONCLUSIVE;
+    boolean inconclusive() {
+      return verdict == GateVerdict.INCONCLUSIVE;
     }
   }
 
@@ -85,21 +87,28 @@ public final class GateView {
     return Document.of("", List.of(verdict, new Block.Items(refusal.reasons())));
   }
 
-  /** A short table of the metrics that did not pass, regressions first; empty if all passed. */
+  /** A short table of the failed checks, or else of the inconclusive ones; empty if all passed. */
   public static List<Block> problems(GateReport report) {
     return problems(report, MAX_SUMMARY_TESTS);
   }
 
   private static List<Block> problems(GateReport report, int maxTests) {
-    List<Test> tests = tests(report, Check::needsAttention);
+    boolean failed = report.verdict() == GateVerdict.REGRESSION;
+    List<Test> tests = tests(report, failed ? Check::failed : Check::inconclusive);
     if (tests.isEmpty()) {
       return List.of();
     }
-    tests.sort(Comparator.comparing(test -> test.checks().stream().noneMatch(Check::failed)));
     int omitted = tests.size() - maxTests;
+    long inconclusive = failed ? report.count(GateVerdict.INCONCLUSIVE) : 0;
     return List.of(
-        table(tests.stream().limit(maxTests).toList(), SUMMARY_COLUMNS),
-        new Block.Prose(omitted > 0 ? Block.Fitted.omitted(omitted, "test") : ""));
+        table(tests.stream().limit(maxTests).toList(), failed ? FAILURE_COLUMNS : SUMMARY_COLUMNS),
+        new Block.Prose(
+            Texts.join(
+                " ",
+                omitted > 0 ? Block.Fitted.omitted(omitted, "test") : "",
+                inconclusive > 0
+                    ? "Inconclusive: " + Units.count(inconclusive, "other metric") + "."
+                    : "")));
   }
 
   private static List<Test> tests(GateReport report, Predicate<Check> shown) {

@@ -14,11 +14,16 @@ import org.etcdbench.report.table.Row;
 
 /** Explains the notation of the comparison table. Each note appears only if the table needs it. */
 final class ComparisonNotes {
+  static final String QUOTIENT = "the ratio of the two values above it";
+
   private ComparisonNotes() {}
 
   static String of(ReportContext context) {
     List<String> notes = new ArrayList<>();
-    addChanges(context.pairs().filter(Pair::valid).flatMap(ComparisonNotes::shown).toList(), notes);
+    addChanges(
+        context.pairs().filter(Pair::valid).flatMap(ComparisonNotes::shown).toList(),
+        QUOTIENT,
+        notes);
     context
         .summary()
         .marks()
@@ -52,13 +57,19 @@ final class ComparisonNotes {
         .filter(difference -> !pair.base().open() || !difference.metric().equals(Metrics.QPS));
   }
 
-  /** Adds the notes that explain how these differences are printed. */
-  static void addChanges(List<Difference> differences, List<String> notes) {
+  /**
+   * Adds the notes that explain how these differences are printed.
+   *
+   * @param definition completes "Each change is"
+   */
+  static void addChanges(List<Difference> differences, String definition, List<String> notes) {
     List<Change> changes = differences.stream().map(Change::of).toList();
     if (changes.stream().anyMatch(change -> Double.isFinite(change.low()))) {
       boolean paired = differences.stream().anyMatch(one -> one.has(RatioEstimate.Design.PAIRED));
       notes.add(
-          "Each change is the ratio of the two values above it, with its 95% confidence interval from the "
+          "Each change is "
+              + definition
+              + ", with its 95% confidence interval from the "
               + (paired ? "paired runs." : "individual runs."));
     }
     if (changes.stream()

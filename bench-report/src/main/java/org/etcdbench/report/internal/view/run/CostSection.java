@@ -9,6 +9,7 @@ import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 
@@ -57,10 +58,17 @@ final class CostSection {
     List<String> notes = new ArrayList<>();
     notes.add(
         "CPU time and bytes are sums over the members. Memory is that of the largest member.");
-    ComparisonNotes.addChanges(compared, notes);
+    boolean alternated =
+        context.comparison().key().ofScenario().isEmpty()
+            && compared.stream().anyMatch(cost -> cost.has(RatioEstimate.Design.PAIRED));
+    ComparisonNotes.addChanges(
+        compared,
+        alternated ? "the mean ratio within a pair of runs" : ComparisonNotes.QUOTIENT,
+        notes);
     if (compared.stream().anyMatch(cost -> isPeak(cost.metric()))) {
-      notes.add("Memory is an exception: its change is estimated for equal amounts of data.");
+      notes.add("The change in memory is estimated for equal amounts of data.");
     }
+
     compared.stream()
         .filter(cost -> cost.estimate().isEmpty())
         .map(cost -> "A blank change in " + cost.metric().name() + ": " + cost.whyNot() + ".")

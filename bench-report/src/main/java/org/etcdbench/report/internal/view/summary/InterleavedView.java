@@ -24,6 +24,7 @@ public record InterleavedView(Summary summary, Optional<GateReport> decision, bo
   /** The document has no title, so that the decision comes first. */
   public Document document() {
     List<Block> blocks = new ArrayList<>(verdict().stream().map(Block.Prose::new).toList());
+    decision.map(InterleavedView::reasons).ifPresent(blocks::addAll);
     blocks.add(new Block.Group(summary.title(), SummaryView.ofVariants(summary).summary()));
     decision.map(this::details).ifPresent(blocks::addAll);
     return Document.of("", blocks);
@@ -52,12 +53,21 @@ public record InterleavedView(Summary summary, Optional<GateReport> decision, bo
         .toList();
   }
 
-  /** The gate also checks tail latency and errors, which the table does not show. */
-  private List<Block> details(GateReport report) {
+  /**
+   * The gate also checks tail latency, errors and members' costs, which the summary's table lacks.
+   */
+  private static List<Block> reasons(GateReport report) {
     List<Block> blocks = new ArrayList<>();
     if (report.verdict() == GateVerdict.REGRESSION) {
       blocks.addAll(GateView.problems(report));
-      blocks.addAll(ExplanationText.summary(report, GatedRow::label));
+    }
+    blocks.addAll(ExplanationText.summary(report, GatedRow::label));
+    return blocks;
+  }
+
+  private List<Block> details(GateReport report) {
+    List<Block> blocks = new ArrayList<>();
+    if (report.verdict() == GateVerdict.REGRESSION) {
       GateSentences.actions(report).forEach(text -> blocks.add(new Block.Prose(text)));
     } else {
       // a suggested command replaces the advice to add runs

@@ -104,7 +104,7 @@ public record TuningView(
     return new Block.Answer(
         SummaryView.tone(standing),
         standing.badge().name(),
-        "Compared with " + assignments(0) + ", " + outcome(kinds),
+        "Compared with " + (numbered() ? label(0) : assignments(0)) + ", " + outcome(kinds),
         List.of(),
         List.of(),
         standing.reason(),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,33 +14,36 @@ class PprofViewTest {
   @TempDir private Path folder;
 
   @Test
-  void equalProfilesShowNoChangeAndTheCommandThatComparesThem() throws IOException {
+  void printsCommandsForCpuAndHeapWithQuotedPaths() throws IOException {
     Path before = profiles("old build", "put");
     Path after = profiles("new", "put");
     Files.writeString(before.resolve("all.cpu.pprof"), "left by the printed command");
 
     assertThat(text(before, after))
         .containsSubsequence(
-            "Profiles from old build to new",
-            "CPU time: no change beyond noise in 52 samples.",
             "go tool pprof -proto '" + before + "'/*/*.cpu.pprof > '" + before + "/all.cpu.pprof'",
-            "-diff_base '" + before + "/all.cpu.pprof' " + after + "/*/*.cpu.pprof",
-            "Heap in use: no change",
-            "Heap allocated: no change");
+            "-normalize -diff_base '" + before + "/all.cpu.pprof' " + after + "/*/*.cpu.pprof",
+            "inuse_space -diff_base '" + before + "/all.heap.pprof' " + after + "/*/*.heap.pprof");
   }
 
   @Test
-  void differentTestsAreNotReportedAsUnchanged() throws IOException {
-    assertThat(text(profiles("old", "put"), profiles("new", "range")))
-        .contains("CPU time: not compared")
-        .doesNotContain("no change");
+  void omitsATestThatOnlyOneResultHas() throws IOException {
+    Path after = profiles("new", "put", "range");
+
+    assertThat(text(profiles("old", "put"), after))
+        .contains(after + "/put/*.cpu.pprof")
+        .doesNotContain("/range/", "/*/");
   }
 
-  private Path profiles(String result, String test) throws IOException {
+  @Test
+  void printsNoCommandWithoutASharedTest() throws IOException {
+    assertThat(text(profiles("old", "put"), profiles("new", "range"))).doesNotContain("go tool");
+  }
+
+  private Path profiles(String result, String... tests) throws IOException {
     Path profiles = folder.resolve(result).resolve("pprof");
-    Path directory = Files.createDirectories(profiles.resolve(test));
-    for (String name : List.of("m1-1.cpu.pprof", "m1.heap.pprof")) {
-      Files.copy(PprofReaderTest.PROFILES.resolve(name), directory.resolve(name));
+    for (String test : tests) {
+      Files.createDirectories(profiles.resolve(test));
     }
     return profiles;
   }
