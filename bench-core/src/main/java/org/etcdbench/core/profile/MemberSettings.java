@@ -67,7 +67,7 @@ enum MemberSettings {
                     .report(
                         entry,
                         entry
-                            + " must have one value here; only the commands run and disturb compare several, and not with --against");
+                            + " must have one value here; only the commands run and disturb compare several, and not with --against. On the command line, write a comma within a value as \\,");
               }
               values.stream().findFirst().ifPresent(value -> single.put(entry, value));
             });

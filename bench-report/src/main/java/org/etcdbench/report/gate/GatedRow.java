@@ -65,8 +65,7 @@ public record GatedRow(
     return new GatedRow(label, RowLabels.ofAllKeys().of(now), now.throttled(), skipped, withheld);
   }
 
-  /** Whether the row and at least one baseline have a cost, for the same amount of work. */
-  /** The number of baselines with which the cost can be compared. */
+  /** The number of baselines that have a cost for the same amount of work as the row. */
   private static long comparable(Metric cost, List<ScenarioResult> baselines, ScenarioResult now) {
     Metric scored = cost.atEqualWork(Stream.concat(baselines.stream(), Stream.of(now)).toList());
     return inEveryRun(scored, now)

@@ -241,7 +241,13 @@ public final class ResultGate {
 
   private Prediction prediction(Figure figure) {
     List<Double> now = figure.metric().supportedOverRuns(figure.now());
-    return Prediction.of(figure.scores(), now, spread(figure));
+    List<List<Double>> before = figure.scores();
+    boolean peaks = figure.metric().aggregation() == Metric.Aggregation.MEAN_OF_PEAKS;
+    RunPattern pattern = RunPattern.of(peaks ? before : List.of());
+    return Prediction.of(
+        before.stream().map(pattern::removedFrom).toList(),
+        pattern.removedFrom(now),
+        spread(figure));
   }
 
   private StartSpread spread(Figure figure) {

@@ -55,7 +55,7 @@ record LargestChanges(
             .orElse(1);
     largest(wholeTests().flatMap(this::speeds), shown)
         .ifPresent(found -> lines.add(line("Largest change", found)));
-    // costs differ as a matter of course between sizes or loads
+    // costs are expected to differ between sizes or loads
     if (comparison.key().ofScenario().isEmpty()) {
       Differences costs = Differences.ofCosts(comparison);
       for (Metric cost : List.of(Metrics.CPU, Metrics.MEMORY_RESIDENT)) {

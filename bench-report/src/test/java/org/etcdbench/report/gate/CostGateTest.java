@@ -118,6 +118,20 @@ class CostGateTest {
         .isCloseTo(9e7, withinPercentage(2));
   }
 
+  @Test
+  void findsAQuarterMoreMemoryAtNightAlthoughTheOrderOfTestsChangesItMore() {
+    List<BenchResult> nights = IntStream.range(0, 6).mapToObj(CostSamples.USUAL::result).toList();
+
+    assertThat(
+            figures(
+                nightly(nights, new CostSamples(1, 1.25, 1, 1).result(9)), Metrics.MEMORY_RESIDENT))
+        .extracting(GatedFigure::verdict)
+        .containsExactly(GateVerdict.REGRESSION, GateVerdict.REGRESSION);
+    assertThat(figures(nightly(nights, CostSamples.USUAL.result(9)), Metrics.MEMORY_RESIDENT))
+        .extracting(GatedFigure::verdict)
+        .containsExactly(GateVerdict.PASS, GateVerdict.PASS);
+  }
+
   /** Gives the results the IDs and start times of successive nights. */
   private static GateReport nightly(List<BenchResult> before, BenchResult now) {
     List<BenchResult> nights =

@@ -140,8 +140,11 @@ public record TerminalWriter(int width, boolean colors) {
     int labelWidth =
         answer.figures().stream().mapToInt(line -> line.label().length()).max().orElse(0);
     int indent = STATUS_WIDTH + labelWidth + 2;
-    boolean aligned =
-        answer.figures().stream().allMatch(line -> indent + line.text().length() <= proseWidth());
+    long wrapped =
+        answer.figures().stream()
+            .filter(line -> indent + line.text().length() > proseWidth())
+            .count();
+    boolean aligned = 2 * wrapped <= answer.figures().size();
     for (Block.KeyLine line : answer.figures()) {
       lines.addAll(
           aligned
