@@ -28,17 +28,16 @@ class CompareCommandTest {
   }
 
   @Test
-  void refusesADamagedGoProfileAndNamesTheFile() throws IOException {
+  void printsPprofCommandsOnlyIfBothResultsHaveProfiles() throws IOException {
     Path first = keep(1, result("3.6.4", 1.6));
     Path second = keep(2, result("3.6.4", 1.6));
-    Path damaged = Files.createDirectories(first.resolve("pprof/put")).resolve("m1-1.cpu.pprof");
-    Files.writeString(damaged, "404 page not found");
+    Files.createDirectories(first.resolve("pprof/put"));
 
-    assertThat(compare(first, second).endsWith(ExitCode.OK).out()).doesNotContain("Profiles");
+    assertThat(compare(first, second).endsWith(ExitCode.OK).out()).doesNotContain("go tool pprof");
 
     Files.createDirectories(second.resolve("pprof/put"));
-    assertThat(compare(first, second).endsWith(ExitCode.USAGE).err())
-        .contains(damaged + " is not a readable Go profile", "run again with --pprof");
+    assertThat(compare(first, second).endsWith(ExitCode.OK).out())
+        .contains("-diff_base " + first.resolve("pprof/all.cpu.pprof"));
   }
 
   @Test
