@@ -45,7 +45,7 @@ public record CostSamples(double cpu, double memory, double writeLatency, double
     return samples.row(WRITES, writes).row(READS, reads).build();
   }
 
-  /** The same measurements without members' metrics. */
+  /** A result of the usual build that has no members' metrics. */
   public static BenchResult unobserved() {
     return new ResultSamples().row(WRITES, RUNS, 1.6).row(READS, RUNS, 4.8).build();
   }
