@@ -11,7 +11,7 @@
 
 description: Is a new etcd build slower than the old one, or does it need more memory?
 pairing: side-by-side
-runs: 10
+max-time: 285s           # a slower machine makes fewer runs; the rest of 5 minutes is for reports
 fresh-members: repetition
 generator-warmup: 5s
 
@@ -22,12 +22,16 @@ key-space: 2000
 warmup: { iterations: 1, requests: 500 }
 
 scenarios:
-  - operation: [put, txn]
-    measurement: { iterations: 1, requests: 8000 }
+  # These three tests must rule out a loss of 4%, so they get most of the time.
+  - operation: put
+    measurement: { iterations: 1, requests: 6000 }
 
   - operation: range
     consistency: [linearizable, serializable]
     measurement: { iterations: 1, time: 1200ms }
+
+  - operation: txn
+    measurement: { iterations: 1, requests: 3000 }
 
   # etcd walks the index to the end of the range. With more keys, CPU caches add noise.
   - operation: list
@@ -35,22 +39,22 @@ scenarios:
     key-space: 200
     load: "8/48"
     warmup:      { iterations: 1, requests: 200 }
-    measurement: { iterations: 1, time: 1500ms }
+    measurement: { iterations: 1, time: 800ms }
 
   - operation: put
     watchers: 10
-    measurement: { iterations: 1, requests: 8000 }
+    measurement: { iterations: 1, requests: 3000 }
 
   # Three members on all CPUs show the cost of replication and of parallel execution.
   - operation: put
     members: 3
     key-space: 1500      # keeps the write tests distinct if an override sets members or load
-    measurement: { iterations: 1, requests: 3000 }
+    measurement: { iterations: 1, requests: 2000 }
 
   # One client waits for every sync and round trip, which CPU time cannot show. The builds take turns.
   - operation: put
     members: 3
     load: "1/1"
-    key-space: 300
+    key-space: 200
     warmup:      { iterations: 1, requests: 50 }
-    measurement: { iterations: 1, requests: 300 }
+    measurement: { iterations: 1, requests: 200 }

@@ -413,13 +413,19 @@ public final class Bench {
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public List<Result> compareVersions(String baseline, String... others) {
+    Bench limited =
+        goal.filter(until -> until.targetPct().isEmpty())
+            .map(until -> set("max-time", Durations.format(until.maxTime())))
+            .orElse(this);
     return execute(
         new Experiment.Compare(
             Stream.concat(Stream.of(baseline), Stream.of(others))
                 .map(
                     version ->
                         new Experiment.Compare.Variant(
-                            version, set("etcd.version", version).runProfile(), placement.site()))
+                            version,
+                            limited.set("etcd.version", version).runProfile(),
+                            placement.site()))
                 .toList()));
   }
 

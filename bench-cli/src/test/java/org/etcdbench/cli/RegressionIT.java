@@ -7,7 +7,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +33,33 @@ class RegressionIT {
       """;
 
   @TempDir private Path directory;
+
+  @Test
+  @SystemTest
+  void aTimeLimitGivesBothSidesTheSameNumberOfRuns() throws IOException {
+    Path profile = Files.writeString(directory.resolve("pair.yaml"), PROFILE + "max-time: 20s\n");
+    Path results = directory.resolve("results");
+
+    CliRun run =
+        CliRun.run(
+            "run",
+            profile.toString(),
+            "--against",
+            "etcd.env.GOGC=100",
+            "--out",
+            results.toString(),
+            "--work-dir",
+            directory.resolve("work").toString());
+
+    assertThat(run.code()).as(run.err()).isIn(ExitCode.REGRESSION, ExitCode.OK);
+    BenchResult first = ResultStore.load(Repo.list(results).get(0));
+    BenchResult second = ResultStore.load(Repo.list(results).get(1));
+    assertThat(List.of(first, second))
+        .extracting(BenchResult::status)
+        .containsOnly(BenchResult.Status.COMPLETE);
+    assertThat(second.scenarios().get(0).runCount()).isEqualTo(first.scenarios().get(0).runCount());
+    assertThat(second.profile().runGoal()).contains(new RunGoal(null, Duration.ofSeconds(20)));
+  }
 
   @Test
   @SystemTest

@@ -161,8 +161,10 @@ class RunResumeTest {
         "--precision 0% | --precision: the precision must be > 0%",
         "--max-time 20 | --max-time: a duration must be",
         "--max-time 1ms | raise --max-time",
+        "--max-time 1ms --against seed=2 | raise --max-time",
+        "-p max-time=0s | the time limit must be > 0",
         "--precision 5% --forks 3 | require a single process",
-        "--max-time 5m -p etcd.version=3.4,3.5 | cannot be used when comparing"
+        "--precision 5% -p etcd.version=3.4,3.5 | cannot be used when comparing"
       })
   void refusesAGoalThatItCannotPursue(String options, String message) {
     refuses(run(options.split(" ", -1)), message);
@@ -175,6 +177,15 @@ class RunResumeTest {
     assertThat(ResultStore.load(latest()).profile().runGoal())
         .contains(new RunGoal(99.0, Duration.ofMinutes(1)));
     assertThat(run.out()).contains("Precision: ±99% ");
+  }
+
+  @Test
+  void takesTheTimeLimitFromTheProfileUnlessRunsAreGiven() throws IOException {
+    Files.writeString(profile, PROFILE + "max-time: 1ms\n");
+
+    refuses(run(), "raise --max-time");
+    run("--runs", "1").endsWith(ExitCode.OK);
+    assertThat(ResultStore.load(latest()).profile().runGoal()).isEmpty();
   }
 
   private CliRun run(String... options) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
@@ -17,7 +16,6 @@ import org.etcdbench.core.run.CapacityPlan;
 import org.etcdbench.core.run.DisturbBenchmark;
 import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Estimate;
-import org.etcdbench.core.run.InTurn;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.ObserveBenchmark;
 import org.etcdbench.core.run.Plan;
@@ -91,9 +89,12 @@ record Planner(
     return options.ownTests().map(own -> own.addTo(plan)).orElse(plan);
   }
 
-  private Planned run(Experiment.Run asked) throws ClusterException, InterruptedException {
-    boolean gentle = isGentle(asked);
+  private Planned run(Experiment.Run given) throws ClusterException, InterruptedException {
+    boolean gentle = isGentle(given);
     Plan plan = planOf(profile(), gentle);
+    Experiment.Run asked =
+        given.fixed() ? new Experiment.Run(plan.source().runGoal(), Optional.empty()) : given;
+
     if (ScriptKind.ofRun(plan).isPresent()) {
       if (!asked.fixed() || plan.forked() || options.ownTests().isPresent()) {
         throw new RunRefusedException(
@@ -279,12 +280,19 @@ record Planner(
 
   private Planned compare(List<Experiment.Compare.Variant> variants)
       throws ClusterException, InterruptedException {
-    if (ScriptKind.ofRun(read(variants.get(0).profile())).isPresent()) {
+    Plan stated = read(variants.get(0).profile());
+    if (ScriptKind.ofRun(stated).isPresent()) {
+      if (stated.source().runGoal().isPresent()) {
+        throw new RunRefusedException(
+            "a profile with events and db-size cannot be used with --max-time; use runs");
+      }
       return new DisturbVariants(options, clusters, progress).plan(variants, new Experiment.Run());
     }
+    VariantRuns runs = new VariantRuns(stated, variants.size());
     List<Job> jobs = new ArrayList<>();
     for (Experiment.Compare.Variant variant : variants) {
-      Plan plan = read(variant.profile()).withoutSizeRuns();
+      Plan plan = runs.expected(read(variant.profile()));
+
       requireNoEvents(plan);
       jobs.add(Job.ofVariant(plan.source().name() + "-" + variant.name(), plan, variant.site()));
     }
@@ -311,10 +319,7 @@ record Planner(
         List.of(),
         List.of(),
         (sessions, listener) ->
-            InTurn.run(
-                IntStream.range(0, jobs.size())
-                    .mapToObj(i -> new Benchmark(jobs.get(i).plan(), sessions.get(i), null))
-                    .toList()));
+            runs.run(jobs.stream().map(Job::plan).toList(), sessions, listener));
   }
 
   /** Only worker 1 announces a run. */

@@ -15,9 +15,7 @@ import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RepeatedBenchmark;
-import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
-import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.scenario.Durations;
 
 /** Plans a run that has a goal or continues a result. */
@@ -64,16 +62,7 @@ final class RepetitionPlanner {
   private int fitting(RunGoal goal, boolean existing) {
     Plan once = withRuns(profile, 1);
     Duration first = existing ? LoadFootprint.of(once).duration() : Estimate.of(once);
-    if (first.compareTo(goal.maxTime()) > 0) {
-      throw new RunRefusedException(
-          "one run of every test takes about "
-              + Durations.format(Duration.ofSeconds(first.toSeconds() + 1))
-              + ", but the time limit is "
-              + Durations.format(goal.maxTime())
-              + "; raise --max-time");
-    }
-    Duration each = first.minus(Estimate.ofGeneratorWarmup(once));
-    return (int) Math.min(Plan.MAX_RUNS, 1 + goal.maxTime().minus(first).dividedBy(each));
+    return RunSchedule.estimate(goal, first, first.minus(Estimate.ofGeneratorWarmup(once)));
   }
 
   private void requireSomethingToAdd(Resumption resumed) {
@@ -144,25 +133,9 @@ final class RepetitionPlanner {
             withEveryRepetition(profile),
             withEveryRepetition(profile.without(WARMUP).with(WARMUP, "0s")),
             source(),
-            Sessions.reportingTo(session, RunListener.both(session.listener(), schedule)),
+            schedule.timing(session),
             asked.resumed().map(Resumption::stored))
-        .run(bounds.before(), reporting(schedule, listener));
-  }
-
-  private RepeatedBenchmark.Schedule reporting(RunSchedule schedule, RunnerListener listener) {
-    return new RepeatedBenchmark.Schedule() {
-      @Override
-      public int expectedRuns(BenchResult soFar, int done) {
-        int expected = schedule.expectedRuns(soFar, done);
-        listener.runsExpected(bounds.before(), expected);
-        return expected;
-      }
-
-      @Override
-      public boolean hasTimeForReplacements() {
-        return schedule.hasTimeForReplacements();
-      }
-    };
+        .run(bounds.before(), schedule.reportingTo(listener));
   }
 
   private List<String> introduction() {

@@ -4,8 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RepeatedBenchmark;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.scenario.Sessions;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
@@ -36,6 +40,46 @@ final class RunSchedule implements RepeatedBenchmark.Schedule, RunListener {
     this.time = time;
     this.startNs = time.nanoTime();
     this.lastNs = startNs;
+  }
+
+  /**
+   * Estimates how many repetitions fit a goal's time limit.
+   *
+   * @param first the duration of the first one, with the generator's warm-up
+   * @throws RunRefusedException if none does
+   */
+  static int estimate(RunGoal goal, Duration first, Duration later) {
+    if (first.compareTo(goal.maxTime()) > 0) {
+      throw new RunRefusedException(
+          "one run of every test takes about "
+              + Durations.format(Duration.ofSeconds(first.toSeconds() + 1))
+              + ", but the time limit is "
+              + Durations.format(goal.maxTime())
+              + "; raise --max-time");
+    }
+    return (int) Math.min(Plan.MAX_RUNS, 1 + goal.maxTime().minus(first).dividedBy(later));
+  }
+
+  /** Returns a session that also tells this schedule when its runs start. */
+  Session timing(Session session) {
+    return Sessions.reportingTo(session, RunListener.both(session.listener(), this));
+  }
+
+  /** Returns this schedule, but with each decision reported to a listener. */
+  RepeatedBenchmark.Schedule reportingTo(RunnerListener listener) {
+    return new RepeatedBenchmark.Schedule() {
+      @Override
+      public int expectedRuns(BenchResult soFar, int done) {
+        int expected = RunSchedule.this.expectedRuns(soFar, done);
+        listener.runsExpected(bounds.before(), expected);
+        return expected;
+      }
+
+      @Override
+      public boolean hasTimeForReplacements() {
+        return RunSchedule.this.hasTimeForReplacements();
+      }
+    };
   }
 
   @Override

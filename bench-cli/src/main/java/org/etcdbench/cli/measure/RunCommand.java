@@ -34,12 +34,14 @@ import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.KeptResultJson;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.ResultCommand;
@@ -165,9 +167,10 @@ public final class RunCommand implements Callable<Integer> {
     Optional<InetSocketAddress> served = Optional.ofNullable(prometheus).map(LiveMetrics::address);
     RunSession session = new RunSession(surroundings, cluster, spec, resultsFolder());
     if (variants.size() > 1) {
-      if (!experiment.fixed()) {
+      if (experiment.resumed().isPresent()
+          || experiment.goal().flatMap(RunGoal::targetPct).isPresent()) {
         throw new UsageException(
-            "--precision, --max-time and --resume cannot be used when comparing etcd versions or settings; use --runs");
+            "--precision and --resume cannot be used when comparing etcd versions or settings; use --runs or --max-time");
       }
       if (served.isPresent() || cluster.workers().given()) {
         throw new UsageException(
@@ -175,7 +178,7 @@ public final class RunCommand implements Callable<Integer> {
                 + " and --worker cannot be used when comparing etcd versions or settings");
       }
       return new InterleavedRun(session, json.asked(), detail.full())
-          .run(variants, this::profile, dryRun);
+          .run(variants, this::profileOfVariant, dryRun);
     }
     Runner runner = prepare(session);
     if (comparesDrivers(runner.preview().plan())) {
@@ -263,6 +266,20 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private RunProfile profile(List<String> changes) {
+    return chosen(changes).read();
+  }
+
+  /** A comparison reads its time limit from the profile. */
+  private RunProfile profileOfVariant(List<String> changes) {
+    ChosenProfile chosen = chosen(changes);
+    chosen.set(
+        "max-time",
+        "--max-time",
+        experiment.goal().map(goal -> Durations.format(goal.maxTime())).stream().toList());
+    return chosen.read();
+  }
+
+  private ChosenProfile chosen(List<String> changes) {
     ChosenProfile chosen =
         experiment
             .resumed()
@@ -275,7 +292,7 @@ public final class RunCommand implements Callable<Integer> {
     chosen.set("driver", "--driver", drivers);
     chosen.set("observe.metrics", "--no-metrics", noMetrics ? List.of("off") : List.of());
     chosen.set(cluster);
-    return chosen.read();
+    return chosen;
   }
 
   private Path file() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.ObserveSettings;
@@ -57,6 +58,8 @@ final class Bounds {
       within(Values::decimal, v -> plan(1, v, SECOND, SECOND));
   static final ValueParser<Duration> GENERATOR_WARMUP =
       within(Values::duration, v -> plan(1, 0, v, SECOND));
+  static final ValueParser<RunGoal> MAX_TIME =
+      (name, text) -> new RunGoal(null, Values.duration(name, text));
   static final ValueParser<Duration> ITERATION_LIMIT =
       within(Values::duration, v -> plan(1, 0, SECOND, v));
 

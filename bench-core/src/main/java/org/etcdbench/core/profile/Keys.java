@@ -48,6 +48,7 @@ final class Keys {
   private static final List<String> WHOLE =
       List.of(
           "runs",
+          "max-time",
           "forks",
           "fresh-members",
           "seed",
@@ -141,7 +142,7 @@ final class Keys {
   /** Returns the keys that an override removes: its own key and any that conflict with it. */
   static Set<String> displacedBy(String key) {
     return switch (key) {
-      case "runs", "forks" -> Set.of("runs", "forks", "size-runs");
+      case "runs", "forks" -> Set.of("runs", "forks", "size-runs", "max-time");
       case "operation" -> Set.of("operation", "mix", "api-servers", "housekeeping");
       case "load" ->
           Set.of("load", "conns", "clients", "rate", "phases", "arrival", "max-in-flight");

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.FreshMembers;
@@ -70,6 +71,7 @@ final class PlanReader {
             .only(GeneratorWarmupTime.DEFAULT);
     Duration limit =
         top.single("iteration-limit", Bounds.ITERATION_LIMIT).only(Defaults.ITERATION_LIMIT);
+    Optional<RunGoal> goal = top.single("max-time", Bounds.MAX_TIME).plain().stream().findFirst();
     StopRules stopRules = stopRules();
     Axis<CpuShare> cpus = cpus(top);
     PeerDelay delay = delay(top);
@@ -96,7 +98,8 @@ final class PlanReader {
     // Redact secrets, because the profile text and overrides are saved in the result.
     List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
     return new Plan(
-        new ProfileSource(name, Secrets.UNKNOWN.hidden(text), given, slo, events, null, null, null),
+        new ProfileSource(
+            name, Secrets.UNKNOWN.hidden(text), given, slo, events, goal.orElse(null), null, null),
         scenarios,
         runs,
         version,
@@ -146,6 +149,7 @@ final class PlanReader {
   /** Reads {@code forks}, the alternative to {@code runs} with one process per run. */
   private Axis<Integer> forks() {
     top.exclude("runs", "forks");
+    top.exclude("max-time", "forks");
     return top.single("forks", Bounds.RUNS);
   }
 

@@ -126,29 +126,45 @@ public final class Benchmark {
    * @param alone false in a comparison of variants, which needs no estimate of cluster sizes
    */
   Execution begin(boolean alone) {
-    PlannedRuns planned = alone ? repetitions : new PlannedRuns(plan, false);
-    List<RunOrder.Turn> order =
-        IntStream.rangeClosed(1, plan.repetitions())
-            .filter(run -> repetition == null || run == repetition)
-            .boxed()
-            .flatMap(run -> RunOrder.of(planned, run, clusters.memberCpus()).stream())
-            .toList();
-    return new Execution(time.now(), order);
+    Execution execution = new Execution(alone ? repetitions : new PlannedRuns(plan, false));
+    IntStream.rangeClosed(1, plan.repetitions())
+        .filter(run -> repetition == null || run == repetition)
+        .forEach(execution::add);
+    return execution;
+  }
+
+  /** Starts one variant of a comparison with its first repetition; the caller may add more. */
+  Execution beginFirstRepetition() {
+    Execution execution = new Execution(new PlannedRuns(plan, false));
+    execution.addRepetition(1, plan.repetitions());
+    return execution;
   }
 
   /** A benchmark in progress, which advances one turn at a time so that it can be interleaved. */
   final class Execution {
-    private final Instant startedAt;
-    private final List<RunOrder.Turn> order;
+    private final Instant startedAt = time.now();
+    private final List<RunOrder.Turn> order = new ArrayList<>();
+    private final PlannedRuns planned;
     private int totalRuns;
     private int done;
     private int position;
     private @Nullable End end;
 
-    private Execution(Instant startedAt, List<RunOrder.Turn> order) {
-      this.startedAt = startedAt;
-      this.totalRuns = order.stream().mapToInt(turn -> turn.entries().size()).sum();
-      this.order = order;
+    private Execution(PlannedRuns planned) {
+      this.planned = planned;
+    }
+
+    private void add(int run) {
+      List<RunOrder.Turn> turns = RunOrder.of(planned, run, clusters.memberCpus());
+      order.addAll(turns);
+      totalRuns += turns.stream().mapToInt(turn -> turn.entries().size()).sum();
+    }
+
+    /** Continues after the last repetition, with number {@code run} of about {@code expected}. */
+    void addRepetition(int run, int expected) {
+      add(run);
+      totalRuns = position + planned.runs(run - 1, expected);
+      end = null;
     }
 
     /** Returns the outcome; empty while runs remain. */

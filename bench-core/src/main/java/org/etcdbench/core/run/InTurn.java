@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.run.internal.order.SimultaneousRuns;
@@ -23,15 +24,38 @@ public final class InTurn {
    * @return the outcomes, in the same order
    */
   public static List<Benchmark.End> run(List<Benchmark> benchmarks) {
-    List<Benchmark.Execution> executions =
-        benchmarks.stream().map(one -> one.begin(benchmarks.size() == 1)).toList();
+    return execute(
+        benchmarks.stream().map(one -> one.begin(benchmarks.size() == 1)).toList(), all -> {});
+  }
+
+  /**
+   * Like {@link #run(List)}, but adds one repetition after the other to all of them for as long as
+   * the schedule asks for more. The schedule receives the result of the first benchmark.
+   */
+  public static List<Benchmark.End> run(
+      List<Benchmark> benchmarks, RepeatedBenchmark.Schedule schedule) {
+    return execute(
+        benchmarks.stream().map(Benchmark::beginFirstRepetition).toList(),
+        all -> {
+          int done = all.get(0).repetition();
+          int expected = schedule.expectedRuns(all.get(0).ended().orElseThrow().result(), done);
+          if (expected > done) {
+            all.forEach(execution -> execution.addRepetition(done + 1, expected));
+          }
+        });
+  }
+
+  private static List<Benchmark.End> execute(
+      List<Benchmark.Execution> executions, Consumer<List<Benchmark.Execution>> whenComplete) {
     try {
       executions.get(0).warmUp();
       Optional<Benchmark.End> early = early(executions);
-      while (early.isEmpty()
-          && executions.stream().anyMatch(execution -> execution.ended().isEmpty())) {
+      while (early.isEmpty() && !allEnded(executions)) {
         takeTurns(executions);
         early = early(executions);
+        if (early.isEmpty() && allEnded(executions)) {
+          whenComplete.accept(executions);
+        }
       }
       early.ifPresent(end -> stop(executions, end));
     } catch (RuntimeException e) {
@@ -39,6 +63,10 @@ public final class InTurn {
       throw e;
     }
     return executions.stream().flatMap(execution -> execution.ended().stream()).toList();
+  }
+
+  private static boolean allEnded(List<Benchmark.Execution> executions) {
+    return executions.stream().allMatch(execution -> execution.ended().isPresent());
   }
 
   private static void takeTurns(List<Benchmark.Execution> executions) {

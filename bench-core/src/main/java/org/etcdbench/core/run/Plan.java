@@ -371,6 +371,11 @@ public record Plan(
         sizeRuns);
   }
 
+  /** Returns a copy that gives every test this number of runs. */
+  public Plan withRuns(int count) {
+    return copy(scenarios, count, security, machine, null);
+  }
+
   /** Returns a copy that gives every test {@link #runs} runs. */
   public Plan withoutSizeRuns() {
     return copy(scenarios, runs, security, machine, null);

@@ -36,6 +36,53 @@ class InTurnTest {
   }
 
   @Test
+  void aScheduleAddsRepetitionsBeyondThePlanAndKeepsSwappingTheOrder() {
+    List<Integer> runsSeen = new ArrayList<>();
+
+    List<Benchmark.End> ends =
+        InTurn.run(
+            twoVariants(2),
+            (soFar, done) -> {
+              runsSeen.add(soFar.scenarios().get(0).runCount());
+              return 3;
+            });
+
+    assertThat(order)
+        .containsExactly("a c1 r1", "b c1 r1", "b c1 r2", "a c1 r2", "a c1 r3", "b c1 r3");
+    assertThat(runsSeen).containsExactly(1, 2, 3);
+    assertThat(ends).extracting(end -> end.result().status()).containsOnly(Status.COMPLETE);
+  }
+
+  @Test
+  void aScheduleEndsAllOfThemCompleteAfterTheSameRepetition() {
+    List<Benchmark.End> ends = InTurn.run(twoVariants(5), (soFar, done) -> 2);
+
+    assertThat(ends)
+        .extracting(end -> end.result().scenarios().get(0).runCount())
+        .containsExactly(2, 2);
+    assertThat(ends).extracting(end -> end.result().status()).containsOnly(Status.COMPLETE);
+  }
+
+  @Test
+  void anInterruptionBetweenScheduledRepetitionsEndsAllOfThem() {
+    List<Benchmark.End> ends =
+        InTurn.run(
+            twoVariants(2),
+            (soFar, done) -> {
+              Thread.currentThread().interrupt();
+              return 5;
+            });
+
+    assertThat(ends).extracting(end -> end.result().status()).containsOnly(Status.INTERRUPTED);
+    assertThat(Thread.interrupted()).isFalse();
+  }
+
+  private List<Benchmark> twoVariants(int runs) {
+    Plan plan = Plans.of(runs, Scenarios.put(3, 1));
+    return List.of(benchmark("a", plan), benchmark("b", plan));
+  }
+
+  @Test
   void testsThatShareAClusterHaveTheirTurnTogether() {
     InTurn.run(
         List.of(

@@ -7,6 +7,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
@@ -76,6 +77,20 @@ record Checks(GateRules rules, BenchResult result) {
         sideBySide().orElseThrow().appliesTo(row.scenario())
             && row.scenario().operation() != Operation.LIST;
     return tolerances.of(metric, precise ? SAME_CPU_TOLERANCE : WIDE_CPU_TOLERANCE);
+  }
+
+  /**
+   * Whether a test of builds that ran side by side is coarse. Only plain writes and reads on one
+   * shared CPU are measured precisely enough to rule out a small regression.
+   */
+  boolean coarse(ScenarioResult row) {
+    Scenario test = row.scenario();
+    boolean plain =
+        (test.operation() == Operation.PUT || test.operation() == Operation.RANGE)
+            && test.watchers() == 0;
+    return sideBySide()
+        .filter(cpus -> !(plain && together(row) && cpus.appliesTo(test)))
+        .isPresent();
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.etcdbench.report.gate;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +172,9 @@ public final class Gate {
     List<Candidate> candidates = new ArrayList<>();
     List<GatedErrors> errors = new ArrayList<>();
     List<Explainer> explainers = new ArrayList<>();
+    Set<GatedRow> coarse = new HashSet<>();
     Checks checks = new Checks(rules, result);
+
     for (Comparison.Group group : comparison.shared().groups()) {
       ScenarioResult base = of(group, 0).get(0).result();
       ScenarioResult other = of(group, 1).get(0).result();
@@ -179,11 +182,14 @@ public final class Gate {
       GatedRow row = GatedRow.of(group.label(), List.of(base), other, metrics, cost -> 1);
       row.checked(metrics)
           .forEach(metric -> candidates.add(candidate(checks, row, base, other, metric)));
+      if (checks.coarse(other)) {
+        coarse.add(row);
+      }
       errors.add(GatedErrors.of(row, base, other, rules.maxErrorRate()));
       explainers.add(new Explainer(row, List.of(base), other, true));
     }
     Family family = new Family(candidates);
-    List<GatedFigure> figures = family.judge();
+    List<GatedFigure> figures = new CoarseTests(coarse).judge(family.judge());
     return new GateReport(
         baseline.id(),
         result.id(),

@@ -23,9 +23,12 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.report.format.Resources;
 import org.etcdbench.report.internal.view.summary.SideBySideView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SideBySideGateTest {
 
@@ -42,11 +45,19 @@ class SideBySideGateTest {
 
   /** The machine's speed varies by 20% between runs, and by 1% between the builds. */
   private BenchResult result(Build build) {
+    return result(build, Map.of(), BUSY, SINGLE);
+  }
+
+  /** A test in {@code swings} is alternately slower and faster by that factor. */
+  private BenchResult result(Build build, Map<Scenario, Double> swings, Scenario... tests) {
     ResultSamples samples = new ResultSamples();
-    for (Scenario test : List.of(BUSY, SINGLE)) {
+    for (Scenario test : tests) {
       List<RunResult> runs = new ArrayList<>();
       for (int run = 1; run <= RUNS; run++) {
-        double noise = (1 + 0.2 * Math.sin(run)) * (1 + 0.01 * random.nextGaussian());
+        double noise =
+            (1 + 0.2 * Math.sin(run))
+                * (1 + 0.01 * random.nextGaussian())
+                * Math.pow(swings.getOrDefault(test, 1.0), run % 2 == 0 ? 1 : -1);
         runs.add(observed(samples.run(test, run, 1.6 * build.latency() * noise, 0), build, noise));
       }
       samples.row(test, runs);
@@ -109,6 +120,48 @@ class SideBySideGateTest {
             one -> one.candidate().difference().metric().name(), one -> one.candidate().tolerance())
         .containsExactly(
             tuple("cpu", 0.04), tuple("memory.resident", 0.10), tuple("latency.p50", 0.30));
+  }
+
+  private GateReport judgeNoisy(Build build, Scenario noisy, double swing, Scenario... tests) {
+    BenchResult old = result(Build.OLD, Map.of(), tests);
+    return new Gate(old, result(build, Map.of(noisy, swing), tests), rules(), List.of()).judge();
+  }
+
+  @Test
+  void aCoarseTestThatFindsNothingKeepsAPassAndStatesWhatItCouldFind() {
+    GateReport report = judgeNoisy(Build.OLD, SINGLE, 1.5, BUSY, SINGLE);
+
+    GatedFigure latency = report.figures().get(2);
+    assertThat(report.verdict()).isEqualTo(GateVerdict.PASS);
+    assertThat(latency.candidate().maxDegradation()).isGreaterThan(1.3);
+    assertThat(latency.visible().orElseThrow()).isGreaterThan(1);
+  }
+
+  @Test
+  void aPreciseTestThatIsTooNoisyIsInconclusive() {
+    assertThat(judgeNoisy(Build.OLD, BUSY, 1.1, BUSY, SINGLE).verdict())
+        .isEqualTo(GateVerdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void aCoarseTestAloneMustRuleOutARegression() {
+    assertThat(judgeNoisy(Build.OLD, SINGLE, 1.5, SINGLE).verdict())
+        .isEqualTo(GateVerdict.INCONCLUSIVE);
+  }
+
+  /** The first is not significant but beyond the limit of 30%, and the second the reverse. */
+  @ParameterizedTest
+  @CsvSource({"1.4, 1.5", "1.27, 1.05"})
+  void aCoarseTestWithSignsOfASlowdownIsInconclusive(double latency, double swing) {
+    GateReport report = judgeNoisy(new Build(1, 1, latency, 1), SINGLE, swing, BUSY, SINGLE);
+
+    assertThat(report.verdict()).isEqualTo(GateVerdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void theSummaryOfAPassGivesTheSensitivityOfEachTest() throws IOException {
+    Resources.assertIsGolden(
+        summary(result(Build.OLD, Map.of(SINGLE, 1.25), BUSY, SINGLE)), "side-by-side-pass.txt");
   }
 
   @Test
@@ -196,18 +249,17 @@ class SideBySideGateTest {
   }
 
   @Test
-  void theSummaryFitsATerminalAndOmitsThroughput() throws IOException {
-    List<BenchResult> results = List.of(result(Build.OLD), result(new Build(1.06, 1, 2, 4)));
-    GateReport report = new Gate(results.get(0), results.get(1), rules(), List.of()).judge();
-    StringBuilder text = new StringBuilder();
+  void theSummaryOfARegressionNamesTheCause() throws IOException {
+    Resources.assertIsGolden(
+        summary(result(new Build(1.06, 1, 2, 4))), "side-by-side-regression.txt");
+  }
 
+  private String summary(BenchResult result) throws IOException {
+    List<BenchResult> results = List.of(result(Build.OLD), result);
+    GateReport report = new Gate(results.get(0), result, rules(), List.of()).judge();
+    StringBuilder text = new StringBuilder();
     new TerminalWriter(80, false)
         .writeSummary(new SideBySideView(List.of("a", "b"), results, report).document(), text);
-
-    assertThat(text.toString())
-        .startsWith("REGRESSION")
-        .contains("4%", "30%", "WAL sync")
-        .doesNotContain("requests/s");
-    assertThat(text.toString().lines()).hasSizeLessThan(20).allMatch(line -> line.length() <= 80);
+    return text.toString();
   }
 }

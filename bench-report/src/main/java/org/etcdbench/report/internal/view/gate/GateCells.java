@@ -146,7 +146,7 @@ public final class GateCells {
   }
 
   /** Formats an estimate whose precision justifies only about two digits. */
-  static String roughPercent(double change) {
+  public static String roughPercent(double change) {
     return String.format(Locale.ROOT, change < 0.1 ? "%.1f%%" : "%.0f%%", change * PERCENT);
   }
 }

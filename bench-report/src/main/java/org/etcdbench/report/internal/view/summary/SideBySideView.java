@@ -11,7 +11,6 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.gate.Candidate;
@@ -47,6 +46,9 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
     List<Block> blocks = new ArrayList<>();
     blocks.add(new Block.Prose(GateSentences.decision(decision)));
     blocks.add(new Block.Group(title(), List.of(table())));
+    if (decision.verdict() != GateVerdict.REGRESSION) {
+      blocks.add(new Block.Prose(legend()));
+    }
     blocks.addAll(ExplanationText.summary(decision, this::name));
     if (decision.rows(GateVerdict.REGRESSION) > 0) {
       blocks.addAll(GateView.problems(decision));
@@ -85,10 +87,10 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
     List<Head> heads =
         List.of(
             Head.text(""),
-            Head.figures(names.get(0)).asOptional(),
             Head.figures("change"),
             Head.figures("95% interval"),
             Head.figures("limit"),
+            Head.figures("detects"),
             Head.text(""));
     return new Table("", "", heads, bodies);
   }
@@ -111,20 +113,19 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
 
   private Table.Line line(GatedFigure figure) {
     Candidate candidate = figure.candidate();
-    Difference difference = candidate.difference();
+
     RatioEstimate estimate = candidate.estimate();
     Cell verdict =
         switch (figure.verdict()) {
           case REGRESSION -> new Cell("worse", "", Tone.BAD);
           case IMPROVEMENT -> new Cell("better", "", Tone.GOOD);
           case INCONCLUSIVE -> Cell.of("unclear");
-          case PASS -> Cell.EMPTY;
+          case PASS -> isCoarse(figure) ? Cell.of("coarse") : Cell.EMPTY;
         };
     return new Table.Line(
         false,
         List.of(
             Cell.of("  " + name(candidate.row())),
-            Cell.of(difference.metric().unit().format(difference.base())),
             Cell.of(change(estimate.ratio())),
             Cell.of(
                 estimate
@@ -132,7 +133,31 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
                     .map(of -> change(of.low()) + " to " + change(of.high()))
                     .orElse("")),
             Cell.of(GateCells.percent(candidate.tolerance())),
+            Cell.of(figure.visible().map(SideBySideView::detectable).orElse("")),
             verdict));
+  }
+
+  /** Whether it passed although its interval includes the limit. */
+  private static boolean isCoarse(GatedFigure figure) {
+    Candidate candidate = figure.candidate();
+    return figure.verdict() == GateVerdict.PASS
+        && candidate
+            .estimate()
+            .interval95()
+            .filter(of -> of.high() > candidate.ratioLimit())
+            .isPresent();
+  }
+
+  /** With very few runs, the figure is astronomical. */
+  private static String detectable(double change) {
+    return change > 1 ? ">100%" : GateCells.roughPercent(change);
+  }
+
+  private String legend() {
+    return "Each test had an 80% chance to find a change of the size under \"detects\"."
+        + (decision.figures().stream().anyMatch(SideBySideView::isCoarse)
+            ? " A coarse test found no change, but cannot rule out one above its limit."
+            : "");
   }
 
   private static String change(double ratio) {
@@ -163,8 +188,13 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
   }
 
   private String advice() {
-    return "An unclear interval includes its limit. For a narrower one, add --runs "
-        + 2 * runs()
+    return "An unclear interval includes its limit. For a narrower one, use "
+        + results
+            .get(1)
+            .profile()
+            .runGoal()
+            .map(goal -> "--max-time " + (2 * goal.maxTime().toMinutes() + 2) + "m")
+            .orElse("--runs " + 2 * runs())
         + ".";
   }
 }
