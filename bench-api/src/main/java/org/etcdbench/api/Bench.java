@@ -406,7 +406,8 @@ public final class Bench {
 
   /**
    * Runs the tests on managed members of several etcd versions, alternating between the versions.
-   * Compare the results with {@link Result#gate(Result)}.
+   * Compare the results with {@link Result#gate(Result)}. A {@link #maxTime} without a precision
+   * applies to all versions together.
    *
    * @return one result for each version, in the same order
    * @throws IllegalArgumentException if a setting is invalid

@@ -36,8 +36,12 @@ record CommandListener(
   }
 
   /** Ignores capacity and disturb events. */
-  CommandListener(Consumer<String> say, Leftovers leftovers, List<? extends RunListener> byPlan) {
-    this(say, leftovers, byPlan, new CapacityListener() {}, new DisturbListener() {});
+  CommandListener(
+      Consumer<String> say,
+      Leftovers leftovers,
+      List<? extends RunListener> byPlan,
+      BiConsumer<Integer, Integer> expectedRuns) {
+    this(say, leftovers, byPlan, new CapacityListener() {}, new DisturbListener() {}, expectedRuns);
   }
 
   @Override

@@ -23,8 +23,6 @@ import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.core.run.CapacityListener;
-import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
@@ -112,8 +110,6 @@ final class InterleavedRun {
                 session::say,
                 surroundings.leftovers(),
                 lines,
-                new CapacityListener() {},
-                new DisturbListener() {},
                 (before, total) -> lines.forEach(line -> line.expect(before, total))));
     lines.forEach(ProgressLine::erase);
     return finish(variants, outcomes);

@@ -35,8 +35,6 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunGoal;
-import org.etcdbench.core.run.CapacityListener;
-import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
@@ -351,8 +349,6 @@ public final class RunCommand implements Callable<Integer> {
         line::say,
         surroundings.leftovers(),
         List.of(runs),
-        new CapacityListener() {},
-        new DisturbListener() {},
         (before, total) -> {
           line.expect(before, total);
           steps.expect(before, total);

@@ -18,8 +18,6 @@ import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
-import org.etcdbench.core.run.CapacityListener;
-import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.summary.Summary;
 import picocli.CommandLine.Mixin;
@@ -87,12 +85,7 @@ public final class WriteMeasurement {
             .run(
                 runner,
                 new CommandListener(
-                    line::say,
-                    surroundings.leftovers(),
-                    List.of(line),
-                    new CapacityListener() {},
-                    new DisturbListener() {},
-                    line::expect))
+                    line::say, surroundings.leftovers(), List.of(line), line::expect))
             .get(0);
     line.erase();
     outcome

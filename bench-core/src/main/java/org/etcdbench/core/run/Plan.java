@@ -378,7 +378,7 @@ public record Plan(
 
   /** Returns a copy that gives every test {@link #runs} runs. */
   public Plan withoutSizeRuns() {
-    return copy(scenarios, runs, security, machine, null);
+    return withRuns(runs);
   }
 
   /** The number of repetitions. Later ones may have fewer tests; see {@link #scenariosOf}. */

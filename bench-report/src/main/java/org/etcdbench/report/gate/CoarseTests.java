@@ -14,16 +14,10 @@ record CoarseTests(Set<GatedRow> rows) {
 
   /** Returns the figures in the same order, with the final verdicts of the coarse tests. */
   List<GatedFigure> judge(List<GatedFigure> figures) {
-    if (figures.stream().allMatch(this::isCoarse)) {
+    if (rows.isEmpty() || figures.stream().allMatch(this::isCoarse)) {
       return figures;
     }
-    double alpha =
-        GateRules.ALPHA
-            / figures.stream()
-                .filter(this::isCoarse)
-                .map(figure -> figure.candidate().row())
-                .distinct()
-                .count();
+    double alpha = GateRules.ALPHA / rows.size();
     return figures.stream()
         .map(figure -> isCoarse(figure) && isOnlyImprecise(figure, alpha) ? passed(figure) : figure)
         .toList();
