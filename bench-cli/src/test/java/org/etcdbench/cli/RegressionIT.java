@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunGoal;
@@ -37,19 +38,8 @@ class RegressionIT {
   @Test
   @SystemTest
   void aTimeLimitGivesBothSidesTheSameNumberOfRuns() throws IOException {
-    Path profile = Files.writeString(directory.resolve("pair.yaml"), PROFILE + "max-time: 20s\n");
+    CliRun run = compare("GOGC=100", "--max-time", "20s");
     Path results = directory.resolve("results");
-
-    CliRun run =
-        CliRun.run(
-            "run",
-            profile.toString(),
-            "--against",
-            "etcd.env.GOGC=100",
-            "--out",
-            results.toString(),
-            "--work-dir",
-            directory.resolve("work").toString());
 
     assertThat(run.code()).as(run.err()).isIn(ExitCode.REGRESSION, ExitCode.OK);
     BenchResult first = ResultStore.load(Repo.list(results).get(0));
@@ -64,20 +54,7 @@ class RegressionIT {
   @Test
   @SystemTest
   void loadsBothSidesAtOnceAndMeasuresTheCostOfFrequentGarbageCollection() throws IOException {
-    Path profile = Files.writeString(directory.resolve("pair.yaml"), PROFILE);
-    Path results = directory.resolve("results");
-
-    CliRun run =
-        CliRun.run(
-            "run",
-            profile.toString(),
-            "--against",
-            "etcd.env.GOGC=5",
-            "--json",
-            "--out",
-            results.toString(),
-            "--work-dir",
-            directory.resolve("work").toString());
+    CliRun run = compare("GOGC=5", "--json");
 
     // four runs on a loaded machine may be too few for significance
     assertThat(run.code()).as(run.err()).isIn(ExitCode.REGRESSION, ExitCode.OK);
@@ -85,5 +62,20 @@ class RegressionIT {
     assertThat(cpu.path("metric").asText()).isEqualTo("cpu");
     assertThat(cpu.path("tolerance").asDouble()).isEqualTo(0.04);
     assertThat(cpu.path("ratio").asDouble()).isGreaterThan(1.2);
+  }
+
+  private CliRun compare(String variable, String... options) throws IOException {
+    Path profile = Files.writeString(directory.resolve("pair.yaml"), PROFILE);
+    Stream<String> command =
+        Stream.of(
+            "run",
+            profile.toString(),
+            "--against",
+            "etcd.env." + variable,
+            "--out",
+            directory.resolve("results").toString(),
+            "--work-dir",
+            directory.resolve("work").toString());
+    return CliRun.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 }
