@@ -17,7 +17,14 @@ record CoarseTests(Set<GatedRow> rows) {
     if (rows.isEmpty() || figures.stream().allMatch(this::isCoarse)) {
       return figures;
     }
-    double alpha = GateRules.ALPHA / rows.size();
+    // a row without figures, such as one watcher of a test, makes no decision
+    long tests =
+        figures.stream()
+            .filter(this::isCoarse)
+            .map(figure -> figure.candidate().row())
+            .distinct()
+            .count();
+    double alpha = GateRules.ALPHA / tests;
     return figures.stream()
         .map(figure -> isCoarse(figure) && isOnlyImprecise(figure, alpha) ? passed(figure) : figure)
         .toList();
