@@ -5,18 +5,26 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.observe.logs.LogAnalyzer;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.summary.LogAnswer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogsCommandTest {
@@ -45,6 +53,33 @@ class LogsCommandTest {
             "Not understood: 0 lines",
             "read in part: 1 line");
     assertThat(out.lines()).hasSizeLessThanOrEqualTo(25).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void theLibrarysAnswerLeadsWithAFault() throws Exception {
+    LogAnalyzer analyzer = new LogAnalyzer(Instant.parse("2025-04-01T00:00:00Z"));
+    analyzer.read(
+        "m1",
+        new ByteArrayInputStream((PASTED + "panic: nil map").getBytes(StandardCharsets.UTF_8)));
+
+    assertThat(LogAnswer.of(analyzer.finish()).headline()).contains("panic: nil map");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, none", "2, elections"})
+  void oneElectionThatDelayedNothingIsNoCause(int elections, String cause) throws IOException {
+    String log =
+        IntStream.rangeClosed(1, elections)
+            .mapToObj(
+                term ->
+                    "raft2025/03/05 10:0%s:00 INFO: raft.node: a1 changed leader from b2 to c3 at term %s\n"
+                        .formatted(term, term))
+            .collect(Collectors.joining());
+
+    String json = CliRun.runBare("logs", file("m1.log", log), "--json").endsWith(ExitCode.OK).out();
+
+    assertThat(new ObjectMapper().readTree(json).path("likelyCause").asText("none"))
+        .isEqualTo(cause);
   }
 
   @ParameterizedTest
@@ -102,7 +137,7 @@ class LogsCommandTest {
         CliRun.runBare("logs", log, "--profile", directory.resolve("p.yaml").toString())
             .endsWith(ExitCode.FAILED);
 
-    assertThat(run.out()).startsWith("No slow requests, slow syncs or lost leaders in 1 etcd line");
+    assertThat(run.out()).startsWith("No known fault or slow request in 1 etcd line");
     assertThat(run.err()).contains("--profile: not written");
   }
 

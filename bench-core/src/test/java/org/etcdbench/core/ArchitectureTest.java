@@ -104,7 +104,7 @@ class ArchitectureTest {
         knows("result.member.."),
         knows("result.log.."),
         knows("result.internal", "result", "scenario"),
-        knows("cause..", "result", "result.member..", "scenario.."),
+        knows("cause..", "internal.diagnosis", "result", "result.member..", "scenario.."),
         knows("record..", "result", "scenario.."),
         knows(
             "observe",

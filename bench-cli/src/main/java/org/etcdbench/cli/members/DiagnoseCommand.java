@@ -22,7 +22,7 @@ import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
-import org.etcdbench.core.internal.evidence.Evidence;
+import org.etcdbench.core.internal.evidence.Diagnoser;
 import org.etcdbench.core.internal.evidence.EvidenceException;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
@@ -152,27 +152,27 @@ public final class DiagnoseCommand implements Callable<Integer> {
             files.isEmpty() && !live && query.isEmpty() ? List.of(InputFiles.STDIN) : files);
     SideFiles.checkFile(HTML, html);
     inputs.check(html);
-    Evidence evidence = new Evidence(surroundings.time());
-    inputs.readEach(spec, surroundings.screen(), evidence::read);
+    Diagnoser diagnoser = new Diagnoser(surroundings.time());
+    inputs.readEach(spec, surroundings.screen(), diagnoser::read);
     if (live) {
       Target target =
           members
               .find(endpoints, true, surroundings, line -> CommandOutput.progress(spec, line))
               .orElseThrow();
       try (Operator operator = target.open()) {
-        evidence.ask(operator, target.access(), between.orElse(LIVE_INTERVAL));
+        diagnoser.ask(operator, target.access(), between.orElse(LIVE_INTERVAL));
       }
     }
     if (query.isPresent()) {
       PrometheusOptions.Query asked = query.get();
       try {
-        evidence.query(asked.server(), asked.selector(), asked.since(), asked.until());
+        diagnoser.query(asked.server(), asked.selector(), asked.since(), asked.until());
       } catch (IOException e) {
         String advice = e instanceof SSLException ? "; give its CA with --prometheus-cacert" : "";
         throw new FailedException("cannot query Prometheus: " + e.getMessage() + advice, e);
       }
     }
-    return evidence.finish(between);
+    return diagnoser.finish(between);
   }
 
   private static Duration interval(String text) {

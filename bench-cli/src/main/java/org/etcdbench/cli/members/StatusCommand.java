@@ -28,7 +28,7 @@ public final class StatusCommand extends MemberCommand {
   Outcome ask(Operator operator, Target target) throws InterruptedException {
     List<MemberStatus> statuses = operator.statuses();
     for (Problem problem : StatusRules.problems(statuses)) {
-      err().println("# WARNING: " + String.join(" ", problem.evidence()) + " " + problem.advice());
+      err().println("# WARNING: " + String.join(" ", problem.sentences()) + " " + problem.advice());
     }
     return Outcome.of(
             OperatorTables.status(statuses),

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.diagnosis.LatencyMetric;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
@@ -44,12 +45,6 @@ import org.jspecify.annotations.Nullable;
 final class Evidence {
   /** Above this utilization, a serial worker cannot absorb bursts. */
   static final double BUSY_LIMIT_PCT = 90;
-
-  /** The limit recommended by etcd's FAQ. */
-  static final double FSYNC_P99_LIMIT_MS = 10;
-
-  /** The limit recommended by etcd's FAQ. */
-  static final double COMMIT_P99_LIMIT_MS = 25;
 
   /**
    * With fewer samples, p99 is just the maximum. A member commits ten times per second, so a short
@@ -247,7 +242,7 @@ final class Evidence {
   }
 
   private Optional<String> slowSync() {
-    return above(FSYNC_P99_MS, FSYNC_P99_LIMIT_MS)
+    return above(FSYNC_P99_MS, LatencyMetric.WAL_SYNC.limitMs())
         .map(ms -> "fsync p99 " + Figures.ms(ms) + mean());
   }
 
@@ -391,7 +386,7 @@ final class Evidence {
 
   /** Only a hint: a CPU shortage also slows commits, and writes do not wait for them. */
   Optional<String> slowCommits() {
-    return above(COMMIT_P99_MS, COMMIT_P99_LIMIT_MS)
+    return above(COMMIT_P99_MS, LatencyMetric.COMMIT.limitMs())
         .filter(ms -> !leaderThrottled() && enough(MetricNames.BACKEND_COMMIT))
         .map(ms -> "slow backend commits: p99 " + Figures.ms(ms));
   }

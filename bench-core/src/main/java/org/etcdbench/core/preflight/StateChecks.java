@@ -60,12 +60,12 @@ record StateChecks(ClusterStatusSample sample) {
   /** Converts a problem of {@code diagnose}, unless another check covers it. */
   private static Optional<Check> warning(Problem problem) {
     Topic topic =
-        switch (problem.rank()) {
+        switch (problem.fault()) {
           case UNEQUAL_SIZES, FRAGMENTED -> Topic.DB_SIZE;
           case DATA_BUG -> Topic.KNOWN_BUGS;
           default -> null;
         };
-    String found = String.join(" ", problem.evidence()) + " " + problem.advice();
+    String found = String.join(" ", problem.sentences()) + " " + problem.advice();
     String subject = String.join(", ", problem.members());
     return Optional.ofNullable(topic)
         .map(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
@@ -31,7 +32,7 @@ public final class LogJson {
   public static void write(LogAnalysis logs, Appendable out) throws IOException {
     LogAnswer answer = LogAnswer.of(logs);
     ObjectNode root = JsonNodeFactory.instance.objectNode();
-    root.put("headline", LogProblems.headline(logs));
+    root.put("headline", answer.headline());
     root.put(
         "likelyCause",
         LogProblems.of(logs).stream()
@@ -70,7 +71,8 @@ public final class LogJson {
             node.put("message", one.message())
                 .put("error", one.error())
                 .put("count", one.count())
-                .put("example", one.example()));
+                .put("example", one.example())
+                .put("routine", one.routine()));
     array(root, "inputs", logs.sources(), LogJson::source);
     root.put(
         "intervalSeconds", timeline == null ? null : Long.valueOf(timeline.step().toSeconds()));
@@ -103,8 +105,17 @@ public final class LogJson {
     node.put("code", fault.code())
         .put("lines", fault.lines())
         .put("summary", fault.summary())
-        .put("example", fault.example());
-    fault.members().forEach(node.putArray("members")::add);
+        .put("example", fault.example())
+        .put("fatal", fault.fatal());
+    array(
+        node,
+        "members",
+        fault.members(),
+        (one, member) ->
+            one.put("name", member.name())
+                .put("lines", member.lines())
+                .put("from", Objects.toString(member.first(), null))
+                .put("to", Objects.toString(member.last(), null)));
   }
 
   private static void group(ObjectNode node, RequestGroup group) {

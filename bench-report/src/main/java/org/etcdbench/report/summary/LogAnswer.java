@@ -17,11 +17,12 @@ import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.core.result.log.SlowRequest.Cost;
 import org.etcdbench.core.result.log.SlowRequests;
+import org.etcdbench.report.internal.view.logs.LogProblems;
 
 /**
  * The diagnosis of a log analysis, as text that all formats share.
  *
- * @param headline the likely cause, or a statement that none was found
+ * @param headline the most serious fault or the likely cause, or a statement that none was found
  * @param diagnoses the most likely first
  * @param counts a sentence that counts the events
  * @param coverage sentences on the period covered and on unrecognized lines
@@ -42,7 +43,11 @@ public record LogAnswer(
   public static LogAnswer of(LogAnalysis logs) {
     List<Diagnosis> diagnoses =
         logs.causes().stream().map(cause -> LogDiagnoses.of(cause, logs)).toList();
-    return new LogAnswer(headline(logs, diagnoses), diagnoses, counts(logs), coverage(logs));
+    return new LogAnswer(
+        LogProblems.headline(logs, diagnoses).orElseGet(() -> nothingFound(logs)),
+        diagnoses,
+        counts(logs),
+        coverage(logs));
   }
 
   /** A time in UTC, without the zone. */
@@ -57,18 +62,13 @@ public record LogAnswer(
         : Units.time(time.toNanos() / Units.NS_PER_MS);
   }
 
-  private static String headline(LogAnalysis logs, List<Diagnosis> diagnoses) {
-    if (!diagnoses.isEmpty()) {
-      Diagnosis first = diagnoses.get(0);
-      return (first.cause().kind() == LogCause.Kind.UNEXPLAINED
-              ? "No cause in the logs: "
-              : "Likely cause: ")
-          + first.title();
-    }
-    boolean errors = logs.otherWarnings().stream().anyMatch(LogAnalysis.Warning::error);
-    return "No slow requests, slow syncs or lost leaders in "
+  private static String nothingFound(LogAnalysis logs) {
+    boolean errors = logs.unusualWarnings().stream().anyMatch(LogAnalysis.Warning::error);
+    return "No known fault or slow request in "
         + LogDiagnoses.count(logs.lines() - logs.unknownLines(), "etcd line")
-        + (errors ? ", but errors" : logs.otherWarnings().isEmpty() ? "" : ", but other warnings");
+        + (errors
+            ? ", but errors"
+            : logs.unusualWarnings().isEmpty() ? "" : ", but other warnings");
   }
 
   private static String counts(LogAnalysis logs) {
@@ -123,7 +123,7 @@ public record LogAnswer(
             + (timeline == null
                 ? ", without times."
                 : ", "
-                    + period(timeline)
+                    + LogProblems.period(timeline.first(), timeline.last())
                     + (logs.assumedUtc() ? " (times without a zone are read as UTC)." : " UTC.")));
     sentences.add(
         "Not understood: "
@@ -148,14 +148,5 @@ public record LogAnswer(
         .filter(source -> source.failure() != null)
         .forEach(source -> sentences.add("In " + source.name() + ", " + source.failure() + "."));
     return sentences;
-  }
-
-  private static String period(LogTimeline timeline) {
-    String first = time(timeline.first());
-    String last = time(timeline.last());
-    int day = first.indexOf(' ') + 1;
-    return first.equals(last)
-        ? first
-        : first + " to " + (last.regionMatches(0, first, 0, day) ? last.substring(day) : last);
   }
 }

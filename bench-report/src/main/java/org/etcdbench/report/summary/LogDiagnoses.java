@@ -32,21 +32,7 @@ final class LogDiagnoses {
   }
 
   private static String title(LogCause cause) {
-    return switch (cause.kind()) {
-      case QUOTA -> Fault.QUOTA.title();
-      case SLOW_DISK -> Fault.SLOW_DISK.title();
-      case DEFRAGMENTATION -> "defragmentation";
-      case NO_LEADER -> Fault.NO_LEADER.title();
-      case ELECTIONS -> Fault.ELECTIONS.title();
-      case LARGE_LISTS -> "large lists";
-      case LARGE_WRITES -> "large writes";
-      case AUTHENTICATION -> "authentication of many clients";
-      case LEASE_REVOCATIONS -> "revocation of leases with many keys";
-      case COMPACTION -> "compaction";
-      case LATE_HEARTBEATS -> "the leader stalled and sent heartbeats late";
-      case PEERS -> "an unreachable or overloaded peer";
-      case UNEXPLAINED -> "requests waited for something that etcd does not log";
-    };
+    return Fault.of(cause.kind()).title();
   }
 
   private static String evidence(LogCause cause, LogAnalysis logs) {
@@ -73,6 +59,12 @@ final class LogDiagnoses {
           count(cause.events(), title(cause)) + longest + "." + held;
       case AUTHENTICATION -> count(cause.events(), "login") + longest + "." + held;
       case LEASE_REVOCATIONS -> count(cause.events(), "revocation") + longest + "." + held;
+      case MEMBER_STALLED ->
+          count(cause.events(), "read")
+              + " of few keys"
+              + longest
+              + ", mostly in the in-memory index, and not waiting for other members."
+              + held;
       case NO_LEADER -> noLeader(cause);
       case ELECTIONS -> elections(cause) + (cause.held().equals(cause.longest()) ? "" : held);
       case LARGE_LISTS, LARGE_WRITES -> largeRequests(cause, logs, longest, held);
@@ -183,33 +175,11 @@ final class LogDiagnoses {
   }
 
   private static String advice(LogCause cause, LogAnalysis logs) {
+    String advice = Fault.of(cause.kind()).advice();
     return switch (cause.kind()) {
-      case QUOTA -> Fault.QUOTA.advice();
-      case SLOW_DISK -> Fault.SLOW_DISK.advice() + METRICS;
-      case DEFRAGMENTATION ->
-          "A member serves nothing while it is defragmented. Defragment one member at a time, the leader last, and move its clients away first.";
-      case NO_LEADER -> Fault.NO_LEADER.advice();
-      case ELECTIONS -> Fault.ELECTIONS.advice() + METRICS;
-      case LARGE_LISTS ->
-          worst(cause, logs)
-              .map(LogDiagnoses::listAdvice)
-              .orElse("Page large reads with a limit, or replace repeated lists with a watch.");
-      case LARGE_WRITES ->
-          "Members apply writes one at a time, so all later requests wait. Split large transactions and range deletions, and store large values elsewhere.";
-      case AUTHENTICATION ->
-          "Each login hashes a password, which takes much CPU time. Have clients reuse their connections and tokens, or use client certificates.";
-      case LEASE_REVOCATIONS ->
-          "A lease deletes all its keys at once. Attach fewer keys to each; in Kubernetes, lower --lease-reuse-duration-seconds or store events in their own cluster.";
-      case COMPACTION ->
-          "Compact more often, so that each compaction has less to delete, and use the latest patch release: earlier ones block longer between batches (etcd#19406).";
-      case LATE_HEARTBEATS ->
-          "The leader syncs its WAL between heartbeats, and logs only syncs over 1 s. Check its disk first, then its CPU limit and competing processes."
-              + METRICS;
-      case PEERS ->
-          "Check that every member is running, and check the network between them: etcd-bench cluster health --endpoints URLS";
-      case UNEXPLAINED ->
-          "The usual causes are WAL syncs under 1 s, slow backend commits, CPU starvation, or a slow leader. Pass the logs of all members."
-              + METRICS;
+      case LARGE_LISTS -> worst(cause, logs).map(LogDiagnoses::listAdvice).orElse(advice);
+      case SLOW_DISK, ELECTIONS, LATE_HEARTBEATS, MEMBER_STALLED, UNEXPLAINED -> advice + METRICS;
+      default -> advice;
     };
   }
 

@@ -38,7 +38,7 @@ public final class LogTables {
                     one ->
                         List.of(
                             one.example(),
-                            one.error() ? "error" : "warn",
+                            one.routine() ? "routine" : one.error() ? "error" : "warn",
                             Units.number(one.count())))
                 .toList()));
   }

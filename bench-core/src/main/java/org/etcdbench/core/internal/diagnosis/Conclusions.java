@@ -34,7 +34,7 @@ public final class Conclusions {
 
   /** The problems, most serious first. */
   public List<Problem> problems() {
-    return Problem.ranked(problems);
+    return Ranking.of(problems);
   }
 
   public List<String> facts() {

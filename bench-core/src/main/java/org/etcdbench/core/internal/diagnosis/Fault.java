@@ -3,6 +3,7 @@ package org.etcdbench.core.internal.diagnosis;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.etcdbench.core.result.log.LogCause;
 
 /**
  * The known faults, in the order of their rank within a severity. Each has its title, its advice,
@@ -14,8 +15,13 @@ public enum Fault {
       Severity.CRITICAL,
       "CORRUPT alarm or differing data",
       "Find the member whose data differs with etcdctl endpoint hashkv --cluster. Remove it, delete its data and add it again, and only then run etcdctl alarm disarm.",
-      "CORRUPT",
+      // not the word within the name of an environment variable
+      " CORRUPT",
+      ":CORRUPT",
       "corrupt cluster",
+      "hashes must match",
+      ", expected hash ",
+      "'s hash ",
       "found different hash values",
       "found hash mismatch",
       "compaction hash mismatch",
@@ -50,7 +56,21 @@ public enum Fault {
       "checksum error",
       "Page expected to be",
       "wal: file not found",
-      "wal: max entry size limit exceeded"),
+      "wal: max entry size limit exceeded",
+      "wal: snapshot not found",
+      "wal: snapshot mismatch",
+      "wal: slice bounds out of range",
+      "failed to repair WAL",
+      "failed to recover from snapshot",
+      "recovered store from snapshot error",
+      "range failed to find revision pair",
+      "range cannot find rev",
+      "unexpected smaller revision",
+      "invalid page type",
+      "invalid freelist page",
+      "already freed",
+      "file size too small",
+      "signal SIGBUS"),
   CLUSTER_MISMATCH(
       Severity.CRITICAL,
       "a peer belongs to another cluster",
@@ -59,7 +79,7 @@ public enum Fault {
   MEMBERSHIP_REJECTED(
       Severity.CRITICAL,
       "a member was removed, or lost its data directory",
-      "Remove the member if it is still listed, and add it again. Start it with an empty data directory and --initial-cluster-state=existing.",
+      "If the removal was planned, leave it stopped. Otherwise remove the member if it is still listed, and add it again. Start it with an empty data directory and --initial-cluster-state=existing.",
       "permanently removed from the cluster",
       "has already been bootstrapped",
       "member count is unequal"),
@@ -69,6 +89,11 @@ public enum Fault {
       "Renew the certificate, as with kubeadm certs renew, and check the clocks. Show its dates with openssl x509 -noout -dates -in FILE.",
       "certificate has expired",
       "tls: expired certificate"),
+  /** Has the phrases of {@link #TLS_REJECTED}, in a line about a peer. */
+  PEER_TLS(
+      Severity.CRITICAL,
+      "members cannot connect to each other over TLS",
+      "Check that all peer URLs use the same scheme, that --peer-trusted-ca-file has the CA of every peer certificate, and that each certificate lists its member's address."),
   OUT_OF_FILES(
       Severity.CRITICAL,
       "out of file descriptors",
@@ -82,7 +107,36 @@ public enum Fault {
       "out of memory",
       "cannot allocate memory",
       "oom-kill",
-      "OOM killer"),
+      "OOM killer",
+      "Out of memory: Kill"),
+  DATA_LOCKED(
+      Severity.CRITICAL,
+      "another process holds the data directory",
+      "Stop the other etcd process, or give each its own --data-dir. If there is none, the database is still loading.",
+      "flocked by another process",
+      "holds the file lock"),
+  UNRESOLVED_NAME(
+      Severity.CRITICAL,
+      "a member cannot start because a peer URL does not resolve",
+      "Correct the name in --initial-cluster or --initial-advertise-peer-urls, or its DNS record. A headless service needs publishNotReadyAddresses.",
+      "failed to resolve URL Host",
+      "failed resolving host",
+      "could not resolve host"),
+
+  BAD_CONFIGURATION(
+      Severity.CRITICAL,
+      "a flag, port or file is not usable",
+      "Correct the flag, free the port or fix the file that the error names, and start the member again.",
+      "failed to verify flags",
+      "error verifying flags",
+      "conflicting environment variable",
+      "bind: address already in use",
+      "bind: cannot assign requested address",
+      "cannot access data directory",
+      "couldn't find local name",
+      "missing from --initial-cluster",
+      "but --initial-cluster has",
+      "error setting up initial cluster"),
   CRASH(
       Severity.CRITICAL,
       "fatal error",
@@ -94,11 +148,23 @@ public enum Fault {
   QUOTA(
       Severity.CRITICAL,
       "the database reached its quota",
-      "Compact the history, defragment each member, and then run etcdctl alarm disarm. If the live data fills the quota, delete keys or raise --quota-backend-bytes."),
+      "Compact the history, defragment each member, and then run etcdctl alarm disarm. If the live data fills the quota, delete keys or raise --quota-backend-bytes.",
+      "NOSPACE",
+      "exceeded backend quota",
+      "etcdserver: no space",
+      "database space exceeded"),
   NO_LEADER(
       Severity.CRITICAL,
       "a member had no leader",
       "Either a majority of the members was down, or this member could not reach the leader. Pass the logs of all members, and check them and their network: etcd-bench cluster health --endpoints URLS"),
+  KILLED(
+      Severity.WARNING,
+      "a member restarted without shutting down",
+      "It was killed, or its host failed. Look for the OOM killer in the kernel log, and for OOMKilled or a failed liveness probe in kubectl describe pod."),
+  PEERS(
+      Severity.WARNING,
+      "an unreachable or overloaded peer",
+      "Check that every member is running, and check the network between them: etcd-bench cluster health --endpoints URLS"),
   MEMBER_DOWN(
       Severity.WARNING,
       "a member was down or unhealthy",
@@ -122,7 +188,11 @@ public enum Fault {
       "Upgrade one minor version at a time, and finish on all members before the next.",
       "version incompatibility",
       "version of remote member is not compatible",
-      "failed version compatibility check"),
+      "failed version compatibility check",
+      "server version incompatible",
+      "the running cluster version",
+      "lower than determined cluster version",
+      "illegal v2store content"),
   NEAR_QUOTA(
       Severity.WARNING,
       "a database is near its quota",
@@ -141,9 +211,11 @@ public enum Fault {
       "a compaction or defragmentation failed",
       "The database grows until it succeeds. Correct the cause, and repeat it.",
       "failed to defragment",
+      "Failed compaction",
+      "compaction encountered error",
       "failed auto periodic compaction",
       "failed auto revision compaction"),
-  /** The causes of slowness in logs rank with this one. */
+  /** The first of the causes of slow requests, which {@link Ranking} orders by their delay. */
   SLOW_DISK(
       Severity.WARNING,
       "slow disk",
@@ -152,6 +224,38 @@ public enum Fault {
       Severity.WARNING,
       "leader elections",
       "Look at the former leader just before each election: a restart, a slow disk, CPU starvation or packet loss. Pass the logs of all members."),
+  DEFRAGMENTATION(
+      Severity.WARNING,
+      "defragmentation",
+      "A member serves nothing while it is defragmented. Defragment one member at a time, the leader last, and move its clients away first."),
+  LARGE_LISTS(
+      Severity.WARNING,
+      "large lists",
+      "Page large reads with a limit, or replace repeated lists with a watch."),
+  LARGE_WRITES(
+      Severity.WARNING,
+      "large writes",
+      "Members apply writes one at a time, so all later requests wait. Split large transactions and range deletions, and store large values elsewhere."),
+  AUTHENTICATION(
+      Severity.WARNING,
+      "authentication of many clients",
+      "Each login hashes a password, which takes much CPU time. Have clients reuse their connections and tokens, or use client certificates."),
+  LEASE_REVOCATIONS(
+      Severity.WARNING,
+      "revocation of leases with many keys",
+      "A lease deletes all its keys at once. Attach fewer keys to each; in Kubernetes, lower --lease-reuse-duration-seconds or store events in their own cluster."),
+  COMPACTION(
+      Severity.WARNING,
+      "compaction",
+      "Compact more often, so that each compaction has less to delete, and use the latest patch release: earlier ones block longer between batches (etcd#19406)."),
+  LATE_HEARTBEATS(
+      Severity.WARNING,
+      "the leader stalled and sent heartbeats late",
+      "The leader syncs its WAL between heartbeats, and logs only syncs over 1 s. Check its disk first, then its CPU limit and competing processes."),
+  MEMBER_STALLED(
+      Severity.WARNING,
+      "a member itself stalled, as with CPU starvation",
+      "Check the member's CPU limit, competing processes, steal time and swapping. A slow backend commit also blocks reads at this step."),
   SLOW_NETWORK(
       Severity.WARNING,
       "slow network between members",
@@ -184,6 +288,10 @@ public enum Fault {
       Severity.WARNING,
       "the membership is incomplete or uneven",
       "Finish the change of membership, so that an odd number of voters runs the same version."),
+  UNEXPLAINED(
+      Severity.WARNING,
+      "requests waited for something that etcd does not log",
+      "The usual causes are WAL syncs under 1 s, slow backend commits, CPU starvation, or a slow leader. Pass the logs of all members."),
   RESTARTS(
       Severity.NOTE,
       "members restarted",
@@ -209,7 +317,7 @@ public enum Fault {
 
   private static final List<Fault> ALL = List.of(values());
 
-  /** The fault that a log message or an error reports. */
+  /** The fault that a log message or an error reports. The text must not contain users' keys. */
   public static Optional<Fault> reportedBy(String text) {
     for (Fault fault : ALL) {
       for (String phrase : fault.phrases) {
@@ -219,6 +327,10 @@ public enum Fault {
       }
     }
     return Optional.empty();
+  }
+
+  public static Fault of(LogCause.Kind kind) {
+    return valueOf(kind.name());
   }
 
   public static Optional<Fault> withCode(String code) {
@@ -242,15 +354,8 @@ public enum Fault {
     return advice;
   }
 
-  /** An occurrence with the usual severity and title. The member may be empty. */
-  public Problem on(String member, String evidence) {
-    return new Problem(
-        code(),
-        severity,
-        this,
-        title,
-        member.isEmpty() ? List.of() : List.of(member),
-        List.of(evidence),
-        advice);
+  /** An occurrence with the usual severity and title. */
+  public Problem shownBy(Evidence evidence) {
+    return Problem.of(this, List.of(evidence));
   }
 }

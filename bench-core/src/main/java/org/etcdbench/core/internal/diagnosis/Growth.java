@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.diagnosis.History.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -25,33 +25,6 @@ public record History(
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** A time series that each member has. */
-  public enum Signal {
-    UP,
-    HAS_LEADER,
-    IS_LEADER,
-    LEADER_CHANGES,
-    START_TIME,
-    WAL_SYNC_P99_MS,
-    COMMIT_P99_MS,
-    ROUND_TRIP_P99_MS,
-    WRITES_PER_SEC,
-    FAILED_PROPOSALS_PER_SEC,
-    FAILED_REQUEST_SHARE,
-    FILES_SHARE,
-    DB_BYTES,
-    IN_USE_BYTES,
-    QUOTA_BYTES;
-
-    public static Signal of(LatencyMetric metric) {
-      return switch (metric) {
-        case WAL_SYNC -> WAL_SYNC_P99_MS;
-        case COMMIT -> COMMIT_P99_MS;
-        case ROUND_TRIP -> ROUND_TRIP_P99_MS;
-      };
-    }
-  }
-
   /**
    * Something that happened on a member.
    *

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.diagnosis.History.Event;
 import org.etcdbench.core.internal.diagnosis.History.Kind;
-import org.etcdbench.core.internal.diagnosis.History.Signal;
 
 /** Finds when each member exceeded the thresholds of etcd's alerts, and what else happened then. */
 public final class HistoryRules {
@@ -110,7 +109,11 @@ public final class HistoryRules {
                 .ifPresent(
                     excess ->
                         metric
-                            .judge(member, metric.bucketOf(excess.worst()), when(excess))
+                            .judge(
+                                Source.PROMETHEUS,
+                                member,
+                                metric.bucketOf(excess.worst()),
+                                when(excess))
                             .ifPresent(problem -> add(problem, excess))));
   }
 
@@ -123,7 +126,12 @@ public final class HistoryRules {
                     .ifPresent(
                         excess ->
                             add(
-                                fault.on(member, member + " " + what + " " + when(excess) + "."),
+                                fault.shownBy(
+                                    Source.PROMETHEUS.on(
+                                        member,
+                                        signal,
+                                        excess.worst(),
+                                        member + " " + what + " " + when(excess) + ".")),
                                 excess)));
   }
 
@@ -131,7 +139,14 @@ public final class HistoryRules {
   private void add(Problem problem, Excess excess) {
     boolean brief = excess.total().compareTo(SUSTAINED) < 0 && excess.to() < history.points() - 1;
     Severity lower = problem.severity() == Severity.CRITICAL ? Severity.WARNING : Severity.NOTE;
-    found.add(problem.as(brief ? lower : problem.severity()).followedBy(meanwhile(excess)));
+    found.add(
+        problem
+            .as(brief ? lower : problem.severity())
+            .withEach(one -> during(excess, one).followedBy(meanwhile(excess))));
+  }
+
+  private Evidence during(Excess excess, Evidence evidence) {
+    return evidence.during(history.at(Math.max(0, excess.from() - 1)), history.at(excess.to()));
   }
 
   private Optional<Excess> excess(double[] values, DoublePredicate beyond) {
@@ -227,7 +242,15 @@ public final class HistoryRules {
             : "The leader changed %s times; the most in 15 min were %s, from %s UTC."
                 .formatted(total, within.applyAsInt(worst), time);
     boolean frequent = within.applyAsInt(worst) >= MetricRules.MANY_LEADER_CHANGES;
-    found.add(Fault.ELECTIONS.on("", evidence).as(frequent ? Severity.WARNING : Severity.NOTE));
+    found.add(
+        Fault.ELECTIONS
+            .shownBy(
+                Source.PROMETHEUS
+                    .onCluster(Signal.LEADER_CHANGES, total, evidence)
+                    .during(
+                        history.at(changes.get(0).point() - 1),
+                        history.at(changes.get(changes.size() - 1).point())))
+            .as(frequent ? Severity.WARNING : Severity.NOTE));
   }
 
   private void restarts() {
@@ -237,13 +260,20 @@ public final class HistoryRules {
         .forEach(
             (member, all) ->
                 found.add(
-                    Fault.RESTARTS.on(
-                        member,
-                        "%s restarted %s, last by %s UTC."
-                            .formatted(
+                    Fault.RESTARTS.shownBy(
+                        Source.PROMETHEUS
+                            .on(
                                 member,
-                                Units.count(all.size(), "time"),
-                                history.time(all.get(all.size() - 1).point())))));
+                                Signal.RESTARTS,
+                                all.size(),
+                                "%s restarted %s, last by %s UTC."
+                                    .formatted(
+                                        member,
+                                        Units.count(all.size(), "time"),
+                                        history.time(all.get(all.size() - 1).point())))
+                            .during(
+                                history.at(all.get(0).point() - 1),
+                                history.at(all.get(all.size() - 1).point())))));
   }
 
   private void writeRate() {
@@ -274,15 +304,15 @@ public final class HistoryRules {
                 sizes.put(member, (long) values[values.length - 1]);
               }
             });
+    SpaceRules rules = new SpaceRules(Source.PROMETHEUS, found);
     sizes.forEach(
         (member, bytes) ->
-            SpaceRules.check(
+            rules.check(
                 member,
                 bytes,
                 MemberState.ifSet((long) history.last(Signal.IN_USE_BYTES, member)),
-                MemberState.ifSet((long) history.last(Signal.QUOTA_BYTES, member)),
-                found));
-    SpaceRules.compare(sizes, found);
+                MemberState.ifSet((long) history.last(Signal.QUOTA_BYTES, member))));
+    rules.compare(sizes);
     history.of(Signal.DB_BYTES).forEach(this::pastQuota);
     Growth.of(history)
         .ifPresentOrElse(
@@ -300,8 +330,14 @@ public final class HistoryRules {
         .ifPresent(
             excess ->
                 found.add(
-                    Fault.NEAR_QUOTA.on(
-                        member, member + " was above 95% of its quota " + when(excess) + ".")));
+                    Fault.NEAR_QUOTA
+                        .shownBy(
+                            Source.PROMETHEUS.on(
+                                member,
+                                Signal.QUOTA_SHARE,
+                                excess.worst(),
+                                member + " was above 95% of its quota " + when(excess) + "."))
+                        .withEach(one -> during(excess, one))));
   }
 
   private void growth(Growth growth) {
@@ -332,7 +368,9 @@ public final class HistoryRules {
     if (full != null && full.isBefore(history.at(history.points()).plus(horizon))) {
       found.add(
           Fault.NEAR_QUOTA
-              .on(growth.member(), sentence)
+              .shownBy(
+                  Source.PROMETHEUS.on(
+                      growth.member(), Signal.GROWTH_BYTES_PER_DAY, growth.bytesPerDay(), sentence))
               .titled("a database is growing toward its quota"));
     } else {
       found.fact(sentence);

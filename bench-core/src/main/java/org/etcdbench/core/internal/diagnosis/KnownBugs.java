@@ -36,7 +36,7 @@ final class KnownBugs {
 
   private KnownBugs() {}
 
-  static Optional<Problem> of(String member, String version) {
+  static Optional<Problem> of(Source source, String member, String version) {
     Matcher parts = VERSION.matcher(version);
     if (!parts.matches()) {
       return Optional.empty();
@@ -48,10 +48,13 @@ final class KnownBugs {
         .map(
             bug ->
                 Fault.DATA_BUG
-                    .on(
-                        member,
-                        "etcd %s %s; 3.%s.%s fixes that."
-                            .formatted(version, bug.effect(), bug.minor(), bug.fixed()))
+                    .shownBy(
+                        source.on(
+                            member,
+                            Signal.KNOWN_BUGS,
+                            1,
+                            "etcd %s %s; 3.%s.%s fixes that."
+                                .formatted(version, bug.effect(), bug.minor(), bug.fixed())))
                     .as(bug.severity()));
   }
 }

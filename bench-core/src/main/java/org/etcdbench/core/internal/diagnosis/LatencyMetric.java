@@ -96,14 +96,14 @@ public enum LatencyMetric {
    *
    * @param period completes the sentence, as in {@code since the start}
    */
-  Optional<Problem> judge(String member, Range p99, String period) {
+  Optional<Problem> judge(Source source, String member, Range p99, String period) {
     if (p99.toMs() <= limitMs) {
       return Optional.empty();
     }
     String evidence =
         "On %s, the p99 of %s was %s %s; the limit is %s ms."
             .formatted(member, noun, p99.text(), period, limitMs);
-    Problem problem = fault.on(member, evidence);
+    Problem problem = fault.shownBy(source.on(member, Signal.of(this), p99.fromMs(), evidence));
     return Optional.of(
         exceeds(p99)
             ? problem.as(p99.fromMs() >= criticalMs ? Severity.CRITICAL : Severity.WARNING)

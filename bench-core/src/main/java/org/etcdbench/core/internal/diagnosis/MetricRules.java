@@ -84,7 +84,7 @@ public final class MetricRules {
         found.fact("The p99 of " + metric.noun() + " was at worst " + worst.text() + ".");
       }
     }
-    SpaceRules.compare(sizes, found);
+    new SpaceRules(Source.METRICS, found).compare(sizes);
   }
 
   private void check(List<MetricsDump> ordered, Optional<Duration> interval) {
@@ -101,7 +101,14 @@ public final class MetricRules {
       last.since(ordered.get(0))
           .ifPresentOrElse(
               increase -> periods.add(0, new Period(increase, words, interval)),
-              () -> found.add(Fault.RESTARTS.on(member, member + " restarted between the dumps.")));
+              () ->
+                  found.add(
+                      Fault.RESTARTS.shownBy(
+                          Source.METRICS.on(
+                              member,
+                              Signal.RESTARTS,
+                              1,
+                              member + " restarted between the dumps."))));
       writeRate(periods, interval);
     }
     Stream.of(LatencyMetric.values()).forEach(metric -> latency(metric, periods, last));
@@ -133,7 +140,8 @@ public final class MetricRules {
     boolean judged = false;
     for (Period period : periods) {
       Optional<LatencyMetric.Range> p99 = period.counts().p99(metric);
-      p99.flatMap(range -> metric.judge(member, range, period.words())).ifPresent(found::add);
+      p99.flatMap(range -> metric.judge(Source.METRICS, member, range, period.words()))
+          .ifPresent(found::add);
       p99.ifPresent(range -> p99s.put(metric, range));
       judged |= p99.isPresent();
     }
@@ -161,10 +169,13 @@ public final class MetricRules {
             .orElse(0);
     if (all >= LatencyMetric.MIN_SAMPLES && failed > MAX_FAILED_SHARE * all) {
       found.add(
-          Fault.FAILED_REQUESTS.on(
-              member,
-              "On %s, %s of the requests failed %s; the limit is 1%%."
-                  .formatted(member, Units.percent(100 * failed / all, 1), period.words())));
+          Fault.FAILED_REQUESTS.shownBy(
+              Source.METRICS.on(
+                  member,
+                  Signal.FAILED_REQUEST_SHARE,
+                  failed / all,
+                  "On %s, %s of the requests failed %s; the limit is 1%%."
+                      .formatted(member, Units.percent(100 * failed / all, 1), period.words()))));
     }
     long proposals = (long) period.counts().sum("etcd_server_proposals_failed_total").orElse(0);
     if (proposals > 0) {
@@ -175,10 +186,13 @@ public final class MetricRules {
               .isPresent();
       found.add(
           Fault.FAILED_REQUESTS
-              .on(
-                  member,
-                  "On %s, %s failed %s."
-                      .formatted(member, Units.count(proposals, "proposal"), period.words()))
+              .shownBy(
+                  Source.METRICS.on(
+                      member,
+                      Signal.FAILED_PROPOSALS,
+                      (double) proposals,
+                      "On %s, %s failed %s."
+                          .formatted(member, Units.count(proposals, "proposal"), period.words())))
               .as(many ? Severity.WARNING : Severity.NOTE));
     }
   }
@@ -198,10 +212,14 @@ public final class MetricRules {
             (windows > 0 || !total) && changes >= MANY_LEADER_CHANGES * Math.max(1, windows);
         found.add(
             Fault.ELECTIONS
-                .on(
-                    member,
-                    "%s saw %s %s."
-                        .formatted(member, Units.count(changes, "leader change"), period.words()))
+                .shownBy(
+                    Source.METRICS.on(
+                        member,
+                        Signal.LEADER_CHANGES,
+                        (double) changes,
+                        "%s saw %s %s."
+                            .formatted(
+                                member, Units.count(changes, "leader change"), period.words())))
                 .as(frequent ? Severity.WARNING : Severity.NOTE));
       }
     }
@@ -210,7 +228,10 @@ public final class MetricRules {
   private void gauges(MetricsDump dump) {
     OptionalDouble hasLeader = dump.sum("etcd_server_has_leader");
     if (hasLeader.orElse(1) == 0) {
-      found.add(Fault.NO_LEADER.on(member, member + " reports that it has no leader."));
+      found.add(
+          Fault.NO_LEADER.shownBy(
+              Source.METRICS.on(
+                  member, Signal.HAS_LEADER, 0, member + " reports that it has no leader.")));
     }
     OptionalDouble dbBytes = dump.sum(DB_BYTES);
     if (hasLeader.isEmpty() || dbBytes.isEmpty()) {
@@ -218,29 +239,37 @@ public final class MetricRules {
     }
     dbBytes.ifPresent(
         bytes ->
-            SpaceRules.check(
-                member,
-                (long) bytes,
-                whole(dump, "etcd_mvcc_db_total_size_in_use_in_bytes"),
-                dump.quotaBytes().orElse(null),
-                found));
+            new SpaceRules(Source.METRICS, found)
+                .check(
+                    member,
+                    (long) bytes,
+                    whole(dump, "etcd_mvcc_db_total_size_in_use_in_bytes"),
+                    dump.quotaBytes().orElse(null)));
     double open = dump.sum("process_open_fds").orElse(0);
     double limit = dump.sum("process_max_fds").orElse(Double.NaN);
     if (open > MAX_FILES_SHARE * limit) {
       found.add(
-          Fault.FEW_FILES.on(
-              member, "%s has %s of %s open.".formatted(member, (long) open, (long) limit)));
+          Fault.FEW_FILES.shownBy(
+              Source.METRICS.on(
+                  member,
+                  Signal.FILES_SHARE,
+                  open / limit,
+                  "%s has %s of %s open.".formatted(member, (long) open, (long) limit))));
     }
     double unapplied =
         dump.sum("etcd_server_proposals_committed_total").orElse(0)
             - dump.sum("etcd_server_proposals_applied_total").orElse(Double.NaN);
     if (unapplied > StatusRules.MAX_UNAPPLIED) {
       found.add(
-          Fault.APPLY_LAG.on(
-              member, member + " has " + Units.number((long) unapplied) + " entries to apply."));
+          Fault.APPLY_LAG.shownBy(
+              Source.METRICS.on(
+                  member,
+                  Signal.UNAPPLIED_ENTRIES,
+                  unapplied,
+                  member + " has " + Units.number((long) unapplied) + " entries to apply.")));
     }
     dump.label("etcd_server_version", "server_version")
-        .flatMap(version -> KnownBugs.of(member, version))
+        .flatMap(version -> KnownBugs.of(Source.METRICS, member, version))
         .ifPresent(found::add);
   }
 

@@ -1,73 +1,59 @@
 package org.etcdbench.core.internal.diagnosis;
 
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /**
  * A fault with the evidence for it.
  *
- * @param code its name in JSON
- * @param rank its place among problems of the same severity
+ * @param rank the fault whose place it takes among problems of the same severity
  * @param members the affected members, as the evidence names them
- * @param evidence sentences
  */
 public record Problem(
-    String code,
+    Fault fault,
     Severity severity,
     Fault rank,
     String title,
     List<String> members,
-    List<String> evidence,
+    List<Evidence> evidence,
     String advice) {
-  private static final Comparator<Problem> WORST_FIRST =
-      Comparator.comparing(Problem::severity).thenComparing(Problem::rank);
+  /** A problem with the usual severity, rank, title and advice of its fault. */
+  public static Problem of(Fault fault, List<Evidence> evidence) {
+    List<String> members =
+        evidence.stream().map(Evidence::member).filter(Objects::nonNull).distinct().toList();
+    return new Problem(
+        fault, fault.severity(), fault, fault.title(), members, evidence, fault.advice());
+  }
+
+  /** The name used in JSON. */
+  public String code() {
+    return fault.code();
+  }
+
+  /** The evidence for people. One sentence may cover several members. */
+  public List<String> sentences() {
+    return evidence.stream().map(Evidence::sentence).distinct().toList();
+  }
 
   public Problem as(Severity other) {
-    return new Problem(code, other, rank, title, members, evidence, advice);
+    return new Problem(fault, other, rank, title, members, evidence, advice);
   }
 
   public Problem titled(String other) {
-    return new Problem(code, severity, rank, other, members, evidence, advice);
+    return new Problem(fault, severity, rank, other, members, evidence, advice);
   }
 
-  /** Appends text to each sentence of the evidence. */
-  Problem followedBy(String text) {
+  public Problem advising(String other) {
+    return new Problem(fault, severity, rank, title, members, evidence, other);
+  }
+
+  Problem rankedAs(Fault other) {
+    return new Problem(fault, severity, other, title, members, evidence, advice);
+  }
+
+  Problem withEach(UnaryOperator<Evidence> change) {
     return new Problem(
-        code,
-        severity,
-        rank,
-        title,
-        members,
-        evidence.stream().map(one -> one + text).toList(),
-        advice);
-  }
-
-  /** Sorts problems, and merges those with the same code. Equal ranks keep their order. */
-  public static List<Problem> ranked(List<Problem> problems) {
-    Map<String, Problem> byCode = new LinkedHashMap<>();
-    problems.stream()
-        .sorted(WORST_FIRST)
-        .forEach(one -> byCode.merge(one.code, one, Problem::plus));
-    return List.copyOf(byCode.values());
-  }
-
-  /** A member that has only a note is not named as affected by a worse problem. */
-  private Problem plus(Problem lesser) {
-    boolean affected = lesser.severity != Severity.NOTE || severity == Severity.NOTE;
-    return new Problem(
-        code,
-        severity,
-        rank,
-        title,
-        affected ? union(members, lesser.members) : members,
-        union(evidence, lesser.evidence),
-        advice);
-  }
-
-  private static List<String> union(List<String> first, List<String> second) {
-    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+        fault, severity, rank, title, members, evidence.stream().map(change).toList(), advice);
   }
 }

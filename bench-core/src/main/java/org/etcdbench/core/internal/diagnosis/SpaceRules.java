@@ -15,14 +15,15 @@ final class SpaceRules {
   /** Less free space than this is not worth a defragmentation. */
   private static final long NOTABLE_BYTES = 100L << 20;
 
-  private SpaceRules() {}
+  private final Source source;
+  private final Conclusions found;
 
-  static void check(
-      String member,
-      long dbBytes,
-      @Nullable Long inUseBytes,
-      @Nullable Long quotaBytes,
-      Conclusions found) {
+  SpaceRules(Source source, Conclusions found) {
+    this.source = source;
+    this.found = found;
+  }
+
+  void check(String member, long dbBytes, @Nullable Long inUseBytes, @Nullable Long quotaBytes) {
     long quota = Objects.requireNonNullElse(quotaBytes, DEFAULT_QUOTA_BYTES);
     double share = (double) dbBytes / quota;
     if (quotaBytes == null && share > 1) {
@@ -41,18 +42,22 @@ final class SpaceRules {
       boolean critical = quotaBytes != null && share > CRITICAL_SHARE;
       found.add(
           Fault.NEAR_QUOTA
-              .on(member, evidence)
+              .shownBy(source.on(member, Signal.QUOTA_SHARE, share, evidence))
               .as(critical ? Severity.CRITICAL : Severity.WARNING));
     }
     if (inUseBytes != null && 2 * inUseBytes < dbBytes && dbBytes - inUseBytes > NOTABLE_BYTES) {
       found.add(
-          Fault.FRAGMENTED.on(
-              member, "%s uses %s of its %s.".formatted(member, size(inUseBytes), size(dbBytes))));
+          Fault.FRAGMENTED.shownBy(
+              source.on(
+                  member,
+                  Signal.IN_USE_BYTES,
+                  inUseBytes.doubleValue(),
+                  "%s uses %s of its %s.".formatted(member, size(inUseBytes), size(dbBytes)))));
     }
   }
 
   /** Compares the database sizes of several members, given by name. */
-  static void compare(Map<String, Long> dbBytes, Conclusions found) {
+  void compare(Map<String, Long> dbBytes) {
     if (dbBytes.size() < 2) {
       return;
     }
@@ -63,15 +68,18 @@ final class SpaceRules {
     long small = Math.max(1, least.getValue());
     if (most.getValue() >= 2 * small && most.getValue() - small > NOTABLE_BYTES) {
       found.add(
-          Fault.UNEQUAL_SIZES.on(
-              most.getKey(),
-              "%s has %s, which is %s times the %s of %s."
-                  .formatted(
-                      most.getKey(),
-                      size(most.getValue()),
-                      Math.round((double) most.getValue() / small),
-                      size(small),
-                      least.getKey())));
+          Fault.UNEQUAL_SIZES.shownBy(
+              source.on(
+                  most.getKey(),
+                  Signal.DB_BYTES,
+                  most.getValue().doubleValue(),
+                  "%s has %s, which is %s times the %s of %s."
+                      .formatted(
+                          most.getKey(),
+                          size(most.getValue()),
+                          Math.round((double) most.getValue() / small),
+                          size(small),
+                          least.getKey()))));
     } else if (!size(small).equals(size(most.getValue()))) {
       found.fact(
           "The databases have %s to %s. Such differences are normal fragmentation, because each member reuses its own free pages."

@@ -80,8 +80,11 @@ public final class StatusRules {
     }
     if (clusterIds.size() > 1) {
       found.add(
-          Fault.CLUSTER_MISMATCH.on(
-              "", "The members report the cluster IDs " + String.join(", ", clusterIds) + "."));
+          Fault.CLUSTER_MISMATCH.shownBy(
+              Source.STATUS.onCluster(
+                  Signal.CLUSTER_IDS,
+                  clusterIds.size(),
+                  "The members report the cluster IDs " + String.join(", ", clusterIds) + ".")));
     }
     checkList(found);
     checkQuorum(found);
@@ -90,7 +93,7 @@ public final class StatusRules {
       checkProgress(found);
       Map<String, Long> sizes = new LinkedHashMap<>();
       states.values().forEach(state -> sizes.put(state.name(), state.dbBytes()));
-      SpaceRules.compare(sizes, found);
+      new SpaceRules(Source.STATUS, found).compare(sizes);
       checkVersions(found);
     }
   }
@@ -99,24 +102,28 @@ public final class StatusRules {
     if (!state.errors().isEmpty()) {
       found.add(error(state.name(), state.errors()));
     }
-    SpaceRules.check(state.name(), state.dbBytes(), state.inUseBytes(), state.quotaBytes(), found);
-    KnownBugs.of(state.name(), state.version()).ifPresent(found::add);
+    new SpaceRules(Source.STATUS, found)
+        .check(state.name(), state.dbBytes(), state.inUseBytes(), state.quotaBytes());
+    KnownBugs.of(Source.STATUS, state.name(), state.version()).ifPresent(found::add);
   }
 
   private static Problem error(String member, String error) {
-    Fault other =
-        error.contains("NOSPACE")
-            ? Fault.QUOTA
-            : error.contains("no leader") ? Fault.NO_LEADER : Fault.MEMBER_DOWN;
-    return Fault.reportedBy(error).orElse(other).on(member, member + ": " + error + ".");
+    Fault other = error.contains("no leader") ? Fault.NO_LEADER : Fault.MEMBER_DOWN;
+    return Fault.reportedBy(error)
+        .orElse(other)
+        .shownBy(Source.STATUS.on(member, Signal.ERRORS, 1, member + ": " + error + "."));
   }
 
   private void checkList(Conclusions found) {
     for (MemberEntry entry : listed.values()) {
       if (!entry.started()) {
         found.add(
-            Fault.MEMBERSHIP.on(
-                entry.id(), "Member " + entry.id() + " was added but has never started."));
+            Fault.MEMBERSHIP.shownBy(
+                Source.STATUS.on(
+                    entry.id(),
+                    Signal.UP,
+                    0,
+                    "Member " + entry.id() + " was added but has never started.")));
       } else if (entry.learner()) {
         found.fact(entry.name() + " is a learner, which does not vote.");
       }
@@ -129,8 +136,11 @@ public final class StatusRules {
     long voters = voters().count();
     if (voters > 0 && voters % 2 == 0) {
       found.add(
-          Fault.MEMBERSHIP.on(
-              "", voters + " voters tolerate no more failures than " + (voters - 1) + "."));
+          Fault.MEMBERSHIP.shownBy(
+              Source.STATUS.onCluster(
+                  Signal.VOTERS,
+                  (double) voters,
+                  voters + " voters tolerate no more failures than " + (voters - 1) + ".")));
     } else if (voters > 0) {
       found.fact(
           "The cluster has "
@@ -162,7 +172,11 @@ public final class StatusRules {
     // a passed health check proves a quorum, whatever could not be reached from here
     if (voters > 0 && 2 * down >= voters && healthy.isEmpty()) {
       found.add(
-          Fault.QUORUM_LOST.on("", down + " of " + voters + " voters do not serve requests."));
+          Fault.QUORUM_LOST.shownBy(
+              Source.STATUS.onCluster(
+                  Signal.VOTERS_DOWN,
+                  (double) down,
+                  down + " of " + voters + " voters do not serve requests.")));
     }
   }
 
@@ -172,15 +186,19 @@ public final class StatusRules {
     if (leaders.size() > 1) {
       found.add(
           Fault.CLUSTER_MISMATCH
-              .on(
-                  "",
-                  String.join(" and ", leaders)
-                      + " each report being the leader. Unless an election took place in between, they are separate clusters.")
+              .shownBy(
+                  Source.STATUS.onCluster(
+                      Signal.LEADERS,
+                      leaders.size(),
+                      String.join(" and ", leaders)
+                          + " each report being the leader. Unless an election took place in between, they are separate clusters."))
               .titled("several members report being the leader"));
     } else if (leaders.isEmpty()
         && !listed.isEmpty()
         && states.keySet().containsAll(listed.keySet())) {
-      found.add(Fault.NO_LEADER.on("", "No member reports being the leader."));
+      found.add(
+          Fault.NO_LEADER.shownBy(
+              Source.STATUS.onCluster(Signal.LEADERS, 0, "No member reports being the leader.")));
     } else if (leaders.isEmpty()) {
       found.missing(
           "the leader, which is none of these members",
@@ -198,9 +216,12 @@ public final class StatusRules {
       if (state.raftIndex() - index > MAX_UNAPPLIED || newest - index > MAX_BEHIND) {
         behind = true;
         found.add(
-            Fault.APPLY_LAG.on(
-                state.name(),
-                state.name() + " has " + Units.number(newest - index) + " entries to apply."));
+            Fault.APPLY_LAG.shownBy(
+                Source.STATUS.on(
+                    state.name(),
+                    Signal.UNAPPLIED_ENTRIES,
+                    (double) (newest - index),
+                    state.name() + " has " + Units.number(newest - index) + " entries to apply.")));
       }
     }
     if (states.size() > 1 && !behind) {
@@ -226,7 +247,11 @@ public final class StatusRules {
     List<String> versions = states.values().stream().map(MemberState::version).distinct().toList();
     if (versions.size() > 1) {
       found.add(
-          Fault.MEMBERSHIP.on("", "The members run etcd " + String.join(" and ", versions) + "."));
+          Fault.MEMBERSHIP.shownBy(
+              Source.STATUS.onCluster(
+                  Signal.VERSIONS,
+                  versions.size(),
+                  "The members run etcd " + String.join(" and ", versions) + ".")));
     }
   }
 }

@@ -8,6 +8,8 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.diagnosis.Conclusions;
 import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.internal.diagnosis.LatencyMetric;
+import org.etcdbench.core.internal.diagnosis.Signal;
+import org.etcdbench.core.internal.diagnosis.Source;
 
 /** Judges the sync times that fio or etcd-perf measured. The times of write calls are not used. */
 final class FioOutput {
@@ -52,7 +54,9 @@ final class FioOutput {
           "sync times, which " + source + " does not have",
           "With fio 3.5 or later: fio --rw=write --ioengine=sync --fdatasync=1 --directory=DIR --size=22m --bs=2300 --name=wal");
     } else if (worstMs >= limitMs) {
-      found.add(Fault.SLOW_DISK.on("", sentence));
+      found.add(
+          Fault.SLOW_DISK.shownBy(
+              Source.DISK_TEST.onCluster(Signal.WAL_SYNC_P99_MS, worstMs, sentence)));
     } else {
       found.fact(sentence);
     }

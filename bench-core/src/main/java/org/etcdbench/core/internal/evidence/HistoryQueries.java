@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.etcdbench.core.internal.diagnosis.History;
-import org.etcdbench.core.internal.diagnosis.History.Signal;
 import org.etcdbench.core.internal.diagnosis.LatencyMetric;
 import org.etcdbench.core.internal.diagnosis.MetricRules;
+import org.etcdbench.core.internal.diagnosis.Signal;
 
 /** Reads the history of one cluster, with one query to find it and one for each signal. */
 final class HistoryQueries {
@@ -56,7 +56,7 @@ final class HistoryQueries {
   History read(LabelSelector asked) throws IOException, InterruptedException, EvidenceException {
     LabelSelector cluster = findCluster(asked);
     Map<Signal, Map<String, double[]>> series = new EnumMap<>(Signal.class);
-    for (Signal signal : Signal.values()) {
+    for (Signal signal : Signal.timeSeries()) {
       series.put(signal, range(expression(signal, cluster)));
     }
     History history = new History(start, Duration.ofSeconds(stepSec), points, series);
@@ -190,6 +190,7 @@ final class HistoryQueries {
       case DB_BYTES -> most.apply(cluster.of("etcd_mvcc_db_total_size_in_bytes"));
       case IN_USE_BYTES -> most.apply(cluster.of("etcd_mvcc_db_total_size_in_use_in_bytes"));
       case QUOTA_BYTES -> most.apply(cluster.of("etcd_server_quota_backend_bytes"));
+      default -> throw new IllegalArgumentException(signal + " is not a time series");
     };
   }
 

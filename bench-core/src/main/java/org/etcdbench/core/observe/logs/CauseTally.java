@@ -35,6 +35,11 @@ final class CauseTally {
     longestNs = Math.max(longestNs, tookNs);
   }
 
+  /** Adds events that have no duration. */
+  void events(long count) {
+    events += count;
+  }
+
   /**
    * Whether the cause covers at least half of a delay. Any overlap suffices for a lost leader,
    * because a forwarded write waits for its timeout, long after the election.

@@ -29,9 +29,15 @@ record Envelope(
       Pattern.compile("\\[pod/([^/\\]\\s]{1,253})/[^\\]\\s]{1,253}\\] ");
   private static final Pattern COMPOSE = Pattern.compile("([\\w.-]{2,100}) {1,100}\\| ");
 
+  private static final String ENTRY =
+      "(?=\\{\"|\\d{4}-\\d\\d-\\d\\d |raft\\d{4}/|" + CrashLines.GO_CRASH + ")";
+
   /** talosctl starts each line with the node. */
-  private static final Pattern NODE =
-      Pattern.compile("([\\w.:-]{1,253}): (?=\\{\"|\\d{4}-\\d\\d-\\d\\d |panic: )");
+  private static final Pattern NODE = Pattern.compile("([\\w.:-]{1,253}): " + ENTRY);
+
+  /** stern starts each line with the namespace if there are several, the pod and the container. */
+  private static final Pattern STERN =
+      Pattern.compile("(?:[a-z][a-z\\d-]{0,62} )??([a-z][a-z\\d.-]{0,252}) etcd " + ENTRY);
 
   /** logcli prints the labels that differ between streams. */
   private static final Pattern LABELS =
@@ -51,7 +57,7 @@ record Envelope(
 
   private static final Pattern SYSLOG =
       Pattern.compile(
-          "(?:[A-Z][a-z]{2} [ \\d]?\\d [\\d:]{8} )?([\\w.-]{1,253}+) (etcd|k3s|rke2): ");
+          "(?:[A-Z][a-z]{2} [ \\d]?\\d [\\d:]{8} )?([\\w.-]{1,253}+) (etcd|k3s|rke2|kernel|systemd): ");
   private static final Pattern WITHOUT_YEAR =
       Pattern.compile("(\\S{1,12}) +(\\d\\d?) (\\d\\d:\\d\\d:\\d\\d[.\\d]{0,10}) ");
   private static final List<String> MONTHS =
@@ -91,7 +97,8 @@ record Envelope(
     return at < 0 ? "" : labels.substring(from, Math.max(from, labels.indexOf('"', from)));
   }
 
-  private static String member(UnaryOperator<String> labels) {
+  /** Picks the member from labels or columns, which are given by their names. */
+  static String member(UnaryOperator<String> labels) {
     return MEMBER_LABELS.stream()
         .map(labels)
         .filter(name -> !name.isEmpty())
@@ -100,8 +107,10 @@ record Envelope(
   }
 
   /** The member that the labels of Loki or Fluent Bit name. */
-  private static String member(Map<String, String> json) {
-    String labels = json.getOrDefault("labels", json.getOrDefault("kubernetes", ""));
+  static String member(Map<String, String> json) {
+    String labels =
+        json.getOrDefault(
+            "labels", json.getOrDefault("kubernetes", json.getOrDefault("fields", "")));
     Map<String, String> fields = labels.isEmpty() ? Map.of() : JsonFields.at(labels, 0).fields();
     return fields.isEmpty() ? "" : member(name -> fields.getOrDefault(name, ""));
   }
@@ -111,7 +120,10 @@ record Envelope(
       return new Envelope(line, "", "", null, "", false);
     }
     Matcher named = (line.startsWith("[") ? POD : COMPOSE).matcher(line);
-    boolean hasName = named.lookingAt() || named.usePattern(NODE).lookingAt();
+    boolean hasName =
+        named.lookingAt()
+            || named.usePattern(NODE).lookingAt()
+            || named.usePattern(STERN).lookingAt();
     String member = hasName ? named.group(1) : "";
     int at = hasName ? named.end() : 0;
     // etcd's own timestamps have a space instead of the T, or are followed by a tab.
@@ -191,6 +203,13 @@ record Envelope(
                 + found.group(3),
             0)
         .orElse(null);
+  }
+
+  /** Names the member, unless the line does. */
+  Envelope orNamed(String name) {
+    return member.isEmpty() && !name.isEmpty()
+        ? new Envelope(payload, name, program, stamp, stream, partial)
+        : this;
   }
 
   /** Returns a copy with a different, complete payload. */

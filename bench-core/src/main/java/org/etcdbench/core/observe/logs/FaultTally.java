@@ -1,133 +1,64 @@
 package org.etcdbench.core.observe.logs;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.diagnosis.Fault;
-import org.etcdbench.core.internal.diagnosis.Severity;
 import org.etcdbench.core.result.log.LogFault;
+import org.jspecify.annotations.Nullable;
 
-/** Collects the lines of all members that report a {@link Fault}. */
+/** Collects the lines of all members that report a {@link Fault}, and summarizes them. */
 final class FaultTally {
   private static final int MAX_CLIENTS = 1000;
-  private static final Set<String> FATAL_LEVELS = Set.of("dpanic", "panic", "fatal");
+  private static final int MAX_EXAMPLES = 20;
   private static final Pattern REJECTED_HOST =
-      Pattern.compile("rejected connection from \"(\\S+):");
+      Pattern.compile("rejected connection from \"(\\S{1,100}):");
 
-  /** A figure or ID for the summary of a fault, in the JSON or the text form of its line. */
-  private record Detail(Set<Fault> faults, Pattern form, String template) {
-    Detail(String form, String template, Fault... faults) {
-      this(Set.of(faults), Pattern.compile(form), template);
-    }
+  /** How a fault ended a member's process. */
+  enum Ending {
+    STOPPED,
+    CRASHED_AT_START
   }
-
-  private static final List<Detail> DETAILS =
-      List.of(
-          new Detail("(?:from=|by peer |memberID:)([0-9a-f]{2,20})", "member %s", Fault.CORRUPTION),
-          new Detail(
-              "is after ([\\d-]{10})T([\\d:]{8})Z", "expired %s %s UTC", Fault.CERTIFICATE_EXPIRED),
-          new Detail(
-              "is before ([\\d-]{10})T([\\d:]{8})Z",
-              "valid from %s %s UTC", Fault.CERTIFICATE_EXPIRED),
-          new Detail(
-              "(?:local-member-cluster-id=|local=|want )([0-9a-f]{1,16})",
-              "local cluster %s",
-              Fault.CLUSTER_MISMATCH),
-          new Detail(
-              "(?:remote-peer-cluster-id=|\\]=|got )([0-9a-f]{1,16})",
-              "the peer's cluster %s",
-              Fault.CLUSTER_MISMATCH),
-          new Detail("limit ?[=\\[] ?(\\d{1,12})", "limit %s", Fault.FEW_FILES, Fault.OUT_OF_FILES),
-          new Detail("\\bsize=([\\d.]{1,9} \\w?B)", "%s", Fault.SNAPSHOT_FAILED),
-          new Detail(
-              "(?:remote-peer-id=|to: |against peer )([0-9a-f]{1,16})",
-              "peer %s",
-              Fault.SNAPSHOT_FAILED,
-              Fault.CLOCK_DRIFT),
-          new Detail(
-              "(?:clock-drift=|too high \\[)([\\dhm]{1,20})[.\\d]{0,10}s",
-              "by %ss",
-              Fault.CLOCK_DRIFT));
-
-  private final Map<Fault, Lines> faults = new EnumMap<>(Fault.class);
-  private final Set<String> starting = new HashSet<>();
-  private final Map<String, String> memberIds = new HashMap<>();
 
   private static final class Lines {
-    private final Set<String> members = new LinkedHashSet<>();
+    private final Map<String, LogFault.Member> members = new LinkedHashMap<>();
     private final Set<String> rejectedHosts = new HashSet<>();
 
-    /** The first entry with each message, because they carry different details. */
+    /** The first entry with each message and peer, because they carry different details. */
     private final Map<String, LogEntry> examples = new LinkedHashMap<>();
 
-    private long count;
     private long rejected;
-    private String ending = "";
+    private long crashes;
+    private @Nullable Ending ending;
   }
 
-  /** Returns whether the entry reports a fault. */
-  boolean take(String member, LogEntry entry) {
-    checkIdentity(member, entry);
-    String level = entry.text("level");
-    String message = entry.message();
-    String error = entry.text("error");
-    // etcd 3.3 logs rejected connections at the info level
-    if ((level.equals("info") || level.equals("debug")) && !message.startsWith("rejected conn")) {
-      followStart(member, message);
-      return false;
-    }
-    if (error.isEmpty() && LogLine.kindOf(message).isPresent()) {
-      return false;
-    }
-    boolean fatal = FATAL_LEVELS.contains(level);
-    boolean raised = !message.contains("disarmed") && !message.contains("excluded");
-    Optional<Fault> fault =
-        Fault.reportedBy(message + ": " + error + " " + entry.text("alarm"))
-            // a client that cancels a download is not a follower
-            .filter(found -> raised && !message.endsWith("to writer"))
-            .filter(found -> !fatal || found.severity() == Severity.CRITICAL)
-            .or(() -> fatal ? Optional.of(Fault.CRASH) : Optional.empty());
-    fault.ifPresent(found -> add(found, member, entry, fatal));
-    return fault.isPresent();
+  private final Map<Fault, Lines> faults = new EnumMap<>(Fault.class);
+
+  private Lines lines(Fault fault) {
+    return faults.computeIfAbsent(fault, first -> new Lines());
   }
 
-  private void followStart(String member, String message) {
-    if (message.startsWith("configuring peer listeners") || message.startsWith("etcd Version")) {
-      starting.add(member);
-    } else if (message.startsWith("ready to serve client requests")) {
-      starting.remove(member);
-    }
+  /** Adds one line. */
+  void add(Fault fault, String member, LogEntry entry, @Nullable Instant at) {
+    add(fault, entry, new LogFault.Member(member, 1, at, at));
   }
 
-  private void checkIdentity(String member, LogEntry entry) {
-    String id = entry.text("local-member-id");
-    // a member logs the ID 0 before it knows its own
-    String before = id.length() > 1 ? memberIds.put(member, id) : null;
-    if (before != null && !before.equals(id)) {
-      add(Fault.MIXED_LOGS, member, entry, false);
-    }
-  }
-
-  private void add(Fault fault, String member, LogEntry entry, boolean fatal) {
-    Lines lines = faults.computeIfAbsent(fault, first -> new Lines());
-    lines.count++;
-    lines.members.add(member);
-    if (lines.examples.size() < DETAILS.size()) {
-      lines.examples.putIfAbsent(entry.message() + entry.text("error"), entry);
-    }
-    if (fatal) {
-      lines.ending = starting.contains(member) ? "crashed at start" : "stopped";
+  /** Adds lines that are like this entry. */
+  void add(Fault fault, LogEntry entry, LogFault.Member logged) {
+    Lines lines = lines(fault);
+    lines.members.merge(logged.name(), logged, FaultTally::both);
+    if (lines.examples.size() < MAX_EXAMPLES) {
+      lines.examples.putIfAbsent(
+          entry.message() + entry.text("error") + entry.text("remote-peer-id"), entry);
     }
     if (entry.message().startsWith("rejected conn")) {
       lines.rejected++;
@@ -139,55 +70,83 @@ final class FaultTally {
     }
   }
 
-  /** The faults, most serious first. */
+  /** Records that the fault ended a process. */
+  void ended(Fault fault, Ending ending) {
+    lines(fault).crashes++;
+    lines(fault).ending = ending;
+  }
+
+  private static LogFault.Member both(LogFault.Member one, LogFault.Member other) {
+    Comparator<@Nullable Instant> unknownLast = Comparator.nullsLast(Comparator.naturalOrder());
+    Comparator<@Nullable Instant> unknownFirst = Comparator.nullsFirst(Comparator.naturalOrder());
+    return new LogFault.Member(
+        one.name(),
+        one.lines() + other.lines(),
+        unknownLast.compare(one.first(), other.first()) <= 0 ? one.first() : other.first(),
+        unknownFirst.compare(one.last(), other.last()) >= 0 ? one.last() : other.last());
+  }
+
+  /** The faults, in the order of their declaration. */
   List<LogFault> finish() {
     // the warnings that preceded the failure name the limit
-    Lines out = faults.get(Fault.OUT_OF_FILES);
-    Lines few = out == null ? null : faults.remove(Fault.FEW_FILES);
-    if (out != null && few != null) {
-      out.count += few.count;
-      out.members.addAll(few.members);
-      out.examples.putAll(few.examples);
+    join(Fault.FEW_FILES, Fault.OUT_OF_FILES);
+    // the side that presents a certificate is told only that it is bad
+    for (Fault vague : List.of(Fault.PEER_TLS, Fault.TLS_REJECTED)) {
+      Lines lines = faults.get(vague);
+      if (lines != null
+          && lines.examples.values().stream()
+              .allMatch(one -> LogTexts.inFull(one).contains("remote error: tls: bad cert"))) {
+        join(vague, Fault.CERTIFICATE_EXPIRED);
+      }
     }
     return faults.entrySet().stream().map(one -> fault(one.getKey(), one.getValue())).toList();
   }
 
+  /** Counts the lines of a lesser fault for the one that explains it, if the logs have both. */
+  private void join(Fault lesser, Fault main) {
+    Lines into = faults.get(main);
+    Lines from = into == null ? null : faults.remove(lesser);
+    if (into != null && from != null) {
+      from.members.forEach((name, logged) -> into.members.merge(name, logged, FaultTally::both));
+      into.examples.putAll(from.examples);
+    }
+  }
+
   private static LogFault fault(Fault fault, Lines lines) {
-    List<String> texts = lines.examples.values().stream().map(LogTexts::inFull).toList();
-    String example = LogTexts.excerpt(texts.get(0));
+    List<LogEntry> examples = List.copyOf(lines.examples.values());
     List<String> details = new ArrayList<>();
-    if (fault == Fault.CRASH || fault == Fault.DAMAGED_DATA) {
-      details.add('"' + example + '"');
-    } else if (fault == Fault.SNAPSHOT_FAILED) {
-      details.add(Units.count(lines.count, "time"));
+    if (fault == Fault.SNAPSHOT_FAILED || fault == Fault.KILLED) {
+      // the sender and the receiver of a snapshot may both log its failure
+      long times =
+          lines.members.values().stream().mapToLong(LogFault.Member::lines).max().orElse(0);
+      details.add(times == 1 ? "once" : Units.count(times, "time"));
     } else if (lines.rejected > 0) {
       details.add(
           Units.count(lines.rejected, "connection")
               + " from "
               + Units.count(lines.rejectedHosts.size(), "client")
-              + " rejected");
+              + (fault == Fault.TLS_REJECTED ? "" : " rejected"));
     }
-    DETAILS.stream()
-        .filter(detail -> detail.faults().contains(fault))
-        .forEach(detail -> detail(detail, texts).ifPresent(details::add));
+    details.addAll(FaultDetails.of(fault, examples));
     String summary =
-        (lines.ending.isEmpty() ? "" : "a member " + lines.ending + ": ")
+        ending(lines)
             + fault.title()
             + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")");
-    return new LogFault(fault.code(), List.copyOf(lines.members), lines.count, summary, example);
+    return new LogFault(
+        fault.code(),
+        summary,
+        LogTexts.excerpt(LogTexts.inFull(examples.get(0))),
+        lines.ending != null,
+        List.copyOf(lines.members.values()));
   }
 
-  private static Optional<String> detail(Detail detail, List<String> texts) {
-    return texts.stream()
-        .flatMap(text -> detail.form().matcher(text).results())
-        .findFirst()
-        .map(
-            found ->
-                detail
-                    .template()
-                    .formatted(
-                        IntStream.rangeClosed(1, found.groupCount())
-                            .mapToObj(found::group)
-                            .toArray()));
+  private static String ending(Lines lines) {
+    if (lines.ending == null) {
+      return "";
+    }
+    return "a member "
+        + (lines.ending == Ending.STOPPED ? "stopped" : "crashed at start")
+        + (lines.crashes > 1 ? " (" + lines.crashes + " crashes in total)" : "")
+        + ": ";
   }
 }

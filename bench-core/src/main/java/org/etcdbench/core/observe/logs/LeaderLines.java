@@ -11,13 +11,16 @@ import org.jspecify.annotations.Nullable;
 final class LeaderLines {
   private static final Pattern LEADER =
       Pattern.compile(
-          "raft\\.node: \\w+ (elected|changed|lost) leader [\\w ]{1,80}? at term (\\d{1,18})\\b");
+          "raft\\.node: \\w+ (elected|changed|lost) leader (?:from )?(\\w{1,16})(?: to \\w{1,16})? at term (\\d{1,18})\\b");
 
   /** A member that has just started reports the current leader as elected. */
   private static final long START_NS = Duration.ofMinutes(1).toNanos();
 
   /** A transfer is abandoned after one election timeout. */
   private static final long TRANSFER_NS = Duration.ofSeconds(5).toNanos();
+
+  /** A leader that has handed over stops within this time. */
+  private static final long HANDOVER_NS = Duration.ofSeconds(2).toNanos();
 
   /** The default election timeout, which passes before any member reports the loss. */
   private static final long TIMEOUT_NS = Duration.ofSeconds(1).toNanos();
@@ -36,6 +39,9 @@ final class LeaderLines {
     /** Called when the member's log first shows a leader for this term. */
     void newTerm(long term, RaftTerms.Reason reason);
 
+    /** Reports that a term that was taken for a loss began with a transfer. */
+    void transferred(long term);
+
     /** Reports a period without a leader, classified as an election or an outage. */
     void leaderless(LogCause.Kind kind, long fromNs, long toNs);
 
@@ -48,6 +54,8 @@ final class LeaderLines {
   private @Nullable Long transferNs;
   private @Nullable Long lostNs;
   private @Nullable Long term;
+  private String formerLeader = "";
+  private @Nullable Long electedNs;
   private long campaignNs;
   private int campaigns;
 
@@ -75,11 +83,27 @@ final class LeaderLines {
     if (!line.lookingAt()) {
       return;
     }
+    if (!line.group(1).equals("elected")) {
+      formerLeader = line.group(2);
+    }
     if (line.group(1).equals("lost")) {
       startedNs = null;
       lostNs = Objects.requireNonNullElse(lostNs, atNs);
     } else {
-      elected(Long.parseLong(line.group(2)), atNs);
+      elected(Long.parseLong(line.group(3)), atNs);
+    }
+  }
+
+  /**
+   * Takes the moment at which a peer closed its connections. Only the old and the new leader log a
+   * transfer; the others see a leader that stops just after its successor is elected.
+   */
+  void peerStopped(String peer, long atNs) {
+    if (term != null
+        && peer.equals(formerLeader)
+        && within(electedNs, atNs, HANDOVER_NS)
+        && lostNs == null) {
+      receiver.transferred(term);
     }
   }
 
@@ -118,6 +142,7 @@ final class LeaderLines {
           outage ? LogCause.Kind.NO_LEADER : LogCause.Kind.ELECTIONS, sinceNs - TIMEOUT_NS, atNs);
     }
     term = newTerm;
+    electedNs = atNs;
     startedNs = null;
     transferNs = null;
     lostNs = null;

@@ -2,7 +2,6 @@ package org.etcdbench.core.observe.logs;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -10,14 +9,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Pattern;
+import org.etcdbench.core.internal.diagnosis.Ranking;
 import org.etcdbench.core.result.log.LogAnalysis;
-import org.etcdbench.core.result.log.LogAnalysis.Warning;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LogSource;
@@ -30,20 +26,13 @@ public final class LogAnalyzer {
   /** The limit on unattributed requests across all members. Each takes about 500 bytes. */
   private static final int MAX_OPEN_REQUESTS = 60_000;
 
-  private static final int MAX_WARNINGS = 1000;
-  private static final int REPORTED_WARNINGS = 100;
-  private static final Set<String> ERROR_LEVELS = Set.of("error", "dpanic", "panic", "fatal");
-
-  private static final Pattern TROUBLE =
-      Pattern.compile("\\b(?:error|failed|cannot|lost|rejected|timed out|panic)\\b");
-
   private final LocalDate latest;
   private final MemberTally.Shared shared =
-      new MemberTally.Shared(new RaftTerms(), new RequestTotals(), new TimelineTally());
+      new MemberTally.Shared(
+          new RaftTerms(), new RequestTotals(), new TimelineTally(), new FaultTally());
   private final Map<String, MemberTally> members = new LinkedHashMap<>();
   private final List<LogSource> sources = new ArrayList<>();
-  private final Map<String, Warning> warnings = new HashMap<>();
-  private final FaultTally faults = new FaultTally();
+  private final WarningTally warnings = new WarningTally();
   private boolean assumedUtc;
 
   /** Creates an analyzer that places timestamps without a year in the year up to {@code now}. */
@@ -80,36 +69,9 @@ public final class LogAnalyzer {
       members.values().forEach(one -> one.limit(MAX_OPEN_REQUESTS / members.size()));
     }
     assumedUtc |= entry.stamp() != null && !entry.stamp().zoned();
-    boolean fault = faults.take(member.name(), entry);
-    if (!member.take(entry, fault, MAX_OPEN_REQUESTS / members.size()) && !fault) {
-      warn(entry);
+    if (!member.take(entry, MAX_OPEN_REQUESTS / members.size())) {
+      warnings.take(entry, member.isStopping());
     }
-  }
-
-  private void warn(LogEntry entry) {
-    boolean error = ERROR_LEVELS.contains(entry.text("level"));
-    if (!error && !isWarning(entry)) {
-      return;
-    }
-    String reason = entry.text("error");
-    String message =
-        LogTexts.generalized(entry.message() + (reason.isEmpty() ? "" : ": " + reason));
-    // Reserve capacity for errors, because a crashed member's last line matters most.
-    if (warnings.size() < (error ? 2 : 1) * MAX_WARNINGS || warnings.containsKey(message)) {
-      warnings.compute(
-          message,
-          (same, known) ->
-              known == null
-                  ? new Warning(message, error, 1, LogTexts.excerpt(LogTexts.inFull(entry)))
-                  : new Warning(
-                      message, known.error() || error, known.count() + 1, known.example()));
-    }
-  }
-
-  /** etcd's text logger leaves the level to the journal, whose short formats do not print it. */
-  private static boolean isWarning(LogEntry entry) {
-    String level = entry.text("level");
-    return level.isEmpty() ? TROUBLE.matcher(entry.message()).find() : level.equals("warn");
   }
 
   /** Returns the analysis. Call once, after the last input. */
@@ -124,19 +86,12 @@ public final class LogAnalyzer {
         causes(),
         shared.requests().requests(),
         shared.timeline().timeline(),
-        warnings.values().stream()
-            .sorted(
-                Comparator.comparing(Warning::error)
-                    .thenComparingLong(Warning::count)
-                    .reversed()
-                    .thenComparing(Warning::message))
-            .limit(REPORTED_WARNINGS)
-            .toList(),
+        warnings.finish(),
         assumedUtc,
-        faults.finish());
+        shared.faults().finish());
   }
 
-  /** Ranks causes by total delay, except that a full quota comes first as it blocks all writes. */
+  /** Joins the causes of all members, and ranks those that matter. */
   private List<LogCause> causes() {
     Map<Kind, LogCause> all = new EnumMap<>(Kind.class);
     members
@@ -168,17 +123,7 @@ public final class LogAnalyzer {
       all.computeIfPresent(
           Kind.UNEXPLAINED, (kind, cause) -> cause.waitingRequests() > 0 ? cause : null);
     }
-    return all.values().stream()
-        .sorted(
-            Comparator.comparing((LogCause cause) -> cause.kind() == Kind.QUOTA)
-                .thenComparing(LogAnalyzer::weight)
-                .reversed())
-        .toList();
-  }
-
-  /** Discounts unexplained delays, because some are aftereffects of a known cause. */
-  private static Duration weight(LogCause cause) {
-    return cause.held().dividedBy(cause.kind() == Kind.UNEXPLAINED ? 4 : 1);
+    return Ranking.byDelay(all.values());
   }
 
   private static LogCause both(LogCause one, LogCause other) {

@@ -29,6 +29,8 @@ final class LogReader {
   private static final Pattern CAPNSLOG =
       Pattern.compile(
           "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} (?:\\[\\S{1,80}\\] )?[CEWNID] \\| ");
+  private static final Pattern SERVER_ERROR =
+      Pattern.compile("[ \"](etcdserver: [a-zA-Z :,]{1,100})");
   private static final String JOURNAL_END = "end at ";
 
   /** Directories of callers that only the etcd server has; many programs log with zap. */
@@ -63,9 +65,14 @@ final class LogReader {
   private final String source;
   private final Receiver receiver;
   private final Map<List<String>, PartialLine> begun = new LinkedHashMap<>();
+  private final CsvRows csv = new CsvRows();
   private LocalDate latest;
   private boolean sawEtcd;
+  private boolean sawServer;
+  private boolean sawCrash;
+  private @Nullable LogEntry unclaimedCrash;
   private String clientError = "";
+  private String firstLine = "";
   private long number;
   private long lines;
   private long unknown;
@@ -98,7 +105,7 @@ final class LogReader {
     for (PartialLine rest : begun.values()) {
       open(rest.first().around(rest.text().toString()), false);
     }
-    if (!sawEtcd) {
+    if (!sawEtcd || (!sawServer && !clientError.isEmpty())) {
       throw new LogException(source, failure != null ? failure : withoutEtcd());
     }
     return new LogSource(source, lines, unknown, firstUnknown, cut, failure);
@@ -108,7 +115,14 @@ final class LogReader {
     if (!clientError.isEmpty()) {
       return "is the log of an etcd client, whose first error is '"
           + LogTexts.printable(clientError)
-          + "'; pass the logs of the members";
+          + "'"
+          + Fault.reportedBy(clientError).map(fault -> " (" + fault.title() + ")").orElse("")
+          + "; pass the logs of the members";
+    }
+    if (firstLine.startsWith("[{")
+        || firstLine.equals("[")
+        || firstLine.startsWith("{\"status\"")) {
+      return "is one JSON document; export it as CSV or text, or print one entry per line with jq -c '.[]'";
     }
     return lines == 0
         ? "is empty; check the command that collected the log, and include its stderr (2>&1)"
@@ -147,7 +161,13 @@ final class LogReader {
       return;
     }
     lines++;
-    join(Envelope.of(CsvLine.unwrapped(line), latest), true);
+    if (lines == 1) {
+      firstLine = line;
+    }
+    Optional<CsvRows.Row> row = csv.take(line);
+    if (row.isPresent()) {
+      join(Envelope.of(row.get().line(), latest).orNamed(row.get().member()), true);
+    }
   }
 
   private void join(Envelope part, boolean outermost) throws LogException {
@@ -170,19 +190,20 @@ final class LogReader {
 
   private void open(Envelope envelope, boolean outermost) throws LogException {
     String payload = envelope.payload();
-    Optional<LogEntry> crash = TextEntries.crash(payload).filter(one -> isOurs(one, envelope));
-    if (crash.isPresent()) {
-      deliver(crash.get(), envelope);
+    if (payload.isEmpty() || takeCrash(envelope)) {
       return;
     }
     Optional<LogEntry> entry;
+    Envelope named = envelope;
     if (payload.startsWith("{")) {
       JsonFields json = JsonFields.at(payload, 0);
       entry = LogEntry.of(json);
+      // collectors may merge their labels into etcd's fields
+      named = envelope.orNamed(Envelope.member(json.fields()));
       Optional<Envelope> inner =
           entry.isEmpty() && outermost ? Envelope.inside(json.fields()) : Optional.empty();
       if (inner.isPresent()) {
-        join(inner.get(), false);
+        join(inner.get().orNamed(envelope.member()), false);
         return;
       }
     } else {
@@ -190,20 +211,53 @@ final class LogReader {
           TextEntries.at(payload, 0, namesEtcd(envelope)).or(() -> behindUnknownPrefix(payload));
     }
     if (entry.isPresent() && fromEtcd(entry.get(), envelope)) {
-      deliver(entry.get(), envelope);
+      deliver(entry.get(), named);
     } else {
       unknown++;
-      entry
-          .filter(one -> isClient(one) && clientError.isEmpty())
-          .ifPresent(one -> clientError = one.text("error"));
+      if (clientError.isEmpty()) {
+        clientError = clientError(entry, payload);
+      }
       firstUnknown = Objects.requireNonNullElse(firstUnknown, number);
     }
+  }
+
+  /** Returns whether the line belongs to the report of a crash. */
+  private boolean takeCrash(Envelope envelope) throws LogException {
+    String line = envelope.payload();
+    Optional<LogEntry> crash = CrashLines.at(line);
+    if (crash.isPresent() && isOurs(crash.get(), envelope)) {
+      sawCrash = true;
+      deliver(crash.get(), envelope);
+      return true;
+    }
+    if (crash.isPresent() && envelope.program().isEmpty()) {
+      // a crash that was pasted alone shows its program only in the stack
+      unclaimedCrash = Objects.requireNonNullElse(unclaimedCrash, crash.get());
+      sawCrash = true;
+      return true;
+    }
+    if (!sawCrash || !CrashLines.isStack(line)) {
+      return false;
+    }
+    if (unclaimedCrash != null && CrashLines.isServerFrame(line)) {
+      deliver(unclaimedCrash, envelope);
+    }
+    return true;
+  }
+
+  /** The error from etcd that a client logged; empty for other lines. */
+  private static String clientError(Optional<LogEntry> entry, String line) {
+    if (entry.isPresent() && isClient(entry.get())) {
+      return entry.get().text("error");
+    }
+    Matcher error = SERVER_ERROR.matcher(line);
+    return line.contains("etcdserver: ") && error.find() ? error.group(1).strip() : "";
   }
 
   /** A journal may also have the crashes of programs that do not contain etcd. */
   private boolean isOurs(LogEntry crash, Envelope envelope) {
     return namesEtcd(envelope)
-        || crash.message().startsWith("etcd")
+        || CrashLines.namesEtcd(crash)
         || ((sawEtcd || Fault.reportedBy(crash.message()).equals(Optional.of(Fault.DAMAGED_DATA)))
             && EMBEDDING_PROGRAMS.contains(envelope.program()));
   }
@@ -248,13 +302,27 @@ final class LogReader {
   }
 
   private void deliver(LogEntry entry, Envelope envelope) throws LogException {
+    if (unclaimedCrash != null && !entry.equals(unclaimedCrash)) {
+      // the log begins with the end of the previous process
+      receiver.entry(member(envelope), unclaimedCrash);
+    }
+    unclaimedCrash = null;
     sawEtcd = true;
+    // other programs use capnslog too
+    sawServer =
+        sawServer
+            || !entry.fields().containsKey("package")
+            || SERVER_PACKAGES.contains(entry.text("package"))
+            || entry.text("package").equals("raft");
     cut += entry.cut() ? 1 : 0;
     Stamp own = entry.stamp();
     Stamp outer = envelope.stamp();
     boolean better = outer != null && (own == null || (!own.zoned() && outer.zoned()));
     receiver.entry(
-        envelope.member().isEmpty() ? source : envelope.member(),
-        better ? new LogEntry(outer, entry.fields(), entry.cut()) : entry);
+        member(envelope), better ? new LogEntry(outer, entry.fields(), entry.cut()) : entry);
+  }
+
+  private String member(Envelope envelope) {
+    return envelope.member().isEmpty() ? source : envelope.member();
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.observe.logs;
 
+import com.google.common.base.Ascii;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -10,6 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** Turns text from a log into the short, printable names of an analysis. */
 final class LogTexts {
   static final int MAX_CHARS = 200;
+  private static final int MAX_EXCERPT_CHARS = 400;
+
+  /** A long field, such as a request, must not displace the IDs and figures after it. */
+  private static final int MAX_FIELD_CHARS = 80;
+
+  /** etcd logs rejected tokens, and the values of unknown variables such as ETCD_ROOT_PASSWORD. */
+  private static final Pattern SECRET =
+      Pattern.compile("(invalid (?:auth|jwt) token: |\\bETCD_\\w{1,100}=)\\S+");
 
   /** The roots of Kubernetes and OpenShift. */
   private static final List<String> KUBERNETES =
@@ -18,13 +27,27 @@ final class LogTexts {
   private static final Pattern NUMBER = Pattern.compile("\\b[0-9a-f]{12,16}\\b|\\d[\\d.]*");
 
   private static final Set<String> NOT_QUOTED =
-      Set.of("level", "ts", "caller", "logger", "msg", "error", "stacktrace", "round-tripper-name");
+      Set.of(
+          "level",
+          "ts",
+          "caller",
+          "logger",
+          "msg",
+          "error",
+          "stacktrace",
+          "round-tripper-name",
+          "package",
+          "token");
 
   private LogTexts() {}
 
   /** Truncates to {@link #MAX_CHARS} and replaces control characters with {@code ?}. */
   static String printable(String text) {
-    char[] chars = text.substring(0, Math.min(text.length(), MAX_CHARS)).toCharArray();
+    return printable(text, MAX_CHARS);
+  }
+
+  private static String printable(String text, int maxChars) {
+    char[] chars = text.substring(0, Math.min(text.length(), maxChars)).toCharArray();
     for (int i = 0; i < chars.length; i++) {
       int type = Character.getType(chars[i]);
       if (type == Character.CONTROL
@@ -38,21 +61,33 @@ final class LogTexts {
     return new String(chars);
   }
 
-  /** Like {@link #printable}, but marks a cut. */
+  /** Like {@link #printable(String)}, but has room for the fields of a line, and marks a cut. */
   static String excerpt(String text) {
-    return printable(text) + (text.length() > MAX_CHARS ? "..." : "");
+    return printable(text, MAX_EXCERPT_CHARS) + (text.length() > MAX_EXCERPT_CHARS ? "..." : "");
+  }
+
+  static String withError(LogEntry entry) {
+    String error = entry.text("error");
+    return withoutSecrets(entry.message()) + (error.isEmpty() ? "" : ": " + error);
+  }
+
+  private static String withoutSecrets(String text) {
+    return text.contains("token: ") || text.contains("ETCD_")
+        ? SECRET.matcher(text).replaceAll("$1...")
+        : text;
   }
 
   /** The message of an entry with its error and its other fields. */
   static String inFull(LogEntry entry) {
-    String error = entry.text("error");
-    StringBuilder text = new StringBuilder(entry.message());
-    text.append(error.isEmpty() ? "" : ": " + error);
+    StringBuilder text = new StringBuilder(withError(entry));
     new TreeMap<>(entry.fields())
         .forEach(
             (name, value) -> {
               if (!NOT_QUOTED.contains(name) && !value.isEmpty()) {
-                text.append(' ').append(name).append('=').append(value);
+                text.append(' ')
+                    .append(name)
+                    .append('=')
+                    .append(Ascii.truncate(withoutSecrets(value), MAX_FIELD_CHARS, "..."));
               }
             });
     return text.toString();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
@@ -38,7 +39,8 @@ final class MemberTally implements LeaderLines.Receiver {
   private static final int MIN_STORM_LOGINS = 5;
 
   /** The cluster-wide totals that all members contribute to. */
-  record Shared(RaftTerms terms, RequestTotals requests, TimelineTally timeline) {}
+  record Shared(
+      RaftTerms terms, RequestTotals requests, TimelineTally timeline, FaultTally faults) {}
 
   private record Delay(long fromNs, long toNs) {}
 
@@ -58,6 +60,8 @@ final class MemberTally implements LeaderLines.Receiver {
 
   private final EventTally heartbeatRounds = new EventTally(LogEvents.Kind.LATE_HEARTBEAT);
   private final LeaderLines leader = new LeaderLines(this);
+  private final MemberLife life;
+  private final PeerOutages peers;
   private long slowRequests;
   private long slowLogins;
   private long nowNs;
@@ -71,15 +75,16 @@ final class MemberTally implements LeaderLines.Receiver {
   MemberTally(String name, Shared shared) {
     this.name = name;
     this.shared = shared;
+    this.life = new MemberLife(name, shared.faults());
+    this.peers = new PeerOutages(name, shared.faults());
   }
 
   /**
    * Processes an entry, and returns whether it was recognized.
    *
-   * @param fault whether the entry reports a fault, which then explains it
    * @param maxOpen the maximum number of requests awaiting attribution
    */
-  boolean take(LogEntry entry, boolean fault, int maxOpen) {
+  boolean take(LogEntry entry, int maxOpen) {
     Stamp stamp = entry.stamp();
     timed = stamp != null;
     if (stamp == null) {
@@ -91,15 +96,26 @@ final class MemberTally implements LeaderLines.Receiver {
     }
     settle(maxOpen, MAX_DELAYS);
     Optional<LogEvents.Kind> kind = LogLine.kindOf(entry.message());
-    boolean quota = isQuota(entry);
-    if (quota) {
-      event(LogCount.QUOTA_ERRORS, Kind.QUOTA, 0);
+    Optional<Fault> fault = life.take(entry);
+    if (fault.isPresent()) {
+      peers.fault(fault.get(), entry);
+      if (fault.get() == Fault.QUOTA) {
+        event(LogCount.QUOTA_ERRORS, Kind.QUOTA, 0);
+      }
     }
     if (kind.isPresent()) {
       take(kind.get(), entry);
       return true;
     }
-    return quota || fault || takeOther(entry);
+    boolean known = fault.isPresent() || takeOther(entry);
+    if (life.isStopping()) {
+      peers.stopped();
+    }
+    return known;
+  }
+
+  boolean isStopping() {
+    return life.isStopping();
   }
 
   String name() {
@@ -109,21 +125,6 @@ final class MemberTally implements LeaderLines.Receiver {
   /** Makes room in the window for the requests of another member. */
   void limit(int maxOpen) {
     settle(maxOpen, MAX_DELAYS);
-  }
-
-  private static boolean isQuota(LogEntry entry) {
-    String message = entry.message();
-    String error = entry.text("error");
-    boolean alarm =
-        (message.contains("NOSPACE") || entry.text("alarm").contains("NOSPACE"))
-            && !message.contains("disarmed")
-            && !message.contains("excluded");
-    return alarm
-        || message.contains("exceeded backend quota")
-        || message.endsWith("etcdserver: no space")
-        || error.equals("etcdserver: no space")
-        || message.contains("database space exceeded")
-        || error.contains("database space exceeded");
   }
 
   private void take(LogEvents.Kind kind, LogEntry entry) {
@@ -136,7 +137,10 @@ final class MemberTally implements LeaderLines.Receiver {
       case SLOW_FDATASYNC -> stall(LogCount.SLOW_SYNCS, Kind.SLOW_DISK, tookNs(entry));
       case LATE_HEARTBEAT -> heartbeat(entry);
       case LEADER_LOST -> leader.take(entry.message(), leaderNs());
-      case OVERLOADED_NETWORK -> event(LogCount.PEER_ERRORS, Kind.PEERS, 0);
+      case OVERLOADED_NETWORK -> {
+        count(LogCount.PEER_ERRORS, 0);
+        peers.dropped(entry);
+      }
       case SLOW_READ_INDEX -> event(LogCount.SLOW_READ_INDEXES, Kind.UNEXPLAINED, 0);
       case COMPACTION -> event(LogCount.COMPACTIONS, Kind.COMPACTION, tookNs(entry));
     }
@@ -159,9 +163,14 @@ final class MemberTally implements LeaderLines.Receiver {
       defragmentingSinceNs = null;
     } else if (message.startsWith("prober detected unhealthy status")
         || message.startsWith("health check for peer")) {
-      event(LogCount.PEER_ERRORS, Kind.PEERS, 0);
+      count(LogCount.PEER_ERRORS, 0);
+      peers.probeFailed(entry, Instant.EPOCH.plusNanos(leaderNs()));
     } else {
+      peers.take(entry, Instant.EPOCH.plusNanos(leaderNs()));
       leader.take(message, leaderNs());
+      if (PeerOutages.begins(entry) && !LogTexts.withError(entry).contains("timeout")) {
+        leader.peerStopped(FaultLines.peer(entry), leaderNs());
+      }
       // text logs write this after each late heartbeat
       return message.equals("server is likely overloaded");
     }
@@ -216,6 +225,11 @@ final class MemberTally implements LeaderLines.Receiver {
     if (shared.terms().add(term, reason) && timed) {
       shared.timeline().count(LogCount.LEADER_CHANGES, nowNs, 0);
     }
+  }
+
+  @Override
+  public void transferred(long term) {
+    shared.terms().add(term, RaftTerms.Reason.TRANSFER);
   }
 
   @Override
@@ -306,6 +320,9 @@ final class MemberTally implements LeaderLines.Receiver {
     if (cost == Cost.EXPENSIVE && kind == last) {
       cause(ownCause(request)).event(delay.toNs() - delay.fromNs());
       cause(ownCause(request)).held(delay.fromNs(), delay.toNs());
+    } else if (kind == Kind.UNEXPLAINED && request.stalledInMemory()) {
+      cause(Kind.MEMBER_STALLED).event(delay.toNs() - delay.fromNs());
+      cause(Kind.MEMBER_STALLED).held(delay.fromNs(), delay.toNs());
     } else if (kind == Kind.UNEXPLAINED && unexplained.size() < MAX_DELAYS) {
       unexplained.add(delay);
     } else {
@@ -344,6 +361,8 @@ final class MemberTally implements LeaderLines.Receiver {
   /** Attributes the remaining delays, after the last entry. */
   LoggedMember finish() {
     leader.end(leaderNs());
+    life.end();
+    cause(Kind.PEERS).events(peers.end());
     settle(0, 0);
     return new LoggedMember(name, counts);
   }

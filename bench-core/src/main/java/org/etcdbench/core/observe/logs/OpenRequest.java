@@ -143,6 +143,11 @@ final class OpenRequest {
     return toNs;
   }
 
+  /** Whether a read spent most of its time in the index although it covers few keys. */
+  boolean stalledInMemory() {
+    return trace == Trace.INDEX && cost() == Cost.WAITING;
+  }
+
   /** Classifies the request's cost from its own log lines only. */
   Cost cost() {
     long countBytes = countBytes().orElse(Long.MAX_VALUE);

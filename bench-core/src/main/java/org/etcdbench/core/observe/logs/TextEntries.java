@@ -18,7 +18,8 @@ final class TextEntries {
   static final String LOGGER = "capnslog";
 
   private static final Pattern CAPNSLOG =
-      Pattern.compile(" ?(?:\\[\\S{1,80}\\.go:\\d{1,6}\\] )?([CEWNIDT]) \\| (?:[\\w./-]{1,60}: )?");
+      Pattern.compile(
+          " ?(?:\\[\\S{1,80}\\.go:\\d{1,6}\\] )?([CEWNIDT]) \\| (?:([\\w./-]{1,60}): )?");
   private static final Pattern RAFT = Pattern.compile(" (INFO|WARN|ERROR|FATAL|DEBUG): ");
   private static final Pattern CONSOLE =
       Pattern.compile(
@@ -26,9 +27,6 @@ final class TextEntries {
   private static final Pattern PACKAGE = Pattern.compile("(?:etcdserver|wal|mvcc|raft|rafthttp): ");
   private static final Pattern REQUEST =
       Pattern.compile("(read-only (?:range|txn) |(?=request \"header:))request \"");
-  private static final Pattern CRASH =
-      Pattern.compile(
-          "panic: |fatal error: |etcd[\\w@-]{0,60}\\.service: (?:.{0,80}OOM killer|Main process exited, code=(?:killed|dumped), status=(?!15/))");
   private static final String RESULT = "\" with result \"";
   private static final String TOOK = "\" took too long (";
   private static final String SLOW_APPLY = "apply request took too long";
@@ -68,7 +66,9 @@ final class TextEntries {
     int at = stamp == null ? from : stamp.end();
     Matcher capnslog = CAPNSLOG.matcher(line).region(at, line.length());
     if (capnslog.lookingAt()) {
-      return Optional.of(entry(stamp, level(capnslog.group(1)), line.substring(capnslog.end())));
+      LogEntry entry = entry(stamp, level(capnslog.group(1)), line.substring(capnslog.end()));
+      entry.fields().put("package", Objects.requireNonNullElse(capnslog.group(2), ""));
+      return Optional.of(entry);
     }
     Matcher raft = RAFT.matcher(line).region(at, line.length());
     if (line.startsWith("raft", from) && raft.lookingAt()) {
@@ -83,14 +83,6 @@ final class TextEntries {
     LogEntry bare = entry(null, "", sentence);
     boolean known = !bare.message().equals(sentence) || sentence.startsWith("raft.node: ");
     return fromEtcd || known ? Optional.of(bare) : Optional.empty();
-  }
-
-  /** The first line of a Go crash, or systemd's report of one. Neither has etcd's format. */
-  static Optional<LogEntry> crash(String line) {
-    if (line.startsWith("{") || !CRASH.matcher(line).lookingAt()) {
-      return Optional.empty();
-    }
-    return Optional.of(new LogEntry(null, Map.of("level", "fatal", "msg", line), false));
   }
 
   private static String level(String letters) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param lostLeaders those of them that did not follow a start or a leadership transfer
  * @param causes the most likely first
  * @param timeline null if no line has a time
- * @param otherWarnings the most frequent warnings and errors that no count covers; errors first
+ * @param otherWarnings the most frequent warnings and errors that no count covers; errors first,
+ *     and routine ones last
  * @param assumedUtc whether some times had no zone, and were read as UTC
  * @param faults the most serious first
  */
@@ -62,12 +63,19 @@ public record LogAnalysis(
    *
    * @param error whether its level is above that of a warning
    * @param example the first such line, with its numbers and fields
+   * @param routine whether healthy members log it too, as when they start or stop
    */
-  public record Warning(String message, boolean error, long count, String example) {
+  public record Warning(
+      String message, boolean error, long count, String example, boolean routine) {
     /** Creates a warning whose example is its message. */
     public Warning(String message, boolean error, long count) {
-      this(message, error, count, message);
+      this(message, error, count, message, false);
     }
+  }
+
+  /** The other warnings, without those that healthy members log too. */
+  public List<Warning> unusualWarnings() {
+    return otherWarnings.stream().filter(one -> !one.routine()).toList();
   }
 
   /** How many events of this kind the cluster had. */

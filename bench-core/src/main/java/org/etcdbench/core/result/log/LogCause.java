@@ -46,6 +46,8 @@ public record LogCause(
     COMPACTION,
     /** The leader stalled with no other known cause. */
     LATE_HEARTBEATS,
+    /** Reads of few keys spent their time in the member's index, as when it lacks CPU time. */
+    MEMBER_STALLED,
     /** A peer was unreachable or fell behind. */
     PEERS,
     /** Requests were slow with no known cause. */

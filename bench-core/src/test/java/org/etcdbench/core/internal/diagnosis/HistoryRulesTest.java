@@ -12,7 +12,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import org.etcdbench.core.internal.diagnosis.History.Signal;
 import org.junit.jupiter.api.Test;
 
 /** One day of one member, in steps of 5 minutes. */
@@ -42,7 +41,7 @@ class HistoryRulesTest {
     Problem problem = check().problems().get(0);
 
     assertThat(problem.severity()).isEqualTo(Severity.WARNING);
-    assertThat(problem.evidence().get(0))
+    assertThat(problem.sentences().get(0))
         .contains("m1", "32 and 64 ms", "2026-01-01 10:00 to 11:00", "defragmentation", "900");
   }
 

@@ -328,7 +328,7 @@ class LogDiagnosisTest {
     assertThat(logs.otherWarnings())
         .containsExactly(
             new LogAnalysis.Warning("failed to save", true, 1),
-            new LogAnalysis.Warning("rejected N", false, 2, "rejected 10.0.0.1"));
+            new LogAnalysis.Warning("rejected N", false, 2, "rejected 10.0.0.1", false));
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package org.etcdbench.core.observe.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -61,6 +64,12 @@ class LogFaultsTest {
           panic: runtime error: invalid memory address => crash
           panic: tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost? => damaged-data
           fatal error: runtime: out of memory => out-of-memory
+          SIGSEGV: segmentation violation => crash
+          Mar 05 10:00:09 cp1 kernel: Memory cgroup out of memory: Killed process 7 (etcd) total-vm:9kB => out-of-memory
+          Mar 05 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE => crash
+          2025-03-05 10:00:09.000000 W | etcdserver: hash 7 at revision 9 from member b2, expected hash 8 => corruption
+          2025-03-05 10:00:09.000000 C | mvcc: range cannot find rev (5,0) => damaged-data
+          2025-03-05 10:00:09.000000 C | etcdserver/membership: cluster cannot be downgraded (current version: 3.3.1 is lower than determined cluster version: 3.4). => version-mismatch
           Mar 05 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, code=killed, status=9/KILL => crash
           2025-03-05 10:00:09.000000 C | etcdmain: member a1 has already been bootstrapped => membership-rejected
           2025-03-05 10:00:09.000000 W | rafthttp: the clock difference against peer b2 is too high [3.2s > 1s] => clock-drift
@@ -75,11 +84,26 @@ class LogFaultsTest {
   @ValueSource(
       strings = {
         "Mar 05 10:00:09 cp1 shop[7]: panic: nil map",
+        "Mar 05 10:00:09 cp1 kernel: Out of memory: Killed process 7 (java) total-vm:9kB",
+        "Mar 05 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, code=exited, status=0/SUCCESS",
+        "Mar 05 10:00:09 cp1 etcd[7]: recognized and used environment variable ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME=1h",
+        "2025-03-05 10:00:09.000000 W | etcdserver: failed to apply request,took 9µs,request put:<key:\"disk quota exceeded\">,resp ,err is lease not found",
         "Mar 05 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, code=killed, status=15/TERM",
         "2025-03-05 10:00:09.000000 I | embed: rejected connection from \"192.0.2.1:5\" (error \"EOF\", ServerName \"\")"
       })
-  void otherProgramsAPlannedStopAndAPortProbeAreNoFault(String line) throws Exception {
+  void linesThatOnlyResembleAFaultAreNone(String line) throws Exception {
     assertThat(analyze(Lines.smallRead(1, "110ms"), line).faults()).isEmpty();
+  }
+
+  @Test
+  void aCrashBeforeAnyOtherLineIsEtcdsIfItsStackOrTheNextLinesAre() throws Exception {
+    String panic = "panic: nil map\n\ngoroutine 1 [running]:";
+
+    assertThat(analyze(panic, "go.etcd.io/etcd/server/v3/mvcc.(*store).Put(0x1)").faults())
+        .hasSize(1);
+    assertThat(analyze(panic, Lines.smallRead(1, "110ms")).faults()).hasSize(1);
+    assertThatThrownBy(() -> analyze(panic, "go.etcd.io/etcd/client/v3.(*kv).Put(0x1)"))
+        .isInstanceOf(LogException.class);
   }
 
   @Test
@@ -89,6 +113,59 @@ class LogFaultsTest {
                 .otherWarnings())
         .extracting(LogAnalysis.Warning::example)
         .containsExactly("something new bytes=4711 peer=b2");
+  }
+
+  @Test
+  void anUnknownWarningPrecedesRoutineOnesThatAreMoreFrequent() throws Exception {
+    String routine = Lines.json(1, "lost TCP streaming connection with remote peer", "");
+    LogAnalysis logs = analyze(routine, routine, Lines.json(2, "something new", ""));
+
+    assertThat(logs.otherWarnings())
+        .extracting(LogAnalysis.Warning::routine, LogAnalysis.Warning::count)
+        .containsExactly(tuple(false, 1L), tuple(true, 2L));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0", "101, 1"})
+  void aRoutineWarningIsUnusualIfItKeepsRepeating(int lines, int unusual) throws Exception {
+    String routine = Lines.json(1, "failed to find remote peer in cluster", "") + "\n";
+
+    assertThat(analyze(routine.repeat(lines)).unusualWarnings()).hasSize(unusual);
+  }
+
+  @Test
+  void tokensAndTheValuesOfVariablesAreNotQuoted() throws Exception {
+    LogAnalysis logs =
+        analyze(
+            Lines.json(1, "invalid auth token", "\"token\":\"hidden\""),
+            Lines.json(
+                1,
+                "unrecognized environment variable",
+                "\"environment-variable\":\"ETCD_ROOT_PASSWORD=hidden\""),
+            "2025-03-05 10:00:02.000000 W | auth: invalid auth token: hidden",
+            "2025-03-05 10:00:02.000000 W | pkg/flags: unrecognized environment variable ETCD_ROOT_PASSWORD=hidden");
+
+    assertThat(logs.otherWarnings()).hasSize(4);
+    assertThat(logs.toString()).doesNotContain("hidden");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"level\":\"warn\",\"logger\":\"etcd-client\",\"msg\":\"retrying\",\"error\":\"etcdserver: mvcc: database space exceeded\"}",
+        "E0305 10:00:01.000000 1 status.go:71] received an error: etcdserver: mvcc: database space exceeded",
+        "2025-03-05 10:00:01.000000 I | shop: saving\nio.grpc.StatusRuntimeException: etcdserver: mvcc: database space exceeded"
+      })
+  void aClientsLogIsRefusedWithItsError(String log) {
+    assertThatThrownBy(() -> analyze(log))
+        .isInstanceOf(LogException.class)
+        .hasMessageContainingAll("client", "database space exceeded", Fault.QUOTA.title());
+  }
+
+  @ParameterizedTest
+  @EnumSource(Kind.class)
+  void everyCauseIsDeclaredAsAFaultWithItsCode(Kind kind) {
+    assertThat(Fault.of(kind).code()).isEqualTo(kind.label());
   }
 
   @ParameterizedTest
@@ -115,8 +192,7 @@ class LogFaultsTest {
             Lines.read(1, "200ms", Lines.LIST + "limit:500 ", "range_response_count:3 size:900"),
             Lines.trace(
                 1, "200ms", "/registry/pods/shop/", "range keys from in-memory index tree"));
-
-    assertThat(causes(logs)).containsExactly(Kind.UNEXPLAINED);
+    assertThat(causes(logs)).containsExactly(Kind.MEMBER_STALLED);
   }
 
   @ParameterizedTest
@@ -139,10 +215,30 @@ class LogFaultsTest {
         .containsExactly(cause);
   }
 
+  private static String cell(String text) {
+    return '"' + text.replace("\"", "\"\"") + '"';
+  }
+
   static Stream<Arguments> exports() {
     String line = Lines.sync(1, "2s");
     return Stream.of(
         Arguments.of("cp-2: " + line, "cp-2"),
+        Arguments.of("kube-system etcd-cp5 etcd " + line, "etcd-cp5"),
+        Arguments.of(line.replace("{", "{\"kubernetes\":{\"pod_name\":\"etcd-6\"},"), "etcd-6"),
+        Arguments.of(
+            "labels,Time,Line\n"
+                + cell("{\"pod\":\"etcd-7\",\"uid\":\"" + "a".repeat(300) + "\"}")
+                + ",1,"
+                + cell(line),
+            "etcd-7"),
+        Arguments.of(
+            "@timestamp;log;kubernetes.pod_name\n1;" + cell(line + "\n") + ";etcd-8", "etcd-8"),
+        Arguments.of(
+            "Host,Message\nh9,"
+                + cell(
+                    "2025-03-05 10:00:01.000000 W | wal: sync duration of 2s, expected less than 1s"),
+            "h9"),
+        Arguments.of(cell("{\"uid\":\"" + "a".repeat(300) + "\"}") + "," + cell(line), "m1"),
         Arguments.of("2025-03-05T10:00:01Z {job=\"etcd\", pod=\"etcd-1\"} " + line, "etcd-1"),
         Arguments.of(
             "{\"labels\":{\"pod\":\"etcd-3\"},\"line\":" + Lines.quoted(line) + "}", "etcd-3"),
@@ -157,7 +253,10 @@ class LogFaultsTest {
   @ParameterizedTest
   @MethodSource("exports")
   void readsTheMemberAndTheLineOfAnExport(String line, String member) throws Exception {
-    assertThat(analyze(line).causes())
+    LogAnalysis logs = analyze(line);
+
+    assertThat(logs.unknownLines()).isZero();
+    assertThat(logs.causes())
         .extracting(LogCause::kind, LogCause::member)
         .containsExactly(tuple(Kind.SLOW_DISK, member));
   }

@@ -9,9 +9,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
+import org.etcdbench.core.internal.diagnosis.Evidence;
 import org.etcdbench.core.internal.diagnosis.Growth;
 import org.etcdbench.core.internal.diagnosis.History;
 import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.Signal;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
 import org.etcdbench.report.text.JsonText;
@@ -29,7 +31,7 @@ public final class DiagnosisJson {
     JsonFields.array(
         root,
         "unrecognized",
-        Optional.ofNullable(diagnosis.logs()).map(LogAnalysis::otherWarnings).orElse(List.of()),
+        Optional.ofNullable(diagnosis.logs()).map(LogAnalysis::unusualWarnings).orElse(List.of()),
         (node, one) ->
             node.put("example", one.example()).put("error", one.error()).put("count", one.count()));
     diagnosis.facts().forEach(root.putArray("checked")::add);
@@ -51,14 +53,25 @@ public final class DiagnosisJson {
         .put("severity", JsonFields.lower(problem.severity()))
         .put("title", problem.title());
     problem.members().forEach(node.putArray("members")::add);
-    problem.evidence().forEach(node.putArray("evidence")::add);
+    problem.sentences().forEach(node.putArray("evidence")::add);
+    JsonFields.array(node, "observations", problem.evidence(), DiagnosisJson::observation);
     node.put("advice", problem.advice());
+  }
+
+  private static void observation(ObjectNode node, Evidence evidence) {
+    Evidence.Period period = evidence.period();
+    node.put("member", evidence.member())
+        .put("from", period == null ? null : period.from().toString())
+        .put("to", period == null ? null : period.to().toString())
+        .put("signal", JsonFields.lower(evidence.signal()).replace('_', '-'))
+        .put("value", JsonFields.finite(evidence.value()))
+        .put("source", JsonFields.lower(evidence.source()).replace('_', '-'));
   }
 
   private static void history(ObjectNode node, History history) {
     Optional<Growth> growth = Growth.of(history);
     double peak =
-        DoubleStream.of(history.median(History.Signal.WRITES_PER_SEC))
+        DoubleStream.of(history.median(Signal.WRITES_PER_SEC))
             .filter(Double::isFinite)
             .max()
             .orElse(Double.NaN);

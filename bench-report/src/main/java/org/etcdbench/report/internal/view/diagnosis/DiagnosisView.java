@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
 import org.etcdbench.core.internal.diagnosis.Conclusions;
 import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.Ranking;
 import org.etcdbench.core.internal.diagnosis.Severity;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.compare.RowWords;
@@ -31,7 +32,7 @@ public final class DiagnosisView {
     this.diagnosis = diagnosis;
     List<Problem> all = new ArrayList<>(logs().map(LogProblems::of).orElse(List.of()));
     all.addAll(diagnosis.problems());
-    this.problems = Problem.ranked(all);
+    this.problems = Ranking.of(all);
   }
 
   private Optional<LogAnalysis> logs() {
@@ -97,7 +98,7 @@ public final class DiagnosisView {
           String.join(
               " ",
               shortened(
-                  problem.evidence(), full ? Integer.MAX_VALUE : i < detailed ? MAX_FACTS : 1));
+                  problem.sentences(), full ? Integer.MAX_VALUE : i < detailed ? MAX_FACTS : 1));
       String word =
           headline
               ? "Evidence"

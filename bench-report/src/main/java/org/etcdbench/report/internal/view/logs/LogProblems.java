@@ -1,78 +1,151 @@
 package org.etcdbench.report.internal.view.logs;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.diagnosis.Evidence;
 import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.Ranking;
 import org.etcdbench.core.internal.diagnosis.Severity;
+import org.etcdbench.core.internal.diagnosis.Signal;
+import org.etcdbench.core.internal.diagnosis.Source;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
+import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogFault;
+import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.report.summary.LogAnswer;
 
-/** Ranks the faults and the causes of slowness in logs together. */
+/** Turns the faults and the causes of slowness in logs into problems. */
 public final class LogProblems {
   private LogProblems() {}
 
   /** The problems, most serious first. */
   public static List<Problem> of(LogAnalysis logs) {
-    return Problem.ranked(
-        Stream.concat(
-                logs.faults().stream().map(LogProblems::of),
-                LogAnswer.of(logs).diagnoses().stream().map(LogProblems::of))
-            .toList());
+    return of(logs, LogAnswer.of(logs).diagnoses());
   }
 
-  /** The first sentence of the report, which says "cause" only of what explains slowness. */
-  public static String headline(LogAnalysis logs) {
-    Problem first = of(logs).stream().findFirst().orElse(null);
-    if (first == null || first.severity() == Severity.NOTE) {
-      return LogAnswer.of(logs).headline();
+  private static List<Problem> of(LogAnalysis logs, List<LogAnswer.Diagnosis> diagnoses) {
+    List<Problem> faults = logs.faults().stream().map(LogProblems::of).toList();
+    List<Problem> causes =
+        diagnoses.stream()
+            .map(one -> of(one, logs))
+            // both rest on the same lines
+            .filter(one -> !isLogged(one, logs))
+            .toList();
+    return Ranking.of(
+        Stream.concat(faults.stream(), Ranking.keepingOrder(causes).stream()).toList());
+  }
+
+  private static boolean isLogged(Problem problem, LogAnalysis logs) {
+    return logs.faults().stream().anyMatch(fault -> fault.code().equals(problem.code()));
+  }
+
+  /** Names the first problem, and says "cause" only of what explains slowness. */
+  public static Optional<String> headline(LogAnalysis logs, List<LogAnswer.Diagnosis> diagnoses) {
+    return of(logs, diagnoses).stream()
+        .filter(one -> one.severity() != Severity.NOTE)
+        .findFirst()
+        .map(first -> label(first, logs) + ": " + first.title());
+  }
+
+  private static String label(Problem problem, LogAnalysis logs) {
+    if (isLogged(problem, logs)) {
+      return problem.severity() == Severity.CRITICAL ? "Critical" : "Warning";
     }
-    if (logs.faults().stream().anyMatch(fault -> fault.code().equals(first.code()))) {
-      return (first.severity() == Severity.CRITICAL ? "Critical: " : "Warning: ") + first.title();
-    }
-    boolean explained = !first.code().equals(LogCause.Kind.UNEXPLAINED.label());
-    return (explained ? "Likely cause: " : "No cause in the logs: ") + first.title();
+    return problem.fault() == Fault.UNEXPLAINED ? "No cause in the logs" : "Likely cause";
   }
 
   private static Problem of(LogFault logged) {
     Fault fault = Fault.withCode(logged.code()).orElseThrow();
-    String evidence =
-        String.join(", ", logged.members())
-            + " logged "
-            + (logged.lines() == 1 ? "" : Units.count(logged.lines(), "line") + " like ")
-            + '"'
-            + logged.example()
-            + "\".";
-    return new Problem(
-        fault.code(),
-        fault.severity(),
-        fault,
-        logged.summary(),
-        logged.members(),
-        List.of(evidence),
-        fault.advice());
+    String sentence = sentence(fault, logged);
+    List<Evidence> evidence =
+        logged.members().stream().map(member -> evidence(member, sentence)).toList();
+    return Problem.of(fault, evidence)
+        .titled(logged.summary())
+        .as(logged.fatal() ? Severity.CRITICAL : fault.severity());
   }
 
-  private static Problem of(LogAnswer.Diagnosis diagnosis) {
-    LogCause.Kind kind = diagnosis.cause().kind();
-    // the other causes keep their order, which is by the delay that they caused
-    Fault rank =
-        switch (kind) {
-          case QUOTA -> Fault.QUOTA;
-          case NO_LEADER -> Fault.NO_LEADER;
-          case PEERS, UNEXPLAINED -> Fault.MEMBERSHIP;
-          default -> Fault.SLOW_DISK;
-        };
-    return new Problem(
-        kind.label(),
-        rank.severity(),
-        rank,
-        diagnosis.title(),
-        List.of(diagnosis.cause().member()),
-        List.of(diagnosis.evidence()),
-        diagnosis.advice());
+  private static Evidence evidence(LogFault.Member member, String sentence) {
+    Evidence lines =
+        Source.LOG.on(member.name(), Signal.LOG_LINES, (double) member.lines(), sentence);
+    Instant first = member.first();
+    Instant last = member.last();
+    return first == null || last == null ? lines : lines.during(first, last);
+  }
+
+  private static String sentence(Fault fault, LogFault logged) {
+    String members =
+        logged.members().stream().map(LogFault.Member::name).collect(Collectors.joining(", "));
+    return switch (fault) {
+      case KILLED -> members + " started" + when(logged) + ", and logged no shutdown before.";
+      case MIXED_LOGS -> "The member ID changes within " + members + ".";
+      default ->
+          members
+              + " logged"
+              + (logged.lines() == 1
+                  ? when(logged) + ":"
+                  : " " + Units.count(logged.lines(), "line") + when(logged) + ", such as")
+              + " \""
+              + logged.example()
+              + "\".";
+    };
+  }
+
+  private static String when(LogFault logged) {
+    List<Instant> times =
+        logged.members().stream()
+            .flatMap(member -> Stream.of(member.first(), member.last()))
+            .filter(Objects::nonNull)
+            .sorted()
+            .toList();
+    if (times.isEmpty()) {
+      return "";
+    }
+    Instant first = times.get(0);
+    Instant last = times.get(times.size() - 1);
+    return (first.getEpochSecond() == last.getEpochSecond() ? " at " : " from ")
+        + period(first, last);
+  }
+
+  /** Two times in UTC, without what the second shares with the first. */
+  public static String period(Instant from, Instant to) {
+    String first = LogAnswer.time(from);
+    String last = LogAnswer.time(to);
+    int day = first.indexOf(' ') + 1;
+    return first.equals(last)
+        ? first
+        : first + " to " + (last.regionMatches(0, first, 0, day) ? last.substring(day) : last);
+  }
+
+  private static Problem of(LogAnswer.Diagnosis diagnosis, LogAnalysis logs) {
+    LogCause cause = diagnosis.cause();
+    Evidence held =
+        Source.LOG.on(
+            cause.member(),
+            Signal.AFFECTED_MS,
+            (double) cause.held().toMillis(),
+            diagnosis.evidence());
+    LogTimeline timeline = logs.timeline();
+
+    Fault fault = Fault.of(cause.kind());
+    return fault
+        .shownBy(timeline == null ? held : held.during(timeline.first(), timeline.last()))
+        .advising(diagnosis.advice())
+        .as(isOrdinary(cause, logs) ? Severity.NOTE : fault.severity());
+  }
+
+  /** One election that delayed no request, and after which no member stayed away. */
+  private static boolean isOrdinary(LogCause cause, LogAnalysis logs) {
+    return cause.kind() == LogCause.Kind.ELECTIONS
+        && logs.lostLeaders() == 1
+        && cause.waitingRequests() + cause.lateHeartbeats() == 0
+        && logs.count(LogCount.SLOW_READ_INDEXES) == 0
+        && logs.causes().stream().noneMatch(other -> other.kind() == LogCause.Kind.PEERS);
   }
 }

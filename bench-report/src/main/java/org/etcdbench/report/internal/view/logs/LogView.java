@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.internal.diagnosis.Severity;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.report.compare.RowWords;
@@ -41,12 +42,17 @@ public final class LogView {
         .plus(() -> view.sections(view.problems));
   }
 
+  /** Whether the headline names the first problem. */
+  private boolean hasFinding() {
+    return !problems.isEmpty() && problems.get(0).severity() != Severity.NOTE;
+  }
+
   private List<Block> firstScreen() {
-    boolean found = !problems.isEmpty();
-    Tone tone = found || !logs.otherWarnings().isEmpty() ? Tone.WARN : Tone.NEUTRAL;
+    boolean found = hasFinding();
+    Tone tone = found || !logs.unusualWarnings().isEmpty() ? Tone.WARN : Tone.NEUTRAL;
     String status = found ? "PROBLEMS FOUND" : "NO CAUSE FOUND";
     return List.of(
-        Block.Answer.of(tone, status, List.of(LogProblems.headline(logs)), ""),
+        Block.Answer.of(tone, status, List.of(answer.headline()), ""),
         new Block.Facts(facts(false)));
   }
 
@@ -55,37 +61,36 @@ public final class LogView {
         facts(brief).stream()
             .map(fact -> new Block.Note(Tone.NEUTRAL, fact.name(), "", fact.value(), ""))
             .toList();
-    return List.of(new Block.Prose(LogProblems.headline(logs)), new Block.Notes(notes));
+    return List.of(new Block.Prose(answer.headline()), new Block.Notes(notes));
   }
 
   /** The full report only names the lesser causes here, because they have their own section. */
   private List<Block.Fact> facts(boolean brief) {
     List<Block.Fact> facts = new ArrayList<>();
-    if (!problems.isEmpty()) {
+    if (hasFinding()) {
       facts.add(new Block.Fact("Evidence", evidence(problems.get(0))));
       facts.add(new Block.Fact("Advice", problems.get(0).advice()));
     }
-    for (int i = 1; i < problems.size(); i++) {
+    for (int i = hasFinding() ? 1 : 0; i < problems.size(); i++) {
       Problem problem = problems.get(i);
       boolean detailed = brief && i < SUMMARY_CAUSES;
       String title = RowWords.capitalized(problem.title()) + ".";
-      facts.add(new Block.Fact("Also", detailed ? title + " " + evidence(problem) : title));
+      String name = problem.severity() == Severity.NOTE ? "Note" : "Also";
+      facts.add(new Block.Fact(name, detailed ? title + " " + evidence(problem) : title));
     }
-    if (brief) {
-      otherWarnings(logs).forEach(text -> facts.add(new Block.Fact("Also logged", text)));
-    }
+    otherWarnings(logs).forEach(text -> facts.add(new Block.Fact("Also logged", text)));
     facts.add(new Block.Fact("Events", answer.counts()));
     facts.add(new Block.Fact("Read", String.join(" ", answer.coverage())));
     return facts;
   }
 
   private static String evidence(Problem problem) {
-    return String.join(" ", problem.evidence());
+    return String.join(" ", problem.sentences());
   }
 
   /** The first unrecognized errors and warnings, and the number of the others. */
   public static List<String> otherWarnings(LogAnalysis logs) {
-    List<LogAnalysis.Warning> all = logs.otherWarnings();
+    List<LogAnalysis.Warning> all = logs.unusualWarnings();
     List<String> lines = new ArrayList<>();
     for (LogAnalysis.Warning one : all.subList(0, Math.min(SUMMARY_ROWS, all.size()))) {
       lines.add(
@@ -140,7 +145,7 @@ public final class LogView {
             "causes",
             "Other causes",
             "Faults first, then by how long they affected a member.",
-            causes.stream().skip(1).map(LogView::cause).toList()));
+            causes.stream().skip(hasFinding() ? 1 : 0).map(LogView::cause).toList()));
     List<Block> details = new ArrayList<>(Table.all(LogTables.details(logs)));
     details.addAll(Table.all(LogTables.warnings(logs, Integer.MAX_VALUE)));
     sections.add(

@@ -19,12 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class EvidenceTest {
+class DiagnoserTest {
   private static final String HEADING =
       "| ENDPOINT | ID | VERSION | DB SIZE | IS LEADER | IS LEARNER | RAFT TERM | RAFT INDEX | RAFT APPLIED INDEX | ERRORS |\n";
 
   private static ClusterDiagnosis diagnose(String... files) throws Exception {
-    Evidence evidence = new Evidence(Time.SYSTEM);
+    Diagnoser evidence = new Diagnoser(Time.SYSTEM);
     for (int i = 0; i < files.length; i++) {
       evidence.read("f" + i, new ByteArrayInputStream(files[i].getBytes(StandardCharsets.UTF_8)));
     }
@@ -119,7 +119,7 @@ class EvidenceTest {
     assertThat(diagnose(later, metrics("a1", 1, 1_000_000, 0)).problems())
         .singleElement()
         .satisfies(
-            problem -> assertThat(problem.evidence().get(0)).contains("64 and 128 ms", "60 s"));
+            problem -> assertThat(problem.sentences().get(0)).contains("64 and 128 ms", "60 s"));
   }
 
   @Test
@@ -150,7 +150,7 @@ class EvidenceTest {
   void readsTheSyncTimesOfFio(String text) throws Exception {
     assertThat(diagnose(text).problems())
         .singleElement()
-        .satisfies(problem -> assertThat(problem.evidence().get(0)).contains("21.0 ms"));
+        .satisfies(problem -> assertThat(problem.sentences().get(0)).contains("21.0 ms"));
   }
 
   @Test

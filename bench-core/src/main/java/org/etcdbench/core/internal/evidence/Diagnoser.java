@@ -24,6 +24,7 @@ import org.etcdbench.core.internal.diagnosis.History;
 import org.etcdbench.core.internal.diagnosis.HistoryRules;
 import org.etcdbench.core.internal.diagnosis.MetricRules;
 import org.etcdbench.core.internal.diagnosis.MetricsDump;
+import org.etcdbench.core.internal.diagnosis.Signal;
 import org.etcdbench.core.internal.diagnosis.StatusRules;
 import org.etcdbench.core.observe.logs.LogAnalyzer;
 import org.etcdbench.core.observe.logs.LogException;
@@ -32,7 +33,7 @@ import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
 /** Collects any mix of evidence about one cluster, and judges it. Not thread-safe. */
-public final class Evidence {
+public final class Diagnoser {
   /** The limit on an input that is not just a log. */
   private static final int MAX_CHARS = 32 << 20;
 
@@ -49,7 +50,7 @@ public final class Evidence {
   private boolean hasLiveMetrics;
   private @Nullable History history;
 
-  public Evidence(Time time) {
+  public Diagnoser(Time time) {
     this.time = time;
     this.logs = new LogAnalyzer(time.now());
   }
@@ -140,7 +141,7 @@ public final class Evidence {
     inputs.add(
         "%s from %s to %s UTC in steps of %s s (Prometheus)"
             .formatted(
-                Units.count(read.of(History.Signal.HAS_LEADER).size(), "member"),
+                Units.count(read.of(Signal.HAS_LEADER).size(), "member"),
                 read.time(0),
                 read.time(read.points() - 1),
                 read.step().toSeconds()));

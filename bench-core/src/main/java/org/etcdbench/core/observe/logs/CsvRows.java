@@ -1,0 +1,141 @@
+package org.etcdbench.core.observe.logs;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Extracts log lines from the rows of a CSV export. It works line by line instead of with a CSV
+ * parser, because an input may have no header, or be no CSV at all.
+ */
+final class CsvRows {
+  private static final String SEPARATORS = ",;\t";
+  private static final int MAX_HEADER_CHARS = 4096;
+  private static final Pattern NAME = Pattern.compile("[\\w@. /-]{0,100}");
+
+  /** The names that Grafana, Kibana, Splunk and the large clouds give the column of the line. */
+  private static final List<String> LINE_COLUMNS =
+      List.of("line", "log", "_raw", "textpayload", "logmessage", "message", "content");
+
+  /** A log line, and its member if a column names one. */
+  record Row(String line, String member) {}
+
+  /** The columns in lower case, without prefixes such as {@code kubernetes.}; empty if unknown. */
+  private List<String> header = List.of();
+
+  private char separator;
+  private boolean first = true;
+  private final StringBuilder begun = new StringBuilder();
+
+  /**
+   * Returns the row, or the line itself if it is none. It is empty for a header or part of a row.
+   */
+  Optional<Row> take(String line) {
+    if (first) {
+      first = false;
+      if (readHeader(line)) {
+        return Optional.empty();
+      }
+    }
+    if (header.isEmpty()) {
+      return Optional.of(new Row(withoutHeader(line), ""));
+    }
+    // a cell that ends with the line's own line break continues in the next line
+    boolean continued = !begun.isEmpty();
+    String text = begun.append(line).toString();
+    if (!continued && text.chars().filter(c -> c == '"').count() % 2 == 1) {
+      return Optional.empty();
+    }
+    begun.setLength(0);
+    return Optional.of(row(cells(text, separator)).orElse(new Row(text, "")));
+  }
+
+  private boolean readHeader(String line) {
+    for (char candidate : SEPARATORS.toCharArray()) {
+      List<String> cells = line.length() > MAX_HEADER_CHARS ? List.of() : cells(line, candidate);
+      List<String> names =
+          cells.stream()
+              .map(cell -> cell.strip().toLowerCase(Locale.ROOT).replace("pod.name", "pod_name"))
+              .map(
+                  cell ->
+                      cell.substring(Math.max(cell.lastIndexOf('.'), cell.lastIndexOf('@')) + 1))
+              .toList();
+      if (cells.stream().allMatch(NAME.asMatchPredicate())
+          && LINE_COLUMNS.stream().anyMatch(names::contains)) {
+        header = names;
+        separator = candidate;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Optional<Row> row(List<String> cells) {
+    if (cells.size() != header.size()) {
+      return Optional.empty();
+    }
+    String member = Envelope.member(name -> cell(cells, name));
+    String labels = cell(cells, "labels");
+    String named = member.isEmpty() ? Envelope.member(Map.of("labels", labels)) : member;
+    return LINE_COLUMNS.stream()
+        .map(name -> cell(cells, name))
+        .filter(line -> !line.isEmpty())
+        .findFirst()
+        .map(line -> new Row(line, named));
+  }
+
+  private String cell(List<String> cells, String column) {
+    return header.contains(column) ? cells.get(header.indexOf(column)).strip() : "";
+  }
+
+  /** Without a header, only doubled quotes show a row. The line is in its longest fitting cell. */
+  private static String withoutHeader(String line) {
+    int quote = line.startsWith("{") ? -1 : line.indexOf('"');
+    if (quote < 0
+        || (quote > 0 && SEPARATORS.indexOf(line.charAt(quote - 1)) < 0)
+        || !line.contains("\"\"")) {
+      return line;
+    }
+    return SEPARATORS
+        .chars()
+        .mapToObj(candidate -> cells(line, (char) candidate))
+        .flatMap(List::stream)
+        .max(
+            Comparator.comparing((String cell) -> cell.contains("\"msg\"") || cell.contains(" | "))
+                .thenComparingInt(String::length))
+        .orElse(line);
+  }
+
+  /** The cells of a row; none if its quotes do not follow RFC 4180. */
+  private static List<String> cells(String row, char separator) {
+    List<String> cells = new ArrayList<>();
+    int from = 0;
+    while (from <= row.length()) {
+      boolean quoted = row.startsWith("\"", from);
+      int end = quoted ? afterClosingQuote(row, from) : row.indexOf(separator, from);
+      end = end < 0 && !quoted ? row.length() : end;
+      if (end < 0 || (end < row.length() && row.charAt(end) != separator)) {
+        return List.of();
+      }
+      String cell = quoted ? row.substring(from + 1, end - 1) : row.substring(from, end);
+      if (!quoted && cell.contains("\"")) {
+        return List.of();
+      }
+      cells.add(cell.replace("\"\"", "\""));
+      from = end + 1;
+    }
+    return cells;
+  }
+
+  private static int afterClosingQuote(String row, int opening) {
+    int end = row.indexOf('"', opening + 1);
+    while (end >= 0 && row.startsWith("\"", end + 1)) {
+      end = row.indexOf('"', end + 2);
+    }
+    return end < 0 ? -1 : end + 1;
+  }
+}

@@ -1,0 +1,184 @@
+package org.etcdbench.core.observe.logs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.etcdbench.core.internal.diagnosis.Fault;
+import org.etcdbench.core.result.log.LogFault;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the periods in which one member could not reach a peer. Every restart of a peer causes
+ * one, so it is a fault only if it lasts or repeats.
+ */
+final class PeerOutages {
+  /** Enough for a reboot. It applies if the peer's host refused connections, and so was up. */
+  private static final Duration RESTART = Duration.ofMinutes(5);
+
+  private static final Duration LASTING = Duration.ofSeconds(30);
+
+  /** The prober repeats its warning every 5 s, so a longer gap means missing lines. */
+  private static final Duration GAP = Duration.ofMinutes(2);
+
+  /** The prober reports its last result for up to 30 s after the peer is back. */
+  private static final Duration STALE = Duration.ofSeconds(35);
+
+  private static final int FLAPPING_OUTAGES = 5;
+  private static final Duration FLAPPING = Duration.ofMinutes(10);
+  private static final int MAX_PEERS = 100;
+
+  /** Faults that are the reason why a peer is unreachable. */
+  private static final Set<Fault> REASONS =
+      Set.of(
+          Fault.CLUSTER_MISMATCH,
+          Fault.CERTIFICATE_EXPIRED,
+          Fault.PEER_TLS,
+          Fault.VERSION_MISMATCH,
+          Fault.OUT_OF_FILES);
+
+  private static final class Peer {
+    private final Deque<Instant> returns = new ArrayDeque<>();
+    private @Nullable Outage outage;
+    private @Nullable Instant activeSince;
+    private boolean explained;
+  }
+
+  private static final class Outage {
+    private final Instant since;
+    private Instant last;
+    private LogEntry example;
+    private long warnings;
+    private boolean refused;
+
+    Outage(LogEntry first, Instant at) {
+      example = first;
+      since = at;
+      last = at;
+    }
+  }
+
+  private final String member;
+  private final FaultTally faults;
+  private final Map<String, Peer> peers = new HashMap<>();
+  private long warnings;
+
+  PeerOutages(String member, FaultTally faults) {
+    this.member = member;
+    this.faults = faults;
+  }
+
+  private Peer peer(LogEntry entry) {
+    String id = FaultLines.peer(entry);
+    return peers.computeIfAbsent(
+        peers.size() < MAX_PEERS || peers.containsKey(id) ? id : "", first -> new Peer());
+  }
+
+  void fault(Fault fault, LogEntry entry) {
+    if (REASONS.contains(fault)) {
+      peer(entry).explained = true;
+    }
+  }
+
+  /** Takes a failed health check. */
+  void probeFailed(LogEntry entry, Instant at) {
+    Peer peer = peer(entry);
+    if (peer.outage == null && within(peer.activeSince, at, STALE)) {
+      return;
+    }
+    Outage outage = open(peer, entry, at);
+    outage.warnings++;
+    outage.example = entry;
+  }
+
+  /** Takes a message that was dropped, which is expected only while the peer is unreachable. */
+  void dropped(LogEntry entry) {
+    Outage outage = peer(entry).outage;
+    if (outage == null) {
+      warnings++;
+    } else {
+      outage.warnings++;
+    }
+  }
+
+  /** Whether the entry says that a peer can no longer be reached. */
+  static boolean begins(LogEntry entry) {
+    return entry.message().startsWith("peer ") && entry.message().contains("became inactive");
+  }
+
+  /** Takes any other entry. */
+  void take(LogEntry entry, Instant at) {
+    String message = entry.message();
+    if (begins(entry)) {
+      open(peer(entry), entry, at);
+    } else if ((message.startsWith("peer ") && message.endsWith("became active"))
+        || message.startsWith("removed remote peer")
+        || message.startsWith("removed peer ")) {
+      Peer peer = peer(entry);
+      if (peer.outage != null) {
+        peer.returns.add(at);
+        peer.returns.removeIf(earlier -> !within(earlier, at, FLAPPING));
+        close(peer, true);
+      }
+      peer.activeSince = at;
+      peer.explained = false;
+    }
+  }
+
+  private Outage open(Peer peer, LogEntry entry, Instant at) {
+    if (peer.outage != null && !within(peer.outage.last, at, GAP)) {
+      close(peer, false);
+    }
+    Outage outage = peer.outage == null ? new Outage(entry, at) : peer.outage;
+    outage.last = at;
+    outage.refused |= (entry.message() + entry.text("error")).contains("connection refused");
+    peer.outage = outage;
+    return outage;
+  }
+
+  private static boolean within(@Nullable Instant earlier, Instant at, Duration time) {
+    return earlier != null && Duration.between(earlier, at).abs().compareTo(time) <= 0;
+  }
+
+  private void close(Peer peer, boolean over) {
+    Outage outage = peer.outage;
+    peer.outage = null;
+    if (outage == null || peer.explained) {
+      return;
+    }
+    boolean flapping = peer.returns.size() >= FLAPPING_OUTAGES;
+    if (flapping) {
+      peer.returns.removeFirst();
+    }
+    if (flapping
+        || !within(outage.since, outage.last, over && outage.refused ? RESTART : LASTING)) {
+      boolean timed = outage.example.stamp() != null;
+      faults.add(
+          Fault.PEERS,
+          outage.example,
+          new LogFault.Member(
+              member,
+              Math.max(1, outage.warnings),
+              timed ? outage.since : null,
+              timed ? outage.last : null));
+    } else if (over) {
+      return;
+    }
+    warnings += outage.warnings;
+  }
+
+  /** Ends the outages when the member stops, as its peers do when a cluster is shut down. */
+  void stopped() {
+    peers.values().forEach(peer -> close(peer, true));
+    peers.clear();
+  }
+
+  /** Returns the number of warnings that no restart or other fault explains. Call it last. */
+  long end() {
+    peers.values().forEach(peer -> close(peer, false));
+    return warnings;
+  }
+}
