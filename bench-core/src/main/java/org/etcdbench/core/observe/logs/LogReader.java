@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,6 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.internal.diagnosis.Fault;
-import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,29 +30,12 @@ final class LogReader {
   private static final Pattern CAPNSLOG =
       Pattern.compile(
           "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{6} (?:\\[\\S{1,80}\\] )?[CEWNID] \\| ");
-  private static final Pattern SERVER_ERROR =
-      Pattern.compile("[ \"](etcdserver: [a-zA-Z :,]{1,100})");
   private static final String JOURNAL_END = "end at ";
-
-  /** Directories of callers that only the etcd server has; many programs log with zap. */
-  private static final Set<String> SERVER_PACKAGES =
-      Set.of(
-          "etcdserver",
-          "etcdmain",
-          "embed",
-          "mvcc",
-          "wal",
-          "rafthttp",
-          "v3rpc",
-          "traceutil",
-          "etcdhttp",
-          "v3compactor");
-
-  /** The journal's names of programs that run etcd; empty outside a journal. */
-  private static final Set<String> EMBEDDING_PROGRAMS = Set.of("", "k3s", "rke2");
 
   /** Enough for the two streams of each member. */
   private static final int MAX_PARTIAL_LINES = 18;
+
+  private static final int MAX_UNCLAIMED_CRASHES = 100;
 
   /** How far into a line an unknown prefix may reach. */
   private static final int MAX_PREFIX_CHARS = 400;
@@ -70,9 +54,14 @@ final class LogReader {
   private boolean sawEtcd;
   private boolean sawServer;
   private boolean sawCrash;
-  private @Nullable LogEntry unclaimedCrash;
+
+  /** The members with an etcd line. An input may also have other containers. */
+  private final Set<String> members = new HashSet<>();
+
+  /** A crash of an unknown program, until its stack or the next lines show that it was etcd. */
+  private final Map<String, LogEntry> unclaimedCrashes = new HashMap<>();
+
   private String clientError = "";
-  private String firstLine = "";
   private long number;
   private long lines;
   private long unknown;
@@ -119,11 +108,6 @@ final class LogReader {
           + Fault.reportedBy(clientError).map(fault -> " (" + fault.title() + ")").orElse("")
           + "; pass the logs of the members";
     }
-    if (firstLine.startsWith("[{")
-        || firstLine.equals("[")
-        || firstLine.startsWith("{\"status\"")) {
-      return "is one JSON document; export it as CSV or text, or print one entry per line with jq -c '.[]'";
-    }
     return lines == 0
         ? "is empty; check the command that collected the log, and include its stderr (2>&1)"
         : "contains no etcd log lines ("
@@ -162,11 +146,26 @@ final class LogReader {
     }
     lines++;
     if (lines == 1) {
-      firstLine = line;
+      refuseDocument(line);
     }
     Optional<CsvRows.Row> row = csv.take(line);
     if (row.isPresent()) {
       join(Envelope.of(row.get().line(), latest).orNamed(row.get().member()), true);
+    }
+  }
+
+  /**
+   * Grafana and Loki's API export all entries as one line, of which only the first would be read.
+   */
+  private void refuseDocument(String firstLine) throws LogException {
+    boolean array = firstLine.startsWith("[{\"");
+    if (array || firstLine.startsWith("{\"status\":\"success\"")) {
+      throw new LogException(
+          source,
+          "is one JSON document; pass one entry per line, as printed by "
+              + (array
+                  ? "jq -c '.[]'"
+                  : "jq -c '.data.result[] | {labels: .stream, line: .values[][1]}'"));
     }
   }
 
@@ -208,14 +207,15 @@ final class LogReader {
       }
     } else {
       entry =
-          TextEntries.at(payload, 0, namesEtcd(envelope)).or(() -> behindUnknownPrefix(payload));
+          TextEntries.at(payload, 0, Origins.namesEtcd(envelope))
+              .or(() -> behindUnknownPrefix(payload));
     }
-    if (entry.isPresent() && fromEtcd(entry.get(), envelope)) {
+    if (entry.isPresent() && Origins.isEtcd(entry.get(), envelope, sawEtcd)) {
       deliver(entry.get(), named);
     } else {
       unknown++;
       if (clientError.isEmpty()) {
-        clientError = clientError(entry, payload);
+        clientError = Origins.clientError(entry, payload);
       }
       firstUnknown = Objects.requireNonNullElse(firstUnknown, number);
     }
@@ -225,50 +225,35 @@ final class LogReader {
   private boolean takeCrash(Envelope envelope) throws LogException {
     String line = envelope.payload();
     Optional<LogEntry> crash = CrashLines.at(line);
-    if (crash.isPresent() && isOurs(crash.get(), envelope)) {
+    if (crash.isPresent()
+        && Origins.isEtcdCrash(crash.get(), envelope, members.contains(member(envelope)))) {
       sawCrash = true;
       deliver(crash.get(), envelope);
       return true;
     }
-    if (crash.isPresent() && envelope.program().isEmpty()) {
-      // a crash that was pasted alone shows its program only in the stack
-      unclaimedCrash = Objects.requireNonNullElse(unclaimedCrash, crash.get());
+    if (crash.isPresent()
+        && envelope.program().isEmpty()
+        && unclaimedCrashes.size() < MAX_UNCLAIMED_CRASHES) {
+      unclaimedCrashes.putIfAbsent(member(envelope), crash.get());
       sawCrash = true;
       return true;
     }
     if (!sawCrash || !CrashLines.isStack(line)) {
       return false;
     }
-    if (unclaimedCrash != null && CrashLines.isServerFrame(line)) {
-      deliver(unclaimedCrash, envelope);
+    if (CrashLines.isServerFrame(line)) {
+      claimCrash(member(envelope));
     }
     return true;
   }
 
-  /** The error from etcd that a client logged; empty for other lines. */
-  private static String clientError(Optional<LogEntry> entry, String line) {
-    if (entry.isPresent() && isClient(entry.get())) {
-      return entry.get().text("error");
+  private void claimCrash(String member) throws LogException {
+    LogEntry crash = unclaimedCrashes.remove(member);
+    if (crash != null) {
+      sawEtcd = true;
+      sawServer = true;
+      receiver.entry(member, crash);
     }
-    Matcher error = SERVER_ERROR.matcher(line);
-    return line.contains("etcdserver: ") && error.find() ? error.group(1).strip() : "";
-  }
-
-  /** A journal may also have the crashes of programs that do not contain etcd. */
-  private boolean isOurs(LogEntry crash, Envelope envelope) {
-    return namesEtcd(envelope)
-        || CrashLines.namesEtcd(crash)
-        || ((sawEtcd || Fault.reportedBy(crash.message()).equals(Optional.of(Fault.DAMAGED_DATA)))
-            && EMBEDDING_PROGRAMS.contains(envelope.program()));
-  }
-
-  private static boolean isClient(LogEntry entry) {
-    return entry.text("logger").equals("etcd-client")
-        || entry.text("caller").contains("retry_interceptor.go");
-  }
-
-  private static boolean namesEtcd(Envelope envelope) {
-    return envelope.program().equals("etcd") || envelope.program().endsWith("/etcd");
   }
 
   /** Tools such as grep and stern add prefixes of their own. */
@@ -283,37 +268,13 @@ final class LogReader {
         : Optional.empty();
   }
 
-  private boolean fromEtcd(LogEntry entry, Envelope envelope) {
-    String caller = entry.text("caller");
-    String logger = entry.text("logger");
-
-    if (isClient(entry)) {
-      return false;
-    }
-    return (sawEtcd && caller.contains(".go:"))
-        || namesEtcd(envelope)
-        || logger.equals("raft")
-        || logger.equals(TextEntries.LOGGER)
-        || caller.startsWith("flags/flag.go:")
-        || SERVER_PACKAGES.contains(caller.substring(0, Math.max(0, caller.indexOf('/'))))
-        || LogLine.kindOf(entry.message())
-            .filter(kind -> kind != LogEvents.Kind.LEADER_LOST)
-            .isPresent();
-  }
-
   private void deliver(LogEntry entry, Envelope envelope) throws LogException {
-    if (unclaimedCrash != null && !entry.equals(unclaimedCrash)) {
-      // the log begins with the end of the previous process
-      receiver.entry(member(envelope), unclaimedCrash);
+    // a log may begin with the end of the previous process
+    if (members.add(member(envelope))) {
+      claimCrash(member(envelope));
     }
-    unclaimedCrash = null;
     sawEtcd = true;
-    // other programs use capnslog too
-    sawServer =
-        sawServer
-            || !entry.fields().containsKey("package")
-            || SERVER_PACKAGES.contains(entry.text("package"))
-            || entry.text("package").equals("raft");
+    sawServer = sawServer || Origins.provesServer(entry);
     cut += entry.cut() ? 1 : 0;
     Stamp own = entry.stamp();
     Stamp outer = envelope.stamp();

@@ -84,6 +84,7 @@ class LogFaultsTest {
   @ValueSource(
       strings = {
         "Mar 05 10:00:09 cp1 shop[7]: panic: nil map",
+        "shop-1  | panic: nil map",
         "Mar 05 10:00:09 cp1 kernel: Out of memory: Killed process 7 (java) total-vm:9kB",
         "Mar 05 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, code=exited, status=0/SUCCESS",
         "Mar 05 10:00:09 cp1 etcd[7]: recognized and used environment variable ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME=1h",
@@ -104,6 +105,24 @@ class LogFaultsTest {
     assertThat(analyze(panic, Lines.smallRead(1, "110ms")).faults()).hasSize(1);
     assertThatThrownBy(() -> analyze(panic, "go.etcd.io/etcd/client/v3.(*kv).Put(0x1)"))
         .isInstanceOf(LogException.class);
+  }
+
+  @Test
+  void anExcerptWithOnlyALineOfTheBackendIsRead() throws Exception {
+    String line =
+        Lines.json(1, "failed to commit tx", "\"error\":\"input/output error\"")
+            .replace("etcdserver/util.go", "backend/batch_tx.go");
+
+    assertThat(analyze(line).faults()).extracting(LogFault::code).containsExactly("disk-error");
+  }
+
+  @Test
+  void aJsonArrayOfEntriesIsRefusedInsteadOfReadInPart() {
+    String array = "[" + Lines.sync(1, "2s") + "," + Lines.sync(5, "2s") + "]";
+
+    assertThatThrownBy(() -> analyze(array))
+        .isInstanceOf(LogException.class)
+        .hasMessageContaining("jq -c");
   }
 
   @Test

@@ -1,0 +1,104 @@
+package org.etcdbench.core.observe.logs;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.etcdbench.core.internal.diagnosis.Fault;
+import org.etcdbench.core.result.LogEvents;
+
+/** Tells the lines of the etcd server from those of its clients and of other programs. */
+final class Origins {
+  private static final Pattern SERVER_ERROR =
+      Pattern.compile("[ \"](etcdserver: [a-zA-Z :,]{1,100})");
+
+  /** Directories of callers that only the etcd server has; many programs log with zap. */
+  private static final Set<String> SERVER_PACKAGES =
+      Set.of(
+          "etcdserver",
+          "etcdmain",
+          "embed",
+          "mvcc",
+          "wal",
+          "rafthttp",
+          "v3rpc",
+          "traceutil",
+          "etcdhttp",
+          "v3compactor");
+
+  /** The server's files in directories that other programs may have too. */
+  private static final Set<String> SERVER_FILES =
+      Set.of(
+          "apply/uber_applier.go",
+          "auth/simple_token.go",
+          "auth/store.go",
+          "backend/backend.go",
+          "backend/batch_tx.go",
+          "fileutil/purge.go",
+          "flags/flag.go",
+          "lease/lessor.go",
+          "membership/cluster.go",
+          "netutil/netutil.go",
+          "osutil/interrupt_unix.go",
+          "snap/db.go",
+          "snap/snapshotter.go",
+          "storage/backend.go",
+          "storage/quota.go",
+          "txn/util.go");
+
+  /** The journal's names of programs that run etcd; empty outside a journal. */
+  private static final Set<String> EMBEDDING_PROGRAMS = Set.of("", "k3s", "rke2");
+
+  private Origins() {}
+
+  /** The error from etcd that a client logged; empty for other lines. */
+  static String clientError(Optional<LogEntry> entry, String line) {
+    if (entry.isPresent() && isClient(entry.get())) {
+      return entry.get().text("error");
+    }
+    Matcher error = SERVER_ERROR.matcher(line);
+    return line.contains("etcdserver: ") && error.find() ? error.group(1).strip() : "";
+  }
+
+  /** A journal may also have the crashes of programs that do not contain etcd. */
+  static boolean isEtcdCrash(LogEntry crash, Envelope envelope, boolean afterEtcdLines) {
+    return namesEtcd(envelope)
+        || CrashLines.namesEtcd(crash)
+        || ((afterEtcdLines
+                || Fault.reportedBy(crash.message()).equals(Optional.of(Fault.DAMAGED_DATA)))
+            && EMBEDDING_PROGRAMS.contains(envelope.program()));
+  }
+
+  private static boolean isClient(LogEntry entry) {
+    return entry.text("logger").equals("etcd-client")
+        || entry.text("caller").contains("retry_interceptor.go");
+  }
+
+  static boolean namesEtcd(Envelope envelope) {
+    return envelope.program().equals("etcd") || envelope.program().endsWith("/etcd");
+  }
+
+  static boolean isEtcd(LogEntry entry, Envelope envelope, boolean afterEtcdLines) {
+    String caller = entry.text("caller");
+    String logger = entry.text("logger");
+
+    if (isClient(entry)) {
+      return false;
+    }
+    return (afterEtcdLines && caller.contains(".go:"))
+        || namesEtcd(envelope)
+        || logger.equals("raft")
+        || logger.equals(TextEntries.LOGGER)
+        || SERVER_FILES.contains(caller.substring(0, Math.max(0, caller.indexOf(':'))))
+        || SERVER_PACKAGES.contains(caller.substring(0, Math.max(0, caller.indexOf('/'))))
+        || LogLine.kindOf(entry.message())
+            .filter(kind -> kind != LogEvents.Kind.LEADER_LOST)
+            .isPresent();
+  }
+
+  /** Whether only the server writes such an entry. Other programs use its text logger too. */
+  static boolean provesServer(LogEntry entry) {
+    String name = entry.fields().get("package");
+    return name == null || name.equals("raft") || SERVER_PACKAGES.contains(name);
+  }
+}
