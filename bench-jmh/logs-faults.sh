@@ -152,12 +152,12 @@ fault_large-lists() {
 }
 fault_slow-disk() { members --election-timeout 5000 && delay_syncs 1200000 && load 15; }
 fault_late-heartbeats() { members && delay_syncs 400000 && load 15; }
-fault_elections() { members && load 3 && kill -KILL "${pid[$(leader)]}" && load 8; }
+fault_elections() { members && load 3 && stop "$(leader)" KILL && load 8; }
 fault_no-leader() {
   members && load 3
   local first
   first=$(leader)
-  kill -KILL "${pid[first]}" "${pid[(first + 1) % 3]}"
+  stop "$first" KILL && stop $(((first + 1) % 3)) KILL
   wait_s=2 load 20
 }
 fault_defragmentation() {

@@ -15,6 +15,10 @@ import java.util.regex.Pattern;
 final class CsvRows {
   private static final String SEPARATORS = ",;\t";
   private static final int MAX_HEADER_CHARS = 4096;
+
+  /** A title may precede the header. */
+  private static final int MAX_HEADER_LINE = 10;
+
   private static final Pattern NAME = Pattern.compile("[\\w@. /-]{0,100}");
 
   /** The names that Grafana, Kibana, Splunk and the large clouds give the column of the line. */
@@ -28,18 +32,15 @@ final class CsvRows {
   private List<String> header = List.of();
 
   private char separator;
-  private boolean first = true;
+  private long lines;
   private final StringBuilder begun = new StringBuilder();
 
   /**
    * Returns the row, or the line itself if it is none. It is empty for a header or part of a row.
    */
   Optional<Row> take(String line) {
-    if (first) {
-      first = false;
-      if (readHeader(line)) {
-        return Optional.empty();
-      }
+    if (header.isEmpty() && ++lines <= MAX_HEADER_LINE && readHeader(line)) {
+      return Optional.empty();
     }
     if (header.isEmpty()) {
       return Optional.of(new Row(withoutHeader(line), ""));

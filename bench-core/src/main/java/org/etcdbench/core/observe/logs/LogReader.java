@@ -188,8 +188,8 @@ final class LogReader {
   }
 
   private void open(Envelope envelope, boolean outermost) throws LogException {
-    String payload = envelope.payload();
-    if (payload.isEmpty() || takeCrash(envelope)) {
+    String payload = envelope.payload().stripTrailing();
+    if (payload.isEmpty() || takeCrash(payload, envelope)) {
       return;
     }
     Optional<LogEntry> entry;
@@ -222,8 +222,7 @@ final class LogReader {
   }
 
   /** Returns whether the line belongs to the report of a crash. */
-  private boolean takeCrash(Envelope envelope) throws LogException {
-    String line = envelope.payload();
+  private boolean takeCrash(String line, Envelope envelope) throws LogException {
     Optional<LogEntry> crash = CrashLines.at(line);
     if (crash.isPresent()
         && Origins.isEtcdCrash(crash.get(), envelope, members.contains(member(envelope)))) {

@@ -241,7 +241,7 @@ class LogFaultsTest {
   static Stream<Arguments> exports() {
     String line = Lines.sync(1, "2s");
     return Stream.of(
-        Arguments.of("cp-2: " + line, "cp-2"),
+        Arguments.of("cp-2: " + line + "  ", "cp-2"),
         Arguments.of("kube-system etcd-cp5 etcd " + line, "etcd-cp5"),
         Arguments.of(line.replace("{", "{\"kubernetes\":{\"pod_name\":\"etcd-6\"},"), "etcd-6"),
         Arguments.of(
@@ -278,6 +278,13 @@ class LogFaultsTest {
     assertThat(logs.causes())
         .extracting(LogCause::kind, LogCause::member)
         .containsExactly(tuple(Kind.SLOW_DISK, member));
+  }
+
+  @Test
+  void theHeaderOfACsvExportMayFollowATitle() throws Exception {
+    assertThat(analyze("sep=;", "pod;line", "etcd-1;" + cell(Lines.sync(1, "2s"))).causes())
+        .extracting(LogCause::member)
+        .containsExactly("etcd-1");
   }
 
   @Test
