@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Excerpts of the logs that {@code bench-jmh/logs faults} leaves, by etcd version. Each line starts
+ * Excerpts of the logs that {@code bench-jmh/logs faults} writes, by etcd version. Each line starts
  * with its member, and each file's name with the expected cause.
  */
 class RealFaultLogsTest {

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
     name = "logs",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Find out from etcd's logs why it was slow.",
+    description = "Find out from etcd's logs why it failed or was slow.",
     footer = {
       "",
       "Examples:",
@@ -57,7 +57,7 @@ public final class LogsCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "Logs of one cluster, plain or gzip-compressed: JSON or text, as written by etcd, journalctl, kubectl logs, a container runtime, Docker, k3s, k0s, Talos or Loki. Default, or -: standard input.")
+          "Logs of one cluster, plain or gzip-compressed: JSON or text, as written by etcd, journalctl, kubectl logs, a container runtime, Docker, k3s, k0s, Talos or Loki, or exported as CSV. Default, or -: standard input.")
   private List<Path> files = new ArrayList<>();
 
   @Mixin private JsonOption json;

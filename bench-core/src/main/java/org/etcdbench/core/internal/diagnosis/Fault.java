@@ -21,7 +21,7 @@ public enum Fault {
       "corrupt cluster",
       "hashes must match",
       ", expected hash ",
-      "'s hash ",
+      ", peer revision ",
       "found different hash values",
       "found hash mismatch",
       "compaction hash mismatch",

@@ -14,7 +14,7 @@ final class FaultDetails {
 
   /** Faults that can have many reasons, which only the line itself tells. */
   private static final Set<Fault> QUOTED =
-      Set.of(Fault.CRASH, Fault.DAMAGED_DATA, Fault.BAD_CONFIGURATION);
+      Set.of(Fault.CRASH, Fault.DAMAGED_DATA, Fault.BAD_CONFIGURATION, Fault.VERSION_MISMATCH);
 
   private static final Set<Fault> ABOUT_PEERS =
       Set.of(

@@ -20,7 +20,7 @@ final class FaultLines {
 
   private static final Pattern PEER =
       Pattern.compile(
-          "(?:peer[ \\[]|remote\\[|member |message to |to: |dial |read |write )([0-9a-f]{2,16})\\b");
+          "(?:peer[ \\[]|remote\\[|member |message to |to: |dial |read |write )([0-9a-f]{8,16})\\b");
 
   /** The text logs of 3.3 and 3.4 quote the request before its error. */
   private static final String FAILED_APPLY = "failed to apply request";
@@ -42,7 +42,10 @@ final class FaultLines {
     }
     String error = entry.text("error");
     if (isFatal(entry)) {
-      return Fault.reportedBy(message + ": " + error).or(() -> Optional.of(Fault.CRASH));
+      return Fault.reportedBy(message + ": " + error)
+          // TLS ends a process only if a certificate or key cannot be loaded
+          .map(found -> found == Fault.TLS_REJECTED ? Fault.BAD_CONFIGURATION : found)
+          .or(() -> Optional.of(Fault.CRASH));
     }
     if ((error.isEmpty() && LogLine.kindOf(message).isPresent()) || isHarmless(message)) {
       return Optional.empty();

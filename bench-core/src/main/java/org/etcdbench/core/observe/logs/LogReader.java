@@ -210,13 +210,13 @@ final class LogReader {
           TextEntries.at(payload, 0, Origins.namesEtcd(envelope))
               .or(() -> behindUnknownPrefix(payload));
     }
+    if (!sawServer && clientError.isEmpty()) {
+      clientError = Origins.clientError(entry, payload);
+    }
     if (entry.isPresent() && Origins.isEtcd(entry.get(), envelope, sawEtcd)) {
       deliver(entry.get(), named);
     } else {
       unknown++;
-      if (clientError.isEmpty()) {
-        clientError = Origins.clientError(entry, payload);
-      }
       firstUnknown = Objects.requireNonNullElse(firstUnknown, number);
     }
   }

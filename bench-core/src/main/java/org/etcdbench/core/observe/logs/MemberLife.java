@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.diagnosis.Fault;
+import org.etcdbench.core.internal.diagnosis.Severity;
 import org.etcdbench.core.observe.logs.FaultTally.Ending;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class MemberLife {
   /** The lines of one crash, from the panic to systemd's report, lie within this time. */
   private static final Duration CRASH_TIME = Duration.ofSeconds(5);
+
+  /** An excerpt may lack the start that followed a shutdown. */
+  private static final Duration STOP_TIME = Duration.ofSeconds(30);
 
   private static final int MAX_OBSTACLES = 100;
 
@@ -52,6 +56,7 @@ final class MemberLife {
 
   private Phase phase = Phase.UNKNOWN;
   private @Nullable Instant now;
+  private @Nullable Instant stopAt;
   private String id = "";
 
   /** Whether a new process has started since the member last logged its ID. */
@@ -73,7 +78,7 @@ final class MemberLife {
 
   /** Whether the member was told to stop. What it logs then is routine. */
   boolean isStopping() {
-    return phase == Phase.STOPPING;
+    return phase == Phase.STOPPING && within(stopAt, STOP_TIME);
   }
 
   /** Returns the fault that the entry reports. */
@@ -88,7 +93,10 @@ final class MemberLife {
       now = stamp.at();
     }
     checkIdentity(entry);
-    Optional<Fault> fault = FaultLines.of(entry);
+    // a shutdown interrupts compactions, snapshots and connections
+    Optional<Fault> fault =
+        FaultLines.of(entry)
+            .filter(found -> found.severity() == Severity.CRITICAL || !isStopping());
     if (fault.isPresent()) {
       take(new Line(fault.get(), entry, now));
     } else {
@@ -108,10 +116,7 @@ final class MemberLife {
   }
 
   private void crashed(Line line) {
-    Instant before = crash == null ? null : crash.at();
-    if (before != null
-        && now != null
-        && Duration.between(before, now).abs().compareTo(CRASH_TIME) > 0) {
+    if (crash != null && crash.at() != null && !within(crash.at(), CRASH_TIME)) {
       endCrash();
     }
     if (crash == null) {
@@ -122,6 +127,12 @@ final class MemberLife {
       crash = line;
     }
     phase = Phase.CRASHED;
+  }
+
+  private boolean within(@Nullable Instant earlier, Duration time) {
+    return earlier != null
+        && now != null
+        && Duration.between(earlier, now).abs().compareTo(time) <= 0;
   }
 
   private void endCrash() {
@@ -139,8 +150,10 @@ final class MemberLife {
     } else if (FaultLines.startsWithAny(message, STOPS)) {
       // a member that cannot start closes its server before it logs why
       phase = phase == Phase.STARTING && message.startsWith("closing") ? phase : Phase.STOPPING;
+      stopAt = now;
     } else if (FaultLines.startsWithAny(message, STARTS)) {
-      if (phase == Phase.RUNNING) {
+      reportStartWithoutStop();
+      if (phase == Phase.RUNNING || phase == Phase.STARTING) {
         startWithoutStop = new Line(Fault.KILLED, entry, now);
       }
       start();
@@ -148,11 +161,18 @@ final class MemberLife {
       start();
     } else if (FaultLines.startsWithAny(message, DATA_LOADED)) {
       obstacles.clear();
-      Optional.ofNullable(startWithoutStop).ifPresent(this::report);
-      startWithoutStop = null;
+      reportStartWithoutStop();
     } else if (phase == Phase.UNKNOWN && LogLine.kindOf(message).isPresent()) {
       phase = Phase.RUNNING;
     }
+  }
+
+  /** Waits until the new process has logged its ID, and is not a second one on the same data. */
+  private void reportStartWithoutStop() {
+    if (startWithoutStop != null && obstacles.isEmpty()) {
+      report(startWithoutStop);
+    }
+    startWithoutStop = null;
   }
 
   private void start() {
@@ -186,6 +206,7 @@ final class MemberLife {
   /** Reports what is still open, after the last entry. */
   void end() {
     endCrash();
+    reportStartWithoutStop();
     obstacles.forEach(this::report);
   }
 }

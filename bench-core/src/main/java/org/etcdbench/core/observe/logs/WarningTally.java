@@ -20,7 +20,9 @@ final class WarningTally {
   private static final Pattern TROUBLE =
       Pattern.compile("\\b(?:error|failed|cannot|lost|rejected|timed out|panic)\\b");
 
-  /** What healthy members log when they start, when a peer restarts, or when a client leaves. */
+  /**
+   * What healthy members log when they start, when a peer restarts, or when a client disconnects.
+   */
   private static final List<String> ROUTINE =
       List.of(
           "simple token is not cryptographically signed",

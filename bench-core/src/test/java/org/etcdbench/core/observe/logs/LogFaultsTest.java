@@ -65,6 +65,7 @@ class LogFaultsTest {
           panic: tocommit(9) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost? => damaged-data
           fatal error: runtime: out of memory => out-of-memory
           SIGSEGV: segmentation violation => crash
+          2025-03-05 10:00:09.000000 C | etcdmain: tls: private key does not match public key => bad-configuration
           Mar 05 10:00:09 cp1 kernel: Memory cgroup out of memory: Killed process 7 (etcd) total-vm:9kB => out-of-memory
           Mar 05 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE => crash
           2025-03-05 10:00:09.000000 W | etcdserver: hash 7 at revision 9 from member b2, expected hash 8 => corruption
@@ -172,6 +173,7 @@ class LogFaultsTest {
   @ValueSource(
       strings = {
         "{\"level\":\"warn\",\"logger\":\"etcd-client\",\"msg\":\"retrying\",\"error\":\"etcdserver: mvcc: database space exceeded\"}",
+        "2025-03-05 10:00:01.000000 I | save failed: etcdserver: mvcc: database space exceeded",
         "E0305 10:00:01.000000 1 status.go:71] received an error: etcdserver: mvcc: database space exceeded",
         "2025-03-05 10:00:01.000000 I | shop: saving\nio.grpc.StatusRuntimeException: etcdserver: mvcc: database space exceeded"
       })

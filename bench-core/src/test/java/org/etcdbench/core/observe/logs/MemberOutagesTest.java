@@ -1,6 +1,7 @@
 package org.etcdbench.core.observe.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -133,6 +134,28 @@ class MemberOutagesTest {
     assertThat(analyze().faults().get(0).members())
         .containsExactly(new LogFault.Member("m1", 2, Lines.at(0), Lines.at(1)));
     assertThat(analyze().unknownLines()).isZero();
+  }
+
+  @Test
+  void aMemberThatIsKilledWhileItStartsIsAFault() throws Exception {
+    for (int sec = 0; sec < 90; sec += 30) {
+      info(sec, "server has been already initialized", "");
+    }
+
+    assertThat(analyze().faults())
+        .extracting(LogFault::code, LogFault::lines)
+        .containsExactly(tuple("killed", 2L));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, '', 0", "100, maintenance-failed, 1"})
+  void warningsAreRoutineOnlyDuringAShutdown(int sec, String fault, int unusual) throws Exception {
+    info(0, "received signal; shutting down", "");
+    lines.add(Lines.json(sec, "Failed compaction", ""));
+    lines.add(Lines.json(sec, "something new", ""));
+
+    assertThat(faults()).isEqualTo(fault);
+    assertThat(analyze().unusualWarnings()).hasSize(unusual);
   }
 
   @Test
