@@ -10,7 +10,7 @@ import org.etcdbench.core.result.LogEvents;
 /** Tells the lines of the etcd server from those of its clients and of other programs. */
 final class Origins {
   private static final Pattern SERVER_ERROR =
-      Pattern.compile("(?<!\\|)[ \"](etcdserver: [a-zA-Z :,]{1,100})");
+      Pattern.compile("(?<!\\|)[ \"](etcdserver: [a-zA-Z :]{1,100})");
 
   /** Directories of callers that only the etcd server has; many programs log with zap. */
   private static final Set<String> SERVER_PACKAGES =

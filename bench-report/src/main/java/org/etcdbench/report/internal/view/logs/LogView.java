@@ -49,7 +49,8 @@ public final class LogView {
 
   private List<Block> firstScreen() {
     boolean found = hasFinding();
-    Tone tone = found || !logs.unusualWarnings().isEmpty() ? Tone.WARN : Tone.NEUTRAL;
+    Tone lesser = found || !logs.unusualWarnings().isEmpty() ? Tone.WARN : Tone.NEUTRAL;
+    Tone tone = found && problems.get(0).severity() == Severity.CRITICAL ? Tone.BAD : lesser;
     String status = found ? "PROBLEMS FOUND" : "NO CAUSE FOUND";
     return List.of(
         Block.Answer.of(tone, status, List.of(answer.headline()), ""),
