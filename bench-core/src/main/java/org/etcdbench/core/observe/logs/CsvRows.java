@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * parser, because an input may have no header, or be no CSV at all.
  */
 final class CsvRows {
-  private static final String SEPARATORS = ",;\t";
+  private static final List<Character> SEPARATORS = List.of(',', ';', '\t');
   private static final int MAX_HEADER_CHARS = 4096;
 
   /** A title may precede the header. */
@@ -56,7 +56,7 @@ final class CsvRows {
   }
 
   private boolean readHeader(String line) {
-    for (char candidate : SEPARATORS.toCharArray()) {
+    for (char candidate : SEPARATORS) {
       List<String> cells = line.length() > MAX_HEADER_CHARS ? List.of() : cells(line, candidate);
       List<String> names =
           cells.stream()
@@ -97,14 +97,12 @@ final class CsvRows {
   private static String withoutHeader(String line) {
     int quote = line.startsWith("{") ? -1 : line.indexOf('"');
     if (quote < 0
-        || (quote > 0 && SEPARATORS.indexOf(line.charAt(quote - 1)) < 0)
+        || (quote > 0 && !SEPARATORS.contains(line.charAt(quote - 1)))
         || !line.contains("\"\"")) {
       return line;
     }
-    return SEPARATORS
-        .chars()
-        .mapToObj(candidate -> cells(line, (char) candidate))
-        .flatMap(List::stream)
+    return SEPARATORS.stream()
+        .flatMap(candidate -> cells(line, candidate).stream())
         .max(
             Comparator.comparing((String cell) -> cell.contains("\"msg\"") || cell.contains(" | "))
                 .thenComparingInt(String::length))
