@@ -58,16 +58,17 @@ certificate() (
     -startdate 20200101000000Z -enddate "$2" -in "$1.csr" -out "$1.crt"
 ) >/dev/null 2>&1
 
+# tls_member INDEX CERTIFICATE
+tls_member() {
+  member "$1" --peer-client-cert-auth --peer-trusted-ca-file "$case/ca.crt" \
+    --peer-cert-file "$case/$2.crt" --peer-key-file "$case/$2.key"
+}
+
 # tls_members CERTIFICATE: m2 presents this one to its peers, and the others a valid one
 tls_members() {
-  local i name
   peer_scheme=https
   certificate valid 20990101000000Z
-  for i in 0 1 2; do
-    name=$([ $i = 2 ] && echo "$1" || echo valid)
-    member $i --peer-client-cert-auth --peer-trusted-ca-file "$case/ca.crt" \
-      --peer-cert-file "$case/$name.crt" --peer-key-file "$case/$name.key"
-  done
+  tls_member 0 valid && tls_member 1 valid && tls_member 2 "$1"
   await 60 m0 healthy 0
   sleep 8
 }
@@ -125,6 +126,11 @@ fault_none.rolling-restart() {
   local i
   members && load 2
   for i in 0 1 2; do stop $i && sleep 2 && member $i && await 60 "m$i" healthy $i && load 2; done
+}
+fault_none.tls-restart() {
+  local i
+  tls_members valid
+  for i in 0 1 2; do stop $i && sleep 6 && tls_member $i valid && await 60 "m$i" healthy $i && load 2; done
 }
 fault_none.staggered-start() { member 0 && sleep 12 && member 1 && sleep 6 && member 2 && await 60 m2 healthy 2 && load 8; }
 fault_none.long-restart() { members && load 2 && stop 2 && sleep 20 && member 2 && await 60 m2 healthy 2 && load 8; }

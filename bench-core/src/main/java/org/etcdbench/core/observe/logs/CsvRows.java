@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -33,26 +32,34 @@ final class CsvRows {
 
   private char separator;
   private long lines;
-  private final StringBuilder begun = new StringBuilder();
+  private String begun = "";
 
-  /**
-   * Returns the row, or the line itself if it is none. It is empty for a header or part of a row.
-   */
-  Optional<Row> take(String line) {
-    if (header.isEmpty() && ++lines <= MAX_HEADER_LINE && readHeader(line)) {
-      return Optional.empty();
-    }
+  /** Returns the rows that this line completes. A line that is no row is returned as it is. */
+  List<Row> take(String line) {
     if (header.isEmpty()) {
-      return Optional.of(new Row(withoutHeader(line), ""));
+      boolean isHeader = ++lines <= MAX_HEADER_LINE && readHeader(line);
+      return isHeader ? List.of() : List.of(new Row(withoutHeader(line), ""));
     }
-    // a cell that ends with the line's own line break continues in the next line
-    boolean continued = !begun.isEmpty();
-    String text = begun.append(line).toString();
-    if (!continued && text.chars().filter(c -> c == '"').count() % 2 == 1) {
-      return Optional.empty();
+    // a cell that ends with the line's own line break is closed in the next line
+    if (!begun.isEmpty() && (line.equals("\"") || line.startsWith("\"" + separator))) {
+      Row whole = row(begun + line);
+      begun = "";
+      return List.of(whole);
     }
-    begun.setLength(0);
-    return Optional.of(row(cells(text, separator)).orElse(new Row(text, "")));
+    List<Row> rows = new ArrayList<>(end());
+    if (line.chars().filter(c -> c == '"').count() % 2 == 1) {
+      begun = line;
+    } else {
+      rows.add(row(line));
+    }
+    return rows;
+  }
+
+  /** Returns the row that was cut short, if there is one. Call it after the last line too. */
+  List<Row> end() {
+    List<Row> cut = begun.isEmpty() ? List.of() : List.of(row(begun + '"'));
+    begun = "";
+    return cut;
   }
 
   private boolean readHeader(String line) {
@@ -75,10 +82,8 @@ final class CsvRows {
     return false;
   }
 
-  private Optional<Row> row(List<String> cells) {
-    if (cells.size() != header.size()) {
-      return Optional.empty();
-    }
+  private Row row(String text) {
+    List<String> cells = cells(text, separator);
     String member = Envelope.member(name -> cell(cells, name));
     String labels = cell(cells, "labels");
     String named = member.isEmpty() ? Envelope.member(Map.of("labels", labels)) : member;
@@ -86,11 +91,13 @@ final class CsvRows {
         .map(name -> cell(cells, name))
         .filter(line -> !line.isEmpty())
         .findFirst()
-        .map(line -> new Row(line, named));
+        .map(line -> new Row(line, named))
+        .orElse(new Row(text, ""));
   }
 
   private String cell(List<String> cells, String column) {
-    return header.contains(column) ? cells.get(header.indexOf(column)).strip() : "";
+    int index = header.indexOf(column);
+    return index >= 0 && index < cells.size() ? cells.get(index).strip() : "";
   }
 
   /** Without a header, only doubled quotes show a row. The line is in its longest fitting cell. */

@@ -47,7 +47,9 @@ final class FaultLines {
           .map(found -> found == Fault.TLS_REJECTED ? Fault.BAD_CONFIGURATION : found)
           .or(() -> Optional.of(Fault.CRASH));
     }
-    if ((error.isEmpty() && LogLine.kindOf(message).isPresent()) || isHarmless(message)) {
+    if ((error.isEmpty() && LogLine.kindOf(message).isPresent())
+        || isHarmless(message)
+        || closesTls(entry)) {
       return Optional.empty();
     }
     return Fault.reportedBy(withoutKeys(message) + ": " + error + " " + entry.text("alarm"))
@@ -74,6 +76,13 @@ final class FaultLines {
         // these quote a key or a setting, and the journal does not show their level
         || message.startsWith("trace[")
         || message.contains("environment variable");
+  }
+
+  /** Go reports these errors when a TLS connection is closed, as in any restart. */
+  static boolean closesTls(LogEntry entry) {
+    String text = entry.text("error").isEmpty() ? entry.message() : entry.text("error");
+    return text.contains("tls: use of closed connection")
+        || text.contains("tls: failed to send closeNotify");
   }
 
   private static String withoutKeys(String message) {

@@ -91,6 +91,7 @@ final class LogReader {
     } catch (EOFException | ZipException e) {
       failure = "the gzip data is truncated or damaged after line " + number;
     }
+    take(csv.end());
     for (PartialLine rest : begun.values()) {
       open(rest.first().around(rest.text().toString()), false);
     }
@@ -148,9 +149,12 @@ final class LogReader {
     if (lines == 1) {
       refuseDocument(line);
     }
-    Optional<CsvRows.Row> row = csv.take(line);
-    if (row.isPresent()) {
-      join(Envelope.of(row.get().line(), latest).orNamed(row.get().member()), true);
+    take(csv.take(line));
+  }
+
+  private void take(List<CsvRows.Row> rows) throws LogException {
+    for (CsvRows.Row row : rows) {
+      join(Envelope.of(row.line(), latest).orNamed(row.member()), true);
     }
   }
 

@@ -66,7 +66,9 @@ final class WarningTally {
     boolean routine =
         count <= MAX_ROUTINE_LINES
             && (known == null || known.routine())
-            && (stopping || ROUTINE.stream().anyMatch(message::contains));
+            && (stopping
+                || FaultLines.closesTls(entry)
+                || ROUTINE.stream().anyMatch(message::contains));
     warnings.put(
         message,
         known == null

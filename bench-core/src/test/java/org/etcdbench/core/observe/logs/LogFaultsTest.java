@@ -14,6 +14,7 @@ import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
+import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogFault;
 import org.etcdbench.core.result.log.SlowRequest;
 import org.junit.jupiter.api.Test;
@@ -280,6 +281,39 @@ class LogFaultsTest {
     assertThat(logs.causes())
         .extracting(LogCause::kind, LogCause::member)
         .containsExactly(tuple(Kind.SLOW_DISK, member));
+  }
+
+  @Test
+  void aCsvRowThatIsCutShortIsReadAndHidesNoOther() throws Exception {
+    LogAnalysis logs =
+        analyze(
+            "pod,line",
+            "etcd-1,\"2025-03-05 10:00:01.000000 W | wal: sync duration of 2s, expected",
+            "etcd-1," + cell(Lines.sync(9, "2s")),
+            "etcd-1,\"panic: nil map");
+
+    assertThat(logs.count(LogCount.SLOW_SYNCS)).isEqualTo(2);
+    assertThat(logs.faults()).extracting(LogFault::code).containsExactly("crash");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "tls: use of closed connection",
+        "tls: failed to send closeNotify alert (but connection was closed anyway): broken pipe"
+      })
+  void closingATlsConnectionToAPeerIsRoutine(String error) throws Exception {
+    LogAnalysis logs =
+        analyze(
+            Lines.json(
+                1,
+                "failed to close remote peer connection",
+                "\"remote-peer-id\":\"b2\",\"error\":\"" + error + "\""),
+            "2025-03-05 10:00:02.000000 E | rafthttp: peer 8e9e05c52164694d (writer) connection close error: "
+                + error);
+
+    assertThat(logs.faults()).isEmpty();
+    assertThat(logs.otherWarnings()).hasSize(2).allMatch(LogAnalysis.Warning::routine);
   }
 
   @Test
