@@ -80,12 +80,21 @@ class DiagnoseCommandTest {
         .contains(" diagnose ");
   }
 
+  @Test
+  void aDamagedResultIsNotTakenForTheOutputOfEtcdctl() throws IOException {
+    String result = file("copy.json", "{\"members\":[{\"raftTerm\":2,\"peerUrls\":[],\"status\":{");
+
+    assertThat(CliRun.runBare("report", result).endsWith(ExitCode.USAGE).err())
+        .doesNotContain(" diagnose ");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
         "--since 1h",
         "--cacert ca.pem",
         "--interval 0s",
+        "--metrics-urls http://localhost",
         "--prometheus localhost",
         "--prometheus http://user:secret@localhost",
         "--prometheus http://localhost --since 1s",
@@ -99,7 +108,7 @@ class DiagnoseCommandTest {
 
   /** Stands in for replies that a real server rarely gives. */
   @Test
-  void sendsTheTokenBoundsItsQueriesAndReportsWarningsAndEmptyReplies() throws IOException {
+  void sendsTheTokenBoundsItsQueriesAndReportsWarningsRefusalsAndEmptyReplies() throws IOException {
     List<String> tokens = new CopyOnWriteArrayList<>();
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -107,14 +116,18 @@ class DiagnoseCommandTest {
         "/prefix/api/v1/",
         exchange -> {
           tokens.add(exchange.getRequestHeaders().getFirst("Authorization"));
-          String result = tokens.size() == 1 ? "[{\"metric\":{\"job\":\"etcd\"}}]" : "[]";
-          exchange.sendResponseHeaders(200, 0);
+          String query = exchange.getRequestURI().getQuery();
+          String result = query.contains("cluster_id") ? "[{\"metric\":{\"job\":\"etcd\"}}]" : "[]";
+          boolean tooLarge = query.contains("round_trip");
+          String reply =
+              tooLarge
+                  ? "{\"status\":\"error\",\"errorType\":\"execution\",\"error\":\"too many samples\"}"
+                  : "{\"status\":\"success\",\"warnings\":[\"store down\"],\"data\":{\"result\":"
+                      + result
+                      + "}}";
+          exchange.sendResponseHeaders(tooLarge ? 422 : 200, 0);
           try (OutputStream body = exchange.getResponseBody()) {
-            body.write(
-                ("{\"status\":\"success\",\"warnings\":[\"store down\"],\"data\":{\"result\":"
-                        + result
-                        + "}}")
-                    .getBytes(StandardCharsets.UTF_8));
+            body.write(reply.getBytes(StandardCharsets.UTF_8));
           }
         });
     server.start();
@@ -130,10 +143,12 @@ class DiagnoseCommandTest {
               "--prometheus-token-file",
               file("token", "abc\r\n"));
 
-      assertThat(tokens).hasSize(16).containsOnly("Bearer abc");
+      assertThat(tokens).hasSize(22).containsOnly("Bearer abc");
       assertThat(json.path("status").asText()).isEqualTo("incomplete");
       assertThat(json.path("checked")).isEmpty();
-      assertThat(json.path("notChecked").findValuesAsText("how")).contains("store down");
+      assertThat(json.path("notChecked").findValuesAsText("how"))
+          .contains("store down")
+          .anyMatch(how -> how.contains("too many samples"));
     } finally {
       server.stop(0);
     }

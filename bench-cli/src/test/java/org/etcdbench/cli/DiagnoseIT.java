@@ -5,10 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
@@ -24,6 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code diagnose} on real members, directly and through a real Prometheus. */
 class DiagnoseIT {
+  private static final Duration POLL = Duration.ofSeconds(1);
+
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
   @TempDir private Path directory;
 
   private static List<String> urls(Cluster cluster) {
@@ -36,6 +48,25 @@ class DiagnoseIT {
         .filter(one -> one.path("code").asText().equals(code))
         .findFirst()
         .orElse(json.path("absent"));
+  }
+
+  @Test
+  void readsMetricsFromOtherUrlsAndSaysWhenTheyAreMissing() throws Exception {
+    try (LocalClusters clusters = EtcdForTests.clusters("diagnose-metrics");
+        Cluster cluster = clusters.open(1, "live")) {
+      String url = urls(cluster).get(0);
+      String gone = "http://127.0.0.1:" + FreePorts.next();
+
+      JsonNode without = DiagnoseCommandTest.json("--endpoints", url, "--metrics-urls", gone);
+      JsonNode with =
+          DiagnoseCommandTest.json(
+              "--endpoints", url, "--metrics-urls", gone + "," + url, "--interval", "1s");
+
+      assertThat(without.path("notChecked").findValuesAsText("how"))
+          .anyMatch(how -> how.contains("--metrics-urls"));
+      assertThat(with.path("notChecked").findValuesAsText("how"))
+          .noneMatch(how -> how.contains("--metrics-urls"));
+    }
   }
 
   @Test
@@ -57,10 +88,12 @@ class DiagnoseIT {
     }
   }
 
+  /** Takes up to three minutes, because one job scrapes once a minute. */
   @SystemTest
   @Test
-  void findsAKilledMemberInEachOfTwoJobsOverTls() throws Exception {
-    try (LocalClusters clusters = EtcdForTests.clusters("diagnose-prometheus");
+  void findsASlowDiskAndAKilledMemberInEachOfTwoJobsOverTls() throws Exception {
+    Components.program("strace");
+    try (LocalClusters clusters = ScaleOutIT.withSyncDelay("m2=80ms", directory);
         Cluster cluster = clusters.open(3, "scraped")) {
       List<String> targets =
           cluster.endpoints().stream().map(member -> member.uri().getAuthority()).toList();
@@ -75,25 +108,67 @@ class DiagnoseIT {
                 "10m",
                 "--prometheus-cacert",
                 directory.resolve("cert.pem").toString());
-        Await.until("both jobs", () -> run(server).err().contains("has 2 clusters"));
+        Await.until(
+            "both jobs", () -> run(server).err().contains("has 2 clusters"), Await.LIMIT, POLL);
+        String plain = "job=kubernetes-etcd";
+        String operator = "{namespace=\"kube-system\"}";
 
+        awaitEvidence(cluster, server, plain, new Expected("wal-sync-p99-ms", targets.get(1), 64));
+        awaitEvidence(cluster, server, operator, new Expected("wal-sync-p99-ms", "etcd-1", 64));
         cluster.memberControl().orElseThrow().kill(cluster.endpoints().get(2).member());
+        awaitEvidence(cluster, server, operator, new Expected("up", "etcd-2", 0));
+        JsonNode json =
+            awaitEvidence(cluster, server, plain, new Expected("up", targets.get(2), 0));
 
-        for (String selector : List.of("job=kubernetes-etcd", "{namespace=\"kube-system\"}")) {
-          Await.until(
-              "the failed scrape",
-              () -> run(server, "--selector", selector).out().contains("member-down"));
-          JsonNode json = new ObjectMapper().readTree(run(server, "--selector", selector).out());
-          assertThat(problem(json, "member-down").path("members"))
-              .extracting(JsonNode::asText)
-              .contains(targets.get(2));
-        }
+        assertThat(json.path("problems").findValuesAsText("code"))
+            .contains("slow-disk", "member-down");
+        assertThat(json.at("/history/peakWritesPerSec").asDouble()).isPositive();
+        assertThat(json.path("notChecked").findValuesAsText("how"))
+            .noneMatch(how -> how.contains("query failed"));
         run(server, "--selector", "job='x\"} or up{'").endsWith(ExitCode.USAGE);
+        run(server, "--selector", "job=~'('").endsWith(ExitCode.USAGE);
         run(server.subList(0, 2)).endsWith(ExitCode.FAILED);
       } finally {
         prometheus.destroyForcibly().waitFor();
       }
     }
+  }
+
+  private record Expected(String signal, String member, double atLeast) {
+    boolean isIn(JsonNode json) {
+      return json.findParents("signal").stream()
+          .anyMatch(
+              one ->
+                  one.path("signal").asText().equals(signal)
+                      && one.path("member").asText().equals(member)
+                      && one.path("value").asDouble() >= atLeast);
+    }
+  }
+
+  /** Writes a key before each attempt, so that the members sync. */
+  private JsonNode awaitEvidence(
+      Cluster cluster, List<String> server, String selector, Expected expected) throws Exception {
+    HttpRequest put =
+        HttpRequest.newBuilder(cluster.endpoints().get(0).uri().resolve("/v3/kv/put"))
+            .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"YQ==\"}"))
+            .build();
+    AtomicReference<JsonNode> json = new AtomicReference<>();
+    Await.until(
+        expected.toString(),
+        () -> {
+          try {
+            http.send(put, HttpResponse.BodyHandlers.discarding());
+            json.set(
+                new ObjectMapper()
+                    .readTree(run(server, "--selector", selector).endsWith(ExitCode.OK).out()));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+          return expected.isIn(Objects.requireNonNull(json.get()));
+        },
+        Await.LIMIT,
+        POLL);
+    return Objects.requireNonNull(json.get());
   }
 
   private static CliRun run(List<String> server, String... more) {
@@ -123,7 +198,7 @@ class DiagnoseIT {
         """
         global: {scrape_interval: 1s}
         scrape_configs:
-          - {job_name: kubernetes-etcd, static_configs: [{targets: ['%s']}]}
+          - {job_name: kubernetes-etcd, scrape_interval: 1m, static_configs: [{targets: ['%s']}]}
           - {job_name: kube-etcd, static_configs: [%s]}
         """
             .formatted(String.join("', '", targets), pods));

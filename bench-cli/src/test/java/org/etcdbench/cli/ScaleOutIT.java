@@ -64,7 +64,7 @@ class ScaleOutIT {
   }
 
   /** Clusters that m1 leads. */
-  private LocalClusters withSyncDelay(String delay) throws Exception {
+  static LocalClusters withSyncDelay(String delay, Path directory) throws Exception {
     LocalSettings plain = EtcdForTests.syncing(EtcdForTests.any(), directory);
     WhatIf whatIf =
         new WhatIf(
@@ -86,7 +86,7 @@ class ScaleOutIT {
   @Test
   void predictsFromOneEndpointAndComparesThePredictionWithTheOutcome() throws Exception {
     Components.program("strace");
-    try (LocalClusters clusters = withSyncDelay("m2-m3=80ms");
+    try (LocalClusters clusters = withSyncDelay("m2-m3=80ms", directory);
         Cluster cluster = clusters.open(3, "theirs")) {
       String one = urls(cluster.endpoints().subList(1, 2));
       String options =
@@ -137,7 +137,7 @@ class ScaleOutIT {
   @Test
   void warnsOfASlowMinorityInThePreflight() throws Exception {
     Components.program("strace");
-    try (LocalClusters clusters = withSyncDelay("m3=250ms");
+    try (LocalClusters clusters = withSyncDelay("m3=250ms", directory);
         Cluster cluster = clusters.open(3, "theirs");
         GrpcControlPlane slow =
             new GrpcControlPlane(

@@ -1,6 +1,9 @@
 package org.etcdbench.cli.members;
 
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.InputFiles;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
+import org.etcdbench.cli.options.MetricsUrlsOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
@@ -65,7 +69,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "Evidence about one cluster: logs, the output of etcdctl endpoint status, endpoint health or member list, dumps of /metrics, or the output of fio or etcd-perf. Default without --endpoints and --prometheus, or -: standard input.")
+          "Evidence about one cluster: logs, the output of etcdctl endpoint status, endpoint health, endpoint hashkv, member list or alarm list, dumps of /metrics, or the output of fio or etcd-perf. Default without --endpoints and --prometheus, or -: standard input.")
   private List<Path> files = new ArrayList<>();
 
   @Option(
@@ -84,6 +88,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
   private @Nullable String interval;
 
   @Mixin private TargetOptions members = new TargetOptions();
+  @Mixin private MetricsUrlsOption metricsUrls = new MetricsUrlsOption();
   @Mixin private PrometheusOptions prometheus = new PrometheusOptions();
   @Mixin private JsonOption json;
 
@@ -147,6 +152,10 @@ public final class DiagnoseCommand implements Callable<Integer> {
     if (!live && members.given().isPresent()) {
       throw new UsageException(members.given().get() + " requires --endpoints");
     }
+    List<URI> pages = metricsUrls.pages();
+    if (!live && !pages.isEmpty()) {
+      throw new UsageException(MetricsUrlsOption.NAME + " requires --endpoints");
+    }
     InputFiles inputs =
         new InputFiles(
             files.isEmpty() && !live && query.isEmpty() ? List.of(InputFiles.STDIN) : files);
@@ -160,7 +169,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
               .find(endpoints, true, surroundings, line -> CommandOutput.progress(spec, line))
               .orElseThrow();
       try (Operator operator = target.open()) {
-        diagnoser.ask(operator, target.access(), between.orElse(LIVE_INTERVAL));
+        diagnoser.ask(operator, target.access(), pages, between.orElse(LIVE_INTERVAL));
       }
     }
     if (query.isPresent()) {
@@ -168,11 +177,22 @@ public final class DiagnoseCommand implements Callable<Integer> {
       try {
         diagnoser.query(asked.server(), asked.selector(), asked.since(), asked.until());
       } catch (IOException e) {
-        String advice = e instanceof SSLException ? "; give its CA with --prometheus-cacert" : "";
-        throw new FailedException("cannot query Prometheus: " + e.getMessage() + advice, e);
+        throw new FailedException(
+            "cannot query Prometheus at " + asked.server().url() + ": " + reason(e), e);
       }
     }
     return diagnoser.finish(between);
+  }
+
+  private static String reason(IOException e) {
+    if (e instanceof UnknownHostException) {
+      return "unknown host; check the URL";
+    }
+    if (e instanceof SSLException) {
+      return e.getMessage() + "; check the URL's scheme, --prometheus-cacert and --prometheus-cert";
+    }
+    return e.getMessage()
+        + (e instanceof SocketException ? "; check the URL, and that the server is running" : "");
   }
 
   private static Duration interval(String text) {

@@ -1,7 +1,9 @@
 package org.etcdbench.cli.options;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.run.ObserveSettings;
 import picocli.CommandLine.Option;
@@ -19,6 +21,14 @@ public final class MetricsUrlsOption {
       description =
           "Metrics URLs of the members: one for each endpoint, in any order, or member=URL. Default: the client URLs.")
   private List<String> urls = new ArrayList<>();
+
+  /** Returns the URLs without their members' names. */
+  public List<URI> pages() {
+    ObserveSettings settings = settings();
+    return IntStream.range(0, urls.size())
+        .mapToObj(i -> settings.urlOf(urls.get(i).replaceFirst("=.*", ""), i).orElseThrow())
+        .toList();
+  }
 
   /** Returns the validated URLs. */
   public ObserveSettings settings() {

@@ -75,7 +75,9 @@ record StateChecks(ClusterStatusSample sample) {
                     subject,
                     Verdict.WARN,
                     found,
-                    "no " + problem.code(),
+                    known == Topic.DB_SIZE
+                        ? "databases of similar size, mostly in use"
+                        : "a release without such bugs",
                     "etcd-bench diagnose"));
   }
 

@@ -260,6 +260,10 @@ public enum Fault {
       Severity.WARNING,
       "slow network between members",
       "Check the latency and packet loss between the members, and whether they lack CPU time."),
+  SLOW_REQUESTS(
+      Severity.WARNING,
+      "requests were slow",
+      "The members' logs name the requests and what they waited for. Add the logs of that time."),
   FAILED_REQUESTS(
       Severity.WARNING,
       "requests or proposals failed",

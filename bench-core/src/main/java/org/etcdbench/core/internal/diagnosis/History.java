@@ -1,12 +1,15 @@
 package org.etcdbench.core.internal.diagnosis;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +17,8 @@ import java.util.TreeMap;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The members' metrics at equal steps in time. A value is NaN where Prometheus has none.
@@ -22,8 +27,11 @@ import java.util.stream.DoubleStream;
  */
 public record History(
     Instant start, Duration step, int points, Map<Signal, Map<String, double[]>> series) {
-  private static final DateTimeFormatter TIME =
+  static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** The longest scrape interval that is supported, with some jitter. */
+  public static final Duration SCRAPE = Duration.ofSeconds(65);
 
   /**
    * Something that happened on a member.
@@ -37,11 +45,30 @@ public record History(
   public enum Kind {
     LEADER_CHANGE,
     RESTART,
-    DEFRAGMENTATION;
+    DEFRAGMENTATION,
+    /** A member's metrics begin. */
+    JOIN,
+    /** A member is no longer a target of Prometheus. */
+    DEPARTURE;
 
     public String noun() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
+  }
+
+  /** The time that a gauge covers at this step. */
+  public static Duration gaugeWindow(Duration step) {
+    return Comparators.max(step, SCRAPE);
+  }
+
+  /** The time that a rate covers. It needs two samples, and must overlap the previous window. */
+  public static Duration rateWindow(Duration step) {
+    return gaugeWindow(step).plus(SCRAPE);
+  }
+
+  /** The number of steps by which two signals may show the same moment apart. */
+  int lagPoints() {
+    return (int) Math.ceil((double) rateWindow(step).toSeconds() / step.toSeconds() - 0.5);
   }
 
   public Map<String, double[]> of(Signal signal) {
@@ -64,18 +91,46 @@ public record History(
     return TIME.format(at(point));
   }
 
+  /** The time between two points, as in {@code from 2026-03-01 10:00 to 11:00 UTC}. */
+  String between(int first, int last) {
+    String from = time(Math.max(0, first));
+    String to = time(last);
+    int day = from.indexOf(' ') + 1;
+    return "from %s to %s UTC"
+        .formatted(from, to.regionMatches(0, from, 0, day) ? to.substring(day) : to);
+  }
+
+  /** A rounded duration, such as {@code 40 min} or {@code 7 days}. */
+  static String words(Duration time) {
+    long minutes = Math.max(1, Math.round(time.toSeconds() / 60.0));
+    if (minutes < 120) {
+      return minutes + " min";
+    }
+    long hours = Math.round(minutes / 60.0);
+    return hours < 72 ? hours + " h" : Math.round(hours / 24.0) + " days";
+  }
+
+  /** The sum over the members; NaN where none has a value. */
+  public double[] total(Signal signal) {
+    return IntStream.range(0, points)
+        .mapToDouble(point -> known(signal, point).reduce(Double::sum).orElse(Double.NaN))
+        .toArray();
+  }
+
+  /** The members' values at a point. */
+  DoubleStream known(Signal signal, int point) {
+    return of(signal).values().stream()
+        .mapToDouble(values -> values[point])
+        .filter(Double::isFinite);
+  }
+
   /** The median over the members, which a member that catches up after a restart does not move. */
   public double[] median(Signal signal) {
     double[] medians = new double[points];
     Arrays.setAll(
         medians,
         point -> {
-          double[] known =
-              of(signal).values().stream()
-                  .mapToDouble(values -> values[point])
-                  .filter(Double::isFinite)
-                  .sorted()
-                  .toArray();
+          double[] known = known(signal, point).sorted().toArray();
           return known.length == 0 ? Double.NaN : known[(known.length - 1) / 2];
         });
     return medians;
@@ -104,8 +159,38 @@ public record History(
                 seen.stream()
                     .filter(one -> one.member().equals(most.getKey()))
                     .forEach(events::add));
+    membership(events);
     events.sort(Comparator.comparingInt(Event::point));
     return events;
+  }
+
+  /** The first and last point at which any of these series has a value. */
+  static IntSummaryStatistics span(Collection<double[]> series) {
+    return series.stream()
+        .flatMapToInt(
+            values -> IntStream.range(0, values.length).filter(i -> Double.isFinite(values[i])))
+        .summaryStatistics();
+  }
+
+  /** The points at which Prometheus tried to scrape a member. */
+  IntSummaryStatistics span(String member) {
+    return span(
+        Stream.of(Signal.UP, Signal.HAS_LEADER)
+            .flatMap(signal -> Stream.ofNullable(of(signal).get(member)))
+            .toList());
+  }
+
+  private void membership(List<Event> events) {
+    IntSummaryStatistics all = span(of(Signal.HAS_LEADER).values());
+    for (String member : of(Signal.HAS_LEADER).keySet()) {
+      IntSummaryStatistics own = span(member);
+      if (own.getCount() > 0 && own.getMin() > all.getMin() + lagPoints()) {
+        events.add(new Event(own.getMin(), Kind.JOIN, member, 1));
+      }
+      if (own.getCount() > 0 && own.getMax() < all.getMax() - lagPoints()) {
+        events.add(new Event(own.getMax() + 1, Kind.DEPARTURE, member, 1));
+      }
+    }
   }
 
   private void changes(Signal signal, Kind kind, DoubleBinaryOperator count, List<Event> events) {

@@ -1,221 +1,245 @@
 package org.etcdbench.core.internal.diagnosis;
 
-import com.google.common.collect.Comparators;
 import com.google.common.primitives.Doubles;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.DoubleFunction;
 import java.util.function.DoublePredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.diagnosis.History.Event;
 import org.etcdbench.core.internal.diagnosis.History.Kind;
+import org.etcdbench.core.result.member.SlowMembers;
 
-/** Finds when each member exceeded the thresholds of etcd's alerts, and what else happened then. */
+/** Finds when each member exceeded the thresholds of etcd's alerts. */
 public final class HistoryRules {
-  /** etcd's alerts fire after this long. Shorter periods are notes, unless they stop requests. */
-  private static final Duration SUSTAINED = Duration.ofMinutes(10);
-
-  /** etcd's growth alert looks this far ahead. */
-  private static final Duration MIN_HORIZON = Duration.ofHours(4);
-
-  private static final Duration MAX_HORIZON = Duration.ofDays(30);
-  private static final double BURST_FACTOR = 2;
-  private static final double MIN_BURST_PER_SEC = 10;
-  private static final double MIN_COVERAGE = 0.95;
+  /** From the alert {@code etcdMembersDown}. */
+  private static final double MAX_PEER_FAILURES_PER_SEC = 0.01;
 
   private final History history;
   private final Conclusions found;
   private final List<Event> events;
-  private final double[] writes;
-
-  /**
-   * The points at which a member was beyond a limit.
-   *
-   * @param from the first point of the period that has the worst value
-   */
-  private record Excess(double worst, int from, int to, int periods, Duration total) {}
+  private final Coincidences coincidences;
 
   private HistoryRules(History history, Conclusions found) {
     this.history = history;
     this.found = found;
     this.events = history.events();
-    this.writes = history.median(Signal.WRITES_PER_SEC);
+    this.coincidences = new Coincidences(history, events);
   }
 
   public static void check(History history, Conclusions found) {
     HistoryRules rules = new HistoryRules(history, found);
+    rules.writeRate();
+    new HistorySpace(history, found).check();
+    rules.membership();
     Stream.of(LatencyMetric.values()).forEach(rules::latency);
-    rules.limit(Signal.UP, value -> value == 0, Fault.MEMBER_DOWN, "could not be scraped");
-    rules.limit(Signal.HAS_LEADER, value -> value == 0, Fault.NO_LEADER, "had no leader");
-    rules.limit(
-        Signal.FAILED_PROPOSALS_PER_SEC,
-        value -> value > MetricRules.MAX_FAILED_PROPOSALS_PER_SEC,
-        Fault.FAILED_REQUESTS,
-        "had over 5 failed proposals per second");
-    rules.limit(
-        Signal.FAILED_REQUEST_SHARE,
-        value -> value > MetricRules.MAX_FAILED_SHARE,
-        Fault.FAILED_REQUESTS,
-        "failed over 1% of its requests");
-    rules.limit(
-        Signal.FILES_SHARE,
-        value -> value > MetricRules.MAX_FILES_SHARE,
-        Fault.FEW_FILES,
-        "was near its limit");
+    rules.outages(Signal.UP, Fault.MEMBER_DOWN, "could not be scraped");
+    rules.outages(Signal.HAS_LEADER, Fault.NO_LEADER, "had no leader");
+    rules.quorum();
+    rules.peers();
+    rules.requests();
     rules.leaderChanges();
     rules.restarts();
-    rules.writeRate();
-    rules.space();
-    rules.coverage();
+    HistoryCoverage.check(history, found);
   }
 
   private void latency(LatencyMetric metric) {
     Map<String, double[]> members = history.of(Signal.of(metric));
-    double worst =
-        members.values().stream()
-            .flatMapToDouble(DoubleStream::of)
-            .filter(Double::isFinite)
-            .max()
-            .orElse(Double.NaN);
-    if (Double.isNaN(worst)) {
-      found.missing(
-          "the history of " + metric.noun(),
-          "Check that Prometheus keeps "
-              + metric.metric()
-              + "_bucket, and scrapes at least once a minute.");
-    } else if (metric.bucketOf(worst).toMs() <= metric.limitMs()) {
-      found.fact(
-          "The p99 of " + metric.noun() + " was at worst " + metric.bucketOf(worst).text() + ".");
-    }
+    members.values().stream()
+        .flatMapToDouble(DoubleStream::of)
+        .filter(Double::isFinite)
+        .max()
+        .stream()
+        .mapToObj(metric::bucketOf)
+        .filter(worst -> worst.toMs() <= metric.limitMs())
+        .forEach(
+            worst ->
+                found.fact("The p99 of " + metric.noun() + " was at worst " + worst.text() + "."));
     members.forEach(
         (member, values) ->
-            excess(values, ms -> metric.exceeds(metric.bucketOf(ms)))
-                .or(() -> excess(values, ms -> metric.bucketOf(ms).toMs() > metric.limitMs()))
-                .ifPresent(
-                    excess ->
-                        metric
-                            .judge(
-                                Source.PROMETHEUS,
-                                member,
-                                metric.bucketOf(excess.worst()),
-                                when(excess))
-                            .ifPresent(problem -> add(problem, excess))));
+            rate(values, ms -> metric.exceeds(metric.bucketOf(ms)))
+                .or(() -> rate(values, ms -> metric.bucketOf(ms).toMs() > metric.limitMs()))
+                .ifPresent(excess -> slow(metric, member, excess)));
   }
 
-  private void limit(Signal signal, DoublePredicate beyond, Fault fault, String what) {
+  private void slow(LatencyMetric metric, String member, Excess excess) {
+    LatencyMetric.Range typical = metric.bucketOf(excess.main().typical());
+    LatencyMetric.Range worst = metric.bucketOf(excess.main().worst());
+    String peak = worst.equals(typical) ? "" : " At its peak it was " + worst.text() + ".";
+    double[] leads = history.of(Signal.IS_LEADER).get(member);
+    boolean leader =
+        metric == LatencyMetric.WAL_SYNC && leads != null && leads[excess.main().from()] == 1;
+    String more = peak + (leader ? " That member was the leader." : "");
+    metric
+        .judge(Source.PROMETHEUS, member, typical, excess.when(history))
+        .ifPresent(problem -> add(problem.withEach(one -> one.followedBy(more)), excess));
+  }
+
+  private Optional<Excess> rate(double[] values, DoublePredicate beyond) {
+    return Excess.of(history, values, Excess.Scale.RATE, beyond);
+  }
+
+  /** Takes the share of each step for which a member was in order. */
+  private Optional<Excess> outage(double[] shares) {
+    double[] failed = DoubleStream.of(shares).map(share -> 1 - share).toArray();
+    return Excess.of(history, failed, Excess.Scale.TIME_SHARE, share -> share > 1e-9);
+  }
+
+  private void outages(Signal signal, Fault fault, String what) {
+    for (Map.Entry<String, double[]> member : history.of(signal).entrySet()) {
+      outage(member.getValue())
+          .ifPresent(
+              excess -> {
+                String sentence =
+                    "%s %s for about %s %s."
+                        .formatted(
+                            member.getKey(),
+                            what,
+                            History.words(excess.main().length()),
+                            excess.when(history));
+                Problem problem =
+                    fault.shownBy(Source.PROMETHEUS.on(member.getKey(), signal, 0, sentence));
+                // a single scrape may have met a start or an ordinary election
+                boolean once = !excess.lasting() && excess.total().compareTo(History.SCRAPE) <= 0;
+                add(once ? problem.as(Severity.NOTE) : problem, excess);
+              });
+    }
+  }
+
+  /** The alert {@code etcdInsufficientMembers}. A member that has a leader proves a quorum. */
+  private void quorum() {
+    double[] present = new double[history.points()];
+    Arrays.setAll(
+        present,
+        point -> {
+          long down = history.known(Signal.UP, point).filter(share -> share == 0).count();
+          boolean led = history.known(Signal.HAS_LEADER, point).anyMatch(share -> share > 0);
+          return down > 0 && 2 * down >= history.known(Signal.UP, point).count() && !led ? 0 : 1;
+        });
+    outage(present)
+        .ifPresent(
+            excess ->
+                add(
+                    Fault.QUORUM_LOST
+                        .shownBy(
+                            Source.PROMETHEUS.onCluster(
+                                Signal.VOTERS_DOWN,
+                                (double)
+                                    history
+                                        .known(Signal.UP, excess.main().to())
+                                        .filter(share -> share == 0)
+                                        .count(),
+                                "At least half of the members could not be scraped "
+                                    + excess.when(history)
+                                    + ", and no other had a leader."))
+                        .titled("a majority of the members was down or unreachable")
+                        .advising(
+                            "Read the members' logs of that time. If they were running, check the network and the certificates of Prometheus."),
+                    excess));
+  }
+
+  /** Finds a member that is cut off, or whose target disappeared with it. */
+  private void peers() {
     history
-        .of(signal)
+        .of(Signal.PEER_FAILURES_PER_SEC)
         .forEach(
             (member, values) ->
-                excess(values, beyond)
+                rate(values, perSec -> perSec > MAX_PEER_FAILURES_PER_SEC)
+                    .filter(excess -> !wasDown(member, excess.main()))
                     .ifPresent(
                         excess ->
                             add(
-                                fault.shownBy(
+                                Fault.PEERS.shownBy(
                                     Source.PROMETHEUS.on(
                                         member,
-                                        signal,
-                                        excess.worst(),
-                                        member + " " + what + " " + when(excess) + ".")),
+                                        Signal.PEER_FAILURES_PER_SEC,
+                                        excess.main().typical(),
+                                        "The other members failed to send to "
+                                            + member
+                                            + " "
+                                            + excess.when(history)
+                                            + ".")),
                                 excess)));
   }
 
-  /** A short period that has ended ranks one level lower. */
+  private boolean wasDown(String member, Excess.Period period) {
+    double[] up = history.of(Signal.UP).get(member);
+    return up != null
+        && Arrays.stream(up, period.from(), period.to() + 1).anyMatch(share -> share < 1);
+  }
+
+  private void requests() {
+    limit(
+        Signal.SLOW_APPLY_SHARE,
+        MetricRules.MAX_SLOW_APPLY_SHARE,
+        Fault.SLOW_REQUESTS,
+        share -> "took over 100 ms to apply " + Units.percent(100 * share, 1) + " of its requests");
+    limit(
+        Signal.FAILED_PROPOSALS_PER_SEC,
+        MetricRules.MAX_FAILED_PROPOSALS_PER_SEC,
+        Fault.FAILED_REQUESTS,
+        perSec -> "had " + Units.number(perSec) + " failed proposals per second");
+    limit(
+        Signal.FAILED_REQUEST_SHARE,
+        MetricRules.MAX_FAILED_SHARE,
+        Fault.FAILED_REQUESTS,
+        share -> "failed " + Units.percent(100 * share, 1) + " of its requests");
+    limit(
+        Signal.FILES_SHARE,
+        MetricRules.MAX_FILES_SHARE,
+        Fault.FEW_FILES,
+        share -> "used " + Units.percent(100 * share, 0) + " of them");
+  }
+
+  private void limit(Signal signal, double limit, Fault fault, DoubleFunction<String> what) {
+    for (Map.Entry<String, double[]> member : history.of(signal).entrySet()) {
+      rate(member.getValue(), value -> value > limit)
+          .ifPresent(
+              excess -> {
+                double value = excess.main().typical();
+                String sentence =
+                    member.getKey() + " " + what.apply(value) + " " + excess.when(history) + ".";
+                Problem problem =
+                    fault.shownBy(Source.PROMETHEUS.on(member.getKey(), signal, value, sentence));
+                boolean critical =
+                    signal == Signal.FAILED_REQUEST_SHARE
+                        && value > MetricRules.CRITICAL_FAILED_SHARE;
+                add(critical ? problem.as(Severity.CRITICAL) : problem, excess);
+              });
+    }
+  }
+
+  /** A passing disturbance ranks one level lower. */
   private void add(Problem problem, Excess excess) {
-    boolean brief = excess.total().compareTo(SUSTAINED) < 0 && excess.to() < history.points() - 1;
     Severity lower = problem.severity() == Severity.CRITICAL ? Severity.WARNING : Severity.NOTE;
     found.add(
         problem
-            .as(brief ? lower : problem.severity())
-            .withEach(one -> during(excess, one).followedBy(meanwhile(excess))));
+            .as(excess.lasting() ? problem.severity() : lower)
+            .withEach(
+                one -> excess.dated(history, one).followedBy(coincidences.during(excess.main()))));
   }
 
-  private Evidence during(Excess excess, Evidence evidence) {
-    return evidence.during(history.at(Math.max(0, excess.from() - 1)), history.at(excess.to()));
-  }
-
-  private Optional<Excess> excess(double[] values, DoublePredicate beyond) {
-    int[] points =
-        IntStream.range(0, values.length)
-            .filter(i -> Double.isFinite(values[i]) && beyond.test(values[i]))
-            .toArray();
-    if (points.length == 0) {
-      return Optional.empty();
-    }
-    int worst = 0;
-    int periods = 1;
-    for (int i = 1; i < points.length; i++) {
-      worst = values[points[i]] >= values[points[worst]] ? i : worst;
-      periods += points[i] > points[i - 1] + 1 ? 1 : 0;
-    }
-    int from = worst;
-    while (from > 0 && points[from - 1] == points[from] - 1) {
-      from--;
-    }
-    int to = worst;
-    while (to + 1 < points.length && points[to + 1] == points[to] + 1) {
-      to++;
-    }
-    return Optional.of(
-        new Excess(
-            values[points[worst]],
-            points[from],
-            points[to],
-            periods,
-            history.step().multipliedBy(points.length)));
-  }
-
-  private String when(Excess excess) {
-    String from = history.time(Math.max(0, excess.from() - 1));
-    String to = history.time(excess.to());
-    int day = from.indexOf(' ') + 1;
-    return "from %s to %s UTC"
-            .formatted(from, to.regionMatches(0, from, 0, day) ? to.substring(day) : to)
-        + (excess.periods() == 1
-            ? ""
-            : " (one of %s periods, %s min in total)"
-                .formatted(excess.periods(), Math.max(1, excess.total().toMinutes())));
-  }
-
-  /** The events within a period or next to it, as a sentence that may be empty. */
-  private String meanwhile(Excess excess) {
-    Set<String> parts = new LinkedHashSet<>();
-    for (Event event : events) {
-      if (event.point() >= excess.from() - 1 && event.point() <= excess.to() + 1) {
-        parts.add(
-            "a "
-                + event.kind().noun()
-                + (event.kind() == Kind.LEADER_CHANGE ? "" : " of " + event.member()));
+  private void membership() {
+    for (Kind kind : List.of(Kind.JOIN, Kind.DEPARTURE)) {
+      List<Event> changes = events.stream().filter(one -> one.kind() == kind).toList();
+      if (!changes.isEmpty()) {
+        found.fact(
+            "%s %s by %s UTC."
+                .formatted(
+                    SlowMembers.list(changes.stream().map(Event::member).toList()),
+                    kind == Kind.JOIN ? "joined" : "left",
+                    history.time(changes.get(changes.size() - 1).point())));
       }
     }
-    double[] known = DoubleStream.of(writes).filter(Double::isFinite).sorted().toArray();
-    double peak =
-        Arrays.stream(writes, excess.from(), excess.to() + 1)
-            .filter(Double::isFinite)
-            .max()
-            .orElse(0);
-    if (peak >= MIN_BURST_PER_SEC && peak >= BURST_FACTOR * known[known.length / 2]) {
-      parts.add(
-          Units.number(peak)
-              + " writes/s against the usual "
-              + Units.number(known[known.length / 2]));
-    }
-    return parts.isEmpty() ? "" : " At that time: " + String.join(", ", parts) + ".";
   }
 
   private void leaderChanges() {
@@ -277,126 +301,18 @@ public final class HistoryRules {
   }
 
   private void writeRate() {
-    excess(writes, perSec -> true)
+    double[] writes = history.median(Signal.WRITES_PER_SEC);
+    DoubleStream.of(writes)
+        .filter(Double::isFinite)
+        .max()
         .ifPresentOrElse(
-            all -> {
-              int peak = Doubles.indexOf(writes, all.worst());
-              found.fact(
-                  "Writes peaked at "
-                      + Units.number(all.worst())
-                      + "/s, at "
-                      + history.time(peak)
-                      + " UTC.");
-            },
+            peak ->
+                found.fact(
+                    "Writes peaked at %s/s, at %s UTC."
+                        .formatted(
+                            Units.number(peak), history.time(Doubles.indexOf(writes, peak)))),
             () ->
                 found.missing(
                     "the write rate", "Check that Prometheus keeps etcd_mvcc_put_total."));
-  }
-
-  private void space() {
-    Map<String, Long> sizes = new TreeMap<>();
-    history
-        .of(Signal.DB_BYTES)
-        .forEach(
-            (member, values) -> {
-              // a member that has left the cluster has no current size
-              if (Double.isFinite(values[values.length - 1])) {
-                sizes.put(member, (long) values[values.length - 1]);
-              }
-            });
-    SpaceRules rules = new SpaceRules(Source.PROMETHEUS, found);
-    sizes.forEach(
-        (member, bytes) ->
-            rules.check(
-                member,
-                bytes,
-                MemberState.ifSet((long) history.last(Signal.IN_USE_BYTES, member)),
-                MemberState.ifSet((long) history.last(Signal.QUOTA_BYTES, member))));
-    rules.compare(sizes);
-    history.of(Signal.DB_BYTES).forEach(this::pastQuota);
-    Growth.of(history)
-        .ifPresentOrElse(
-            this::growth,
-            () ->
-                found.missing(
-                    "database growth", "Use a longer period that Prometheus has data for."));
-  }
-
-  private void pastQuota(String member, double[] sizes) {
-    double[] quotas = history.of(Signal.QUOTA_BYTES).get(member);
-    double[] shares = new double[sizes.length];
-    Arrays.setAll(shares, point -> quotas == null ? Double.NaN : sizes[point] / quotas[point]);
-    excess(shares, share -> share > SpaceRules.CRITICAL_SHARE)
-        .ifPresent(
-            excess ->
-                found.add(
-                    Fault.NEAR_QUOTA
-                        .shownBy(
-                            Source.PROMETHEUS.on(
-                                member,
-                                Signal.QUOTA_SHARE,
-                                excess.worst(),
-                                member + " was above 95% of its quota " + when(excess) + "."))
-                        .withEach(one -> during(excess, one))));
-  }
-
-  private void growth(Growth growth) {
-    String size =
-        "The largest database, on "
-            + growth.member()
-            + ", has "
-            + SpaceRules.size(growth.dbBytes());
-    Instant full = growth.quotaReachedAt();
-    if (growth.bytesPerDay() < 1) {
-      found.fact(size + " and is not growing.");
-      return;
-    }
-    String sentence =
-        size
-            + " and grows by "
-            + SpaceRules.size((long) growth.bytesPerDay())
-            + " per day."
-            + (full == null
-                ? ""
-                : " At that rate it reaches its quota on "
-                    + LocalDate.ofInstant(full, ZoneOffset.UTC)
-                    + ".");
-    // a trend says little about a time that is much longer than its observation
-    Duration horizon =
-        Comparators.min(
-            MAX_HORIZON, Comparators.max(MIN_HORIZON, growth.observed().multipliedBy(4)));
-    if (full != null && full.isBefore(history.at(history.points()).plus(horizon))) {
-      found.add(
-          Fault.NEAR_QUOTA
-              .shownBy(
-                  Source.PROMETHEUS.on(
-                      growth.member(), Signal.GROWTH_BYTES_PER_DAY, growth.bytesPerDay(), sentence))
-              .titled("a database is growing toward its quota"));
-    } else {
-      found.fact(sentence);
-    }
-  }
-
-  private void coverage() {
-    double[] any = history.median(Signal.HAS_LEADER);
-    double share = (double) DoubleStream.of(any).filter(Double::isFinite).count() / any.length;
-    if (share < MIN_COVERAGE) {
-      found.missing(
-          Units.percent(100 * (1 - share), 0) + " of the period, for which Prometheus has no data",
-          "Check its retention and its targets.");
-      return;
-    }
-    history
-        .of(Signal.HAS_LEADER)
-        .forEach(
-            (member, values) -> {
-              double own =
-                  (double) DoubleStream.of(values).filter(Double::isFinite).count() / values.length;
-              if (own < MIN_COVERAGE) {
-                found.missing(
-                    Units.percent(100 * (1 - own), 0) + " of the period on " + member,
-                    "Read its log, unless it joined or left the cluster.");
-              }
-            });
   }
 }

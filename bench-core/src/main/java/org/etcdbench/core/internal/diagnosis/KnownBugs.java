@@ -6,10 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The data inconsistency bugs of etcd's releases, from its {@code CHANGELOG} directory. */
-final class KnownBugs {
+public final class KnownBugs {
   private static final Pattern VERSION = Pattern.compile("v?3\\.(\\d{1,3})\\.(\\d{1,3}).*");
   private static final String WITH_DEFRAGMENTATION =
       "can corrupt data if a member is defragmented while it applies a snapshot";
+
+  private static final String WITH_COMPACTION =
+      "can go back to an earlier revision after a crash during compaction (etcd#17780)";
 
   /** A bug in the releases of 3.{@code minor} before the patch {@code fixed}. */
   private record Bug(int minor, int fixed, Severity severity, String effect) {}
@@ -19,7 +22,17 @@ final class KnownBugs {
       List.of(
           new Bug(3, 21, Severity.WARNING, "can corrupt data after a restart (etcd#11652)"),
           new Bug(4, 8, Severity.WARNING, "can corrupt data after a restart (etcd#11652)"),
-          new Bug(4, 22, Severity.WARNING, "is older than etcd's minimum for production"),
+          new Bug(
+              4,
+              21,
+              Severity.WARNING,
+              "can lose a write when the only member crashes (etcd#14370)"),
+          new Bug(
+              4,
+              22,
+              Severity.WARNING,
+              "can leave members inconsistent if authentication is enabled (etcd#14571)"),
+          new Bug(4, 32, Severity.NOTE, WITH_COMPACTION),
           new Bug(4, 38, Severity.NOTE, WITH_DEFRAGMENTATION + " (etcd#20659)"),
           new Bug(
               5,
@@ -31,12 +44,13 @@ final class KnownBugs {
               6,
               Severity.WARNING,
               "can leave members inconsistent after a crash during defragmentation (etcd#14685)"),
+          new Bug(5, 14, Severity.NOTE, WITH_COMPACTION),
           new Bug(5, 23, Severity.NOTE, WITH_DEFRAGMENTATION + " (etcd#20653)"),
           new Bug(6, 5, Severity.NOTE, WITH_DEFRAGMENTATION + " (etcd#20650)"));
 
   private KnownBugs() {}
 
-  static Optional<Problem> of(Source source, String member, String version) {
+  public static Optional<Problem> of(Source source, String member, String version) {
     Matcher parts = VERSION.matcher(version);
     if (!parts.matches()) {
       return Optional.empty();

@@ -1,6 +1,9 @@
 package org.etcdbench.core.internal.diagnosis;
 
+import com.google.common.primitives.ImmutableDoubleArray;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import org.etcdbench.core.internal.Units;
 
 /**
@@ -8,45 +11,56 @@ import org.etcdbench.core.internal.Units;
  * the alerts in its {@code contrib/mixin}.
  */
 public enum LatencyMetric {
-  WAL_SYNC("etcd_disk_wal_fsync_duration_seconds", "WAL syncs", 1, 10, 1000, Fault.SLOW_DISK),
+  WAL_SYNC(
+      "etcd_disk_wal_fsync_duration_seconds", "WAL syncs", doubling(1, 14), 10, Fault.SLOW_DISK),
   COMMIT(
       "etcd_disk_backend_commit_duration_seconds",
       "backend commits",
-      1,
+      doubling(1, 14),
       25,
-      Double.POSITIVE_INFINITY,
       Fault.SLOW_DISK),
   ROUND_TRIP(
       "etcd_network_peer_round_trip_time_seconds",
       "peer round trips",
-      0.1,
+      doubling(0.1, 16),
       150,
-      Double.POSITIVE_INFINITY,
-      Fault.SLOW_NETWORK);
+      Fault.SLOW_NETWORK),
+  /**
+   * Exists only with {@code --metrics=extensive}, and has the Prometheus client's default buckets.
+   */
+  REQUEST(
+      "grpc_server_handling_seconds",
+      "requests",
+      ImmutableDoubleArray.of(5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000),
+      150,
+      Fault.SLOW_REQUESTS);
+
+  /** The methods that clients wait for. Maintenance and streams take long by design. */
+  public static final List<String> CLIENT_METHODS =
+      List.of("Range", "Put", "DeleteRange", "Txn", "LeaseGrant", "LeaseRevoke");
+
+  private static final double CRITICAL_SYNC_MS = 1000;
 
   /** With fewer observations, the p99 is just the slowest one. */
   public static final int MIN_SAMPLES = 100;
 
   private final String metric;
   private final String noun;
-  private final double firstBucketMs;
+  private final ImmutableDoubleArray boundsMs;
   private final int limitMs;
-  private final double criticalMs;
   private final Fault fault;
 
   LatencyMetric(
-      String metric,
-      String noun,
-      double firstBucketMs,
-      int limitMs,
-      double criticalMs,
-      Fault fault) {
+      String metric, String noun, ImmutableDoubleArray boundsMs, int limitMs, Fault fault) {
     this.metric = metric;
     this.noun = noun;
-    this.firstBucketMs = firstBucketMs;
+    this.boundsMs = boundsMs;
     this.limitMs = limitMs;
-    this.criticalMs = criticalMs;
     this.fault = fault;
+  }
+
+  private static ImmutableDoubleArray doubling(double firstMs, int count) {
+    return ImmutableDoubleArray.copyOf(DoubleStream.iterate(firstMs, ms -> 2 * ms).limit(count));
   }
 
   /** The bounds of the bucket that holds a percentile. The upper one may be infinite. */
@@ -78,12 +92,21 @@ public enum LatencyMetric {
     return limitMs;
   }
 
-  /** The bucket of a value that Prometheus interpolated. Each of etcd's buckets doubles. */
+  /**
+   * The bucket of a value that Prometheus interpolated. It gives the highest bound for a percentile
+   * that lies above all bounds.
+   */
   public Range bucketOf(double ms) {
-    // allows for the rounding of a value that lies on a bound
-    double doublings = Math.ceil(Math.log(ms / firstBucketMs) / Math.log(2) - 1e-9);
-    double toMs = firstBucketMs * Math.pow(2, Math.max(0, doublings));
-    return new Range(doublings > 0 ? toMs / 2 : 0, toMs);
+    double fromMs = 0;
+    for (int i = 0; i < boundsMs.length(); i++) {
+      // allows for the rounding of a value that lies on a bound
+      double rounding = i == boundsMs.length() - 1 ? -1e-9 : 1e-9;
+      if (ms <= boundsMs.get(i) * (1 + rounding)) {
+        return new Range(fromMs, boundsMs.get(i));
+      }
+      fromMs = boundsMs.get(i);
+    }
+    return new Range(fromMs, Double.POSITIVE_INFINITY);
   }
 
   /** Whether the whole bucket lies above the limit. */
@@ -106,7 +129,10 @@ public enum LatencyMetric {
     Problem problem = fault.shownBy(source.on(member, Signal.of(this), p99.fromMs(), evidence));
     return Optional.of(
         exceeds(p99)
-            ? problem.as(p99.fromMs() >= criticalMs ? Severity.CRITICAL : Severity.WARNING)
+            ? problem.as(
+                this == WAL_SYNC && p99.fromMs() >= CRITICAL_SYNC_MS
+                    ? Severity.CRITICAL
+                    : Severity.WARNING)
             : problem.as(Severity.NOTE).titled("the p99 of " + noun + " is near its limit"));
   }
 }

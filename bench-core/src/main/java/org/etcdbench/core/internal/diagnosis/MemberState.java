@@ -14,8 +14,10 @@ public record MemberState(
     String id,
     String version,
     boolean leader,
+    boolean learner,
     long raftIndex,
     @Nullable Long appliedIndex,
+    @Nullable Long revision,
     long dbBytes,
     @Nullable Long inUseBytes,
     @Nullable Long quotaBytes,
@@ -28,17 +30,14 @@ public record MemberState(
         status.id(),
         status.version(),
         status.leader(),
+        status.learner(),
         status.raftIndex(),
         ifSet(status.raftAppliedIndex()),
+        status.revision(),
         status.dbSizeBytes(),
         ifSet(status.dbSizeInUseBytes()),
         status.quotaBytes(),
         String.join(", ", status.errors()));
-  }
-
-  MemberState withErrors(String all) {
-    return new MemberState(
-        name, id, version, leader, raftIndex, appliedIndex, dbBytes, inUseBytes, quotaBytes, all);
   }
 
   /** Protobuf does not distinguish zero from an absent field. */

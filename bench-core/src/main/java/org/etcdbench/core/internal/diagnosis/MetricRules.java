@@ -2,6 +2,7 @@ package org.etcdbench.core.internal.diagnosis;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
+import com.google.common.math.Quantiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +32,16 @@ public final class MetricRules {
           "DeadlineExceeded");
 
   static final double MAX_FAILED_SHARE = 0.01;
+  static final double CRITICAL_FAILED_SHARE = 0.05;
+
+  /** Above this share, the p99 of applies exceeds the 100 ms from which etcd warns. */
+  static final double MAX_SLOW_APPLY_SHARE = 0.01;
+
+  /** The requests that etcd applies or reads locally. */
+  public static final List<String> APPLIED =
+      List.of("etcd_mvcc_range_total", "etcd_mvcc_put_total", "etcd_mvcc_delete_total");
+
+  private static final int MIN_SLOW_APPLIES = 5;
   static final double MAX_FAILED_PROPOSALS_PER_SEC = 5;
   static final double MAX_FILES_SHARE = 0.8;
   static final int MANY_LEADER_CHANGES = 4;
@@ -47,12 +58,19 @@ public final class MetricRules {
   /** The p99s of all members so far. */
   private final Multimap<LatencyMetric, LatencyMetric.Range> p99s;
 
+  /** The write rates of all members so far. */
+  private final List<Double> putsPerSec;
+
   /** Counts over a period, whose length may be unknown. */
   private record Period(MetricsDump counts, String words, Optional<Duration> length) {}
 
   private MetricRules(
-      String member, Conclusions found, Multimap<LatencyMetric, LatencyMetric.Range> p99s) {
+      String member,
+      Conclusions found,
+      Multimap<LatencyMetric, LatencyMetric.Range> p99s,
+      List<Double> putsPerSec) {
     this.p99s = p99s;
+    this.putsPerSec = putsPerSec;
     this.member = member;
     this.found = found;
   }
@@ -66,6 +84,7 @@ public final class MetricRules {
       List<MetricsDump> dumps, Optional<Duration> interval, Conclusions found) {
     Map<String, Long> sizes = new LinkedHashMap<>();
     Multimap<LatencyMetric, LatencyMetric.Range> p99s = LinkedHashMultimap.create();
+    List<Double> putsPerSec = new ArrayList<>();
     for (List<MetricsDump> same :
         dumps.stream()
             .collect(
@@ -74,7 +93,7 @@ public final class MetricRules {
             .values()) {
       List<MetricsDump> ordered = same.stream().sorted(MetricsDump.byAge()).toList();
       MetricsDump last = ordered.get(ordered.size() - 1);
-      new MetricRules(last.source(), found, p99s).check(ordered, interval);
+      new MetricRules(last.source(), found, p99s, putsPerSec).check(ordered, interval);
       last.sum(DB_BYTES).ifPresent(bytes -> sizes.put(last.source(), (long) bytes));
     }
     for (LatencyMetric metric : p99s.keySet()) {
@@ -83,6 +102,13 @@ public final class MetricRules {
       if (worst.toMs() <= metric.limitMs()) {
         found.fact("The p99 of " + metric.noun() + " was at worst " + worst.text() + ".");
       }
+    }
+    if (!putsPerSec.isEmpty()) {
+      // a member that catches up applies more than clients write
+      found.fact(
+          "The cluster applied "
+              + Units.number(Quantiles.median().compute(putsPerSec))
+              + " puts/s.");
     }
     new SpaceRules(Source.METRICS, found).compare(sizes);
   }
@@ -112,7 +138,12 @@ public final class MetricRules {
       writeRate(periods, interval);
     }
     Stream.of(LatencyMetric.values()).forEach(metric -> latency(metric, periods, last));
-    periods.forEach(this::failures);
+    // a learner refuses most requests by design
+    if (last.sum("etcd_server_is_learner").orElse(0) == 0) {
+      periods.forEach(period -> failedRequests(period, !period.counts().equals(last)));
+    }
+    periods.forEach(this::failedProposals);
+    periods.forEach(this::slowApplies);
     leaderChanges(periods);
     gauges(last);
   }
@@ -122,17 +153,11 @@ public final class MetricRules {
       found.missing(
           "rates, because the time between the dumps is unknown", "Give it with --interval.");
     } else if (periods.size() > 1) {
-      periods
-          .get(0)
-          .counts()
-          .sum("etcd_mvcc_put_total")
-          .ifPresent(
-              puts ->
-                  found.fact(
-                      member
-                          + " applied "
-                          + Units.number(puts * Units.MS_PER_S / interval.get().toMillis())
-                          + " puts/s."));
+      MetricsDump counts = periods.get(0).counts();
+      Stream.of("etcd_mvcc_put_total", "etcd_debugging_mvcc_put_total")
+          .flatMapToDouble(name -> counts.sum(name).stream())
+          .findFirst()
+          .ifPresent(puts -> putsPerSec.add(puts * Units.MS_PER_S / interval.get().toMillis()));
     }
   }
 
@@ -145,8 +170,14 @@ public final class MetricRules {
       p99.ifPresent(range -> p99s.put(metric, range));
       judged |= p99.isPresent();
     }
-    if (!judged) {
-      boolean reported = last.sum(metric.metric() + "_count").isPresent();
+    boolean reported = last.sum(metric.metric() + "_count").isPresent();
+    // a whole page has no round trips if the member has no peers
+    boolean alone =
+        metric == LatencyMetric.ROUND_TRIP
+            && !reported
+            && last.uptime().isPresent()
+            && last.sum("etcd_network_peer_sent_bytes_total").isEmpty();
+    if (!judged && metric != LatencyMetric.REQUEST && !alone) {
       found.missing(
           metric.noun(),
           reported
@@ -155,28 +186,50 @@ public final class MetricRules {
     }
   }
 
-  private void failures(Period period) {
-    // streams end as Unavailable whenever a client disconnects
-    Predicate<Map<String, String>> unary = labels -> "unary".equals(labels.get("grpc_type"));
+  /** Only failures that are known to be current can be critical. */
+  private void failedRequests(Period period, boolean current) {
+    Predicate<Map<String, String>> ofClients = MetricsDump::ofClients;
     String handled = "grpc_server_handled_total";
-    double all = period.counts().sum(handled, unary).orElse(0);
+    double all = period.counts().sum(handled, ofClients).orElse(0);
     double failed =
         period
             .counts()
             .sum(
                 handled,
-                unary.and(labels -> FAILURE_CODES.contains(labels.getOrDefault("grpc_code", ""))))
+                ofClients.and(
+                    labels -> FAILURE_CODES.contains(labels.getOrDefault("grpc_code", ""))))
             .orElse(0);
     if (all >= LatencyMetric.MIN_SAMPLES && failed > MAX_FAILED_SHARE * all) {
+      boolean critical = current && failed > CRITICAL_FAILED_SHARE * all;
       found.add(
-          Fault.FAILED_REQUESTS.shownBy(
+          Fault.FAILED_REQUESTS
+              .shownBy(
+                  Source.METRICS.on(
+                      member,
+                      Signal.FAILED_REQUEST_SHARE,
+                      failed / all,
+                      "On %s, %s of the requests failed %s; the limit is 1%%."
+                          .formatted(member, Units.percent(100 * failed / all, 1), period.words())))
+              .as(critical ? Severity.CRITICAL : Severity.WARNING));
+    }
+  }
+
+  private void slowApplies(Period period) {
+    double slow = period.counts().sum("etcd_server_slow_apply_total").orElse(0);
+    double all = APPLIED.stream().mapToDouble(name -> period.counts().sum(name).orElse(0)).sum();
+    if (slow >= MIN_SLOW_APPLIES && slow <= all && slow > MAX_SLOW_APPLY_SHARE * all) {
+      found.add(
+          Fault.SLOW_REQUESTS.shownBy(
               Source.METRICS.on(
                   member,
-                  Signal.FAILED_REQUEST_SHARE,
-                  failed / all,
-                  "On %s, %s of the requests failed %s; the limit is 1%%."
-                      .formatted(member, Units.percent(100 * failed / all, 1), period.words()))));
+                  Signal.SLOW_APPLY_SHARE,
+                  slow / all,
+                  "On %s, %s of the requests took over 100 ms to apply %s."
+                      .formatted(member, Units.percent(100 * slow / all, 1), period.words()))));
     }
+  }
+
+  private void failedProposals(Period period) {
     long proposals = (long) period.counts().sum("etcd_server_proposals_failed_total").orElse(0);
     if (proposals > 0) {
       boolean many =

@@ -82,6 +82,7 @@ public record MetricsDump(String source, Map<Series, Double> values) {
   Optional<LatencyMetric.Range> p99(LatencyMetric metric) {
     Map<Map<String, String>, NavigableMap<Double, Double>> histograms = new HashMap<>();
     named(metric.metric() + "_bucket")
+        .filter(one -> metric != LatencyMetric.REQUEST || ofClients(one.getKey().labels()))
         .forEach(
             one -> {
               Map<String, String> labels = new HashMap<>(one.getKey().labels());
@@ -96,6 +97,10 @@ public record MetricsDump(String source, Map<Series, Double> values) {
     return histograms.values().stream()
         .flatMap(buckets -> p99(buckets).stream())
         .max(Comparator.comparingDouble(LatencyMetric.Range::toMs));
+  }
+
+  static boolean ofClients(Map<String, String> labels) {
+    return LatencyMetric.CLIENT_METHODS.contains(labels.getOrDefault("grpc_method", ""));
   }
 
   private static Optional<LatencyMetric.Range> p99(NavigableMap<Double, Double> buckets) {

@@ -1,6 +1,7 @@
 package org.etcdbench.core.internal.diagnosis;
 
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Set;
 
 /** A quantity that evidence gives for a member, whatever its source. */
@@ -13,7 +14,13 @@ public enum Signal {
   WAL_SYNC_P99_MS,
   COMMIT_P99_MS,
   ROUND_TRIP_P99_MS,
+  REQUEST_P99_MS,
+  /** The share of requests that took over 100 ms to apply. */
+  SLOW_APPLY_SHARE,
+  /** The messages that the other members failed to send to a member. */
+  PEER_FAILURES_PER_SEC,
   WRITES_PER_SEC,
+  READS_PER_SEC,
   FAILED_PROPOSALS_PER_SEC,
   FAILED_REQUEST_SHARE,
   FILES_SHARE,
@@ -25,6 +32,9 @@ public enum Signal {
   /** How long a cause of slow requests affected a member. */
   AFFECTED_MS,
   ERRORS,
+  ALARMS,
+  HASHES,
+  REVISIONS,
   FAILED_PROPOSALS,
   UNAPPLIED_ENTRIES,
   QUOTA_SHARE,
@@ -37,6 +47,11 @@ public enum Signal {
   VERSIONS,
   KNOWN_BUGS;
 
+  /** The name used in JSON. */
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
   /** The signals of a {@link History}. */
   public static Set<Signal> timeSeries() {
     return EnumSet.range(UP, QUOTA_BYTES);
@@ -47,6 +62,7 @@ public enum Signal {
       case WAL_SYNC -> WAL_SYNC_P99_MS;
       case COMMIT -> COMMIT_P99_MS;
       case ROUND_TRIP -> ROUND_TRIP_P99_MS;
+      case REQUEST -> REQUEST_P99_MS;
     };
   }
 }

@@ -43,7 +43,8 @@ final class SpaceRules {
       found.add(
           Fault.NEAR_QUOTA
               .shownBy(source.on(member, Signal.QUOTA_SHARE, share, evidence))
-              .as(critical ? Severity.CRITICAL : Severity.WARNING));
+              .as(critical ? Severity.CRITICAL : Severity.WARNING)
+              .titled(share >= 1 ? "a database exceeds its quota" : Fault.NEAR_QUOTA.title()));
     }
     if (inUseBytes != null && 2 * inUseBytes < dbBytes && dbBytes - inUseBytes > NOTABLE_BYTES) {
       found.add(
@@ -66,7 +67,9 @@ final class SpaceRules {
     Map.Entry<String, Long> least =
         Collections.min(dbBytes.entrySet(), Map.Entry.comparingByValue());
     long small = Math.max(1, least.getValue());
-    if (most.getValue() >= 2 * small && most.getValue() - small > NOTABLE_BYTES) {
+    long extra = most.getValue() - small;
+    if ((extra >= small && extra > NOTABLE_BYTES)
+        || (extra >= 9 * small && extra > NOTABLE_BYTES / 10)) {
       found.add(
           Fault.UNEQUAL_SIZES.shownBy(
               source.on(

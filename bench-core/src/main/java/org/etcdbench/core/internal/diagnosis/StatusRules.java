@@ -1,5 +1,7 @@
 package org.etcdbench.core.internal.diagnosis;
 
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Ints;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -7,7 +9,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;
@@ -21,13 +25,22 @@ public final class StatusRules {
   /** The entries that a leader keeps for followers. One that is further behind needs a snapshot. */
   private static final long MAX_BEHIND = 5000;
 
+  private static final String NO_LEADER = "no leader";
+
+  /** Errors with which a running member refuses a user. */
+  private static final Pattern REFUSED =
+      Pattern.compile(
+          "permission denied|user name is empty|authentication failed|invalid auth token");
+
   private final Map<String, MemberState> states = new LinkedHashMap<>();
   private final Map<String, String> unhealthy = new LinkedHashMap<>();
   private final Set<String> healthy = new LinkedHashSet<>();
   private final Map<String, MemberEntry> listed = new LinkedHashMap<>();
   private final Set<String> clusterIds = new LinkedHashSet<>();
 
-  private String lastId = "";
+  private final Set<String> learners = new HashSet<>();
+  private final AlarmRules alarms = new AlarmRules();
+  private final HashRules hashes = new HashRules();
 
   /** The problems in the status of members that responded, without notes. */
   public static List<Problem> problems(List<MemberStatus> statuses) {
@@ -41,24 +54,46 @@ public final class StatusRules {
   /** A later status of the same member replaces the earlier one. */
   public void add(MemberState state) {
     states.put(state.id(), state);
-    lastId = state.id();
-  }
-
-  /** Appends to the errors of the status that was added last. */
-  public void moreErrors(String text) {
-    states.computeIfPresent(
-        lastId, (id, state) -> state.withErrors((state.errors() + " " + text).strip()));
+    alarms.addFrom(state.errors());
+    if (state.learner()) {
+      learner(state.name());
+    }
   }
 
   public void add(MemberEntry entry) {
     listed.put(entry.id(), entry);
+    if (entry.learner()) {
+      entry.clientUrls().forEach(this::learner);
+    }
+  }
+
+  /** Records that a member or endpoint is a learner, which always fails etcdctl's health check. */
+  public void learner(String member) {
+    learners.add(address(member));
+  }
+
+  private static String address(String member) {
+    return member.replaceFirst("^\\w+://", "");
+  }
+
+  public AlarmRules alarms() {
+    return alarms;
+  }
+
+  public HashRules hashes() {
+    return hashes;
+  }
+
+  /** The most members that one kind of evidence has named. */
+  public int size() {
+    return Ints.max(states.size(), listed.size(), healthy.size() + unhealthy.size(), hashes.size());
   }
 
   /** Records a health check or a failed request. The error is empty for a healthy member. */
   public void health(String member, String error) {
     if (error.isEmpty()) {
       healthy.add(member);
-    } else {
+    } else if (!alarms.addFrom(error)) {
       unhealthy.put(member, error);
     }
   }
@@ -74,10 +109,8 @@ public final class StatusRules {
 
   public void check(Conclusions found) {
     states.values().forEach(state -> checkMember(state, found));
-    unhealthy.forEach((member, error) -> found.add(error(member, error)));
-    if (!healthy.isEmpty() && unhealthy.isEmpty()) {
-      found.fact(Units.count(healthy.size(), "member") + " passed the health check.");
-    }
+    alarms.check(this::nameOf, found);
+    checkHealth(found);
     if (clusterIds.size() > 1) {
       found.add(
           Fault.CLUSTER_MISMATCH.shownBy(
@@ -95,11 +128,81 @@ public final class StatusRules {
       states.values().forEach(state -> sizes.put(state.name(), state.dbBytes()));
       new SpaceRules(Source.STATUS, found).compare(sizes);
       checkVersions(found);
+      checkCoverage(found);
+    }
+    long voting =
+        listed.isEmpty()
+            ? states.values().stream().filter(one -> !one.learner()).count()
+            : voters().count();
+    hashes.check(states.values(), voting, found);
+  }
+
+  private String nameOf(String id) {
+    return Optional.ofNullable(listed.get(id))
+        .filter(MemberEntry::started)
+        .map(MemberEntry::name)
+        .or(() -> Optional.ofNullable(states.get(id)).map(MemberState::name))
+        .orElse("member " + id);
+  }
+
+  /** The members that failed a request, for a reason that a healthy member would not have. */
+  private Map<String, String> failed() {
+    return Maps.filterEntries(
+        unhealthy,
+        one ->
+            !refusedAsLearner(one.getKey(), one.getValue())
+                && !REFUSED.matcher(one.getValue()).find());
+  }
+
+  /** etcdctl repeats a request that a learner refuses until its deadline. */
+  private boolean refusedAsLearner(String member, String error) {
+    return error.contains("not supported for learner")
+        || (learners.contains(address(member)) && error.contains("deadline exceeded"));
+  }
+
+  private void checkHealth(Conclusions found) {
+    Map<String, String> failed = failed();
+    boolean all = failed.size() > 1 && healthy.isEmpty() && states.isEmpty();
+    unhealthy.forEach(
+        (member, error) -> {
+          if (failed.containsKey(member)) {
+            Problem problem = error(member, error);
+            found.add(
+                all && problem.fault() == Fault.MEMBER_DOWN
+                    ? problem.as(Severity.CRITICAL).titled("no member served a request")
+                    : problem);
+          } else if (!refusedAsLearner(member, error)) {
+            found.missing(member + " (" + error + ")", "Repeat as a user with the root role.");
+          } else if (states.values().stream().noneMatch(one -> one.name().equals(member))) {
+            found.missing(
+                "the learner " + member + ", which fails every health check",
+                "Read its log if its status is also unavailable.");
+          }
+        });
+    if (!healthy.isEmpty() && failed.isEmpty()) {
+      found.fact(Units.count(healthy.size(), "member") + " passed the health check.");
+    }
+  }
+
+  private void checkCoverage(Conclusions found) {
+    int members = states.size();
+    if (listed.isEmpty() && unhealthy.isEmpty() && (members == 1 || members % 2 == 0)) {
+      found.missing(
+          "whether the cluster has other members",
+          "Add --cluster to etcdctl, or add the output of: etcdctl member list");
+    }
+    // the status has included the applied index and the alarms since 3.4
+    if (!alarms.known() && states.values().stream().allMatch(one -> one.appliedIndex() == null)) {
+      found.missing(
+          "alarms, which this status does not include",
+          "Run etcdctl alarm list, and add its output if it prints any.");
     }
   }
 
   private static void checkMember(MemberState state, Conclusions found) {
-    if (!state.errors().isEmpty()) {
+    if (state.errors().contains(NO_LEADER)) {
+      found.add(error(state.name(), NO_LEADER));
+    } else if (!state.errors().isEmpty() && !AlarmRules.isNamedIn(state.errors())) {
       found.add(error(state.name(), state.errors()));
     }
     new SpaceRules(Source.STATUS, found)
@@ -108,7 +211,7 @@ public final class StatusRules {
   }
 
   private static Problem error(String member, String error) {
-    Fault other = error.contains("no leader") ? Fault.NO_LEADER : Fault.MEMBER_DOWN;
+    Fault other = error.contains(NO_LEADER) ? Fault.NO_LEADER : Fault.MEMBER_DOWN;
     return Fault.reportedBy(error)
         .orElse(other)
         .shownBy(Source.STATUS.on(member, Signal.ERRORS, 1, member + ": " + error + "."));
@@ -127,7 +230,8 @@ public final class StatusRules {
       } else if (entry.learner()) {
         found.fact(entry.name() + " is a learner, which does not vote.");
       }
-      if (entry.started() && hasStatus() && !states.containsKey(entry.id()) && !isDown(entry)) {
+      boolean asked = unhealthy.containsKey(entry.name()) || isDown(entry);
+      if (entry.started() && hasStatus() && !states.containsKey(entry.id()) && !asked) {
         found.missing(
             "the status of " + entry.name(),
             "Add --cluster to etcdctl, or --cluster-members to diagnose.");
@@ -155,15 +259,14 @@ public final class StatusRules {
     return listed.values().stream().filter(entry -> !entry.learner());
   }
 
-  /** An alarm fails the health check of members that are running. */
   private boolean isDown(MemberEntry entry) {
     return !states.containsKey(entry.id())
-        && unhealthy.entrySet().stream()
-            .filter(one -> !one.getValue().contains("Alarm"))
+        && failed().keySet().stream()
             .anyMatch(
-                one ->
-                    one.getKey().equals(entry.name())
-                        || entry.clientUrls().stream().anyMatch(url -> url.endsWith(one.getKey())));
+                member ->
+                    member.equals(entry.name())
+                        || entry.clientUrls().stream()
+                            .anyMatch(url -> address(url).equals(address(member))));
   }
 
   private void checkQuorum(Conclusions found) {
@@ -199,7 +302,8 @@ public final class StatusRules {
       found.add(
           Fault.NO_LEADER.shownBy(
               Source.STATUS.onCluster(Signal.LEADERS, 0, "No member reports being the leader.")));
-    } else if (leaders.isEmpty()) {
+    } else if (leaders.isEmpty()
+        && states.values().stream().noneMatch(one -> one.errors().contains(NO_LEADER))) {
       found.missing(
           "the leader, which is none of these members",
           "Get the status of all members with etcdctl endpoint status --cluster.");
@@ -229,17 +333,16 @@ public final class StatusRules {
           states.values().stream().allMatch(one -> one.appliedIndex() != null)
               ? "applied"
               : "committed";
+      String who =
+          states.size() > 2 && states.size() >= listed.size() && unhealthy.isEmpty()
+              ? "All " + states.size() + " members"
+              : "These " + states.size() + " members";
       found.fact(
           applied.size() == 1
-              ? "All %s members have %s the same entries, up to index %s."
-                  .formatted(states.size(), verb, Units.number(Collections.min(applied)))
+              ? "%s have %s the same entries, up to index %s."
+                  .formatted(who, verb, Units.number(Collections.min(applied)))
               : "The members are within %s entries of each other, which is normal under load."
                   .formatted(Units.number(newest - Collections.min(applied))));
-    }
-    if (states.size() > 1) {
-      found.missing(
-          "whether the members hold equal data, which only a hash proves",
-          "Run: etcdctl endpoint hashkv --cluster");
     }
   }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.UnsupportedEncodingException;
+import java.net.URI;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -37,8 +38,10 @@ public final class Diagnoser {
   /** The limit on an input that is not just a log. */
   private static final int MAX_CHARS = 32 << 20;
 
+  private static final int MAX_WARNINGS = 5;
+
   private static final String FORMATS =
-      "etcd's logs, the output of etcdctl endpoint status, endpoint health or member list, a dump of /metrics, or the output of fio";
+      "etcd's logs, a dump of /metrics, the output of fio, or the table, text or JSON of etcdctl endpoint status, health or hashkv, member list or alarm list";
 
   private final Time time;
   private final List<String> inputs = new ArrayList<>();
@@ -100,7 +103,7 @@ public final class Diagnoser {
       }
     }
     if (inputs.size() == before) {
-      throw new EvidenceException(source, "is incomplete or damaged; pass the whole of " + FORMATS);
+      throw new EvidenceException(source, "is incomplete or damaged. diagnose reads " + FORMATS);
     }
   }
 
@@ -123,9 +126,10 @@ public final class Diagnoser {
   }
 
   /** Queries the members, and reads their metrics twice. It writes no key. */
-  public void ask(Operator operator, Access access, Duration interval) throws InterruptedException {
+  public void ask(Operator operator, Access access, List<URI> metricsUrls, Duration interval)
+      throws InterruptedException {
     List<MetricsDump> scraped =
-        new LiveCluster(operator, access, time).read(interval, status, found);
+        new LiveCluster(operator, access, metricsUrls, time).read(interval, status, found);
     MetricRules.check(scraped, Optional.of(interval), found);
     hasLiveMetrics = !scraped.isEmpty();
     inputs.add(Units.count(operator.urls().size(), "endpoint") + " (status, health and metrics)");
@@ -134,9 +138,11 @@ public final class Diagnoser {
   /** Adds the history of the period that ends at {@code until}. */
   public void query(Prometheus server, LabelSelector selector, Duration since, Instant until)
       throws IOException, InterruptedException, EvidenceException {
-    History read = new HistoryQueries(server, since, until).read(selector);
+    History read = new HistoryQueries(server, since, until).read(selector, found);
     HistoryRules.check(read, found);
-    server.warnings().forEach(text -> found.missing("data that Prometheus warned about", text));
+    server.warnings().stream()
+        .limit(MAX_WARNINGS)
+        .forEach(text -> found.missing("data that Prometheus warned about", text));
     history = read;
     inputs.add(
         "%s from %s to %s UTC in steps of %s s (Prometheus)"

@@ -12,26 +12,29 @@ import java.util.regex.Pattern;
 /** Finds JSON values in pasted output, among prompts and error messages. */
 final class EmbeddedJson {
   private static final JsonMapper MAPPER = new JsonMapper();
-  private static final Pattern START = Pattern.compile("(?m)^(?:\\{|\\[\\s*\\{)");
+  private static final Pattern START = Pattern.compile("(?m)^[ \\t]{0,40}(?=\\{|\\[\\s{0,100}\\{)");
 
   /** Each failure may scan the rest of the text, so this bounds the time. */
   private static final int MAX_FAILURES = 20;
 
   private EmbeddedJson() {}
 
-  /** The objects that begin a line, and those in arrays that do. Invalid JSON is skipped. */
+  /**
+   * The objects that begin a line after any indent, and those in arrays that do. Invalid JSON is
+   * skipped.
+   */
   static List<JsonNode> objects(String text) {
     List<JsonNode> objects = new ArrayList<>();
     char[] chars = text.toCharArray();
     Matcher start = START.matcher(text);
     int failures = 0;
     for (int at = 0; failures < MAX_FAILURES && at < chars.length && start.find(at); ) {
-      at = start.start() + 1;
+      at = start.end() + 1;
       try (JsonParser parser =
-          MAPPER.createParser(chars, start.start(), chars.length - start.start())) {
+          MAPPER.createParser(chars, start.end(), chars.length - start.end())) {
         JsonNode value = MAPPER.readTree(parser);
         (value.isArray() ? value : List.of(value)).forEach(objects::add);
-        at = Math.max(at, start.start() + (int) parser.currentLocation().getCharOffset());
+        at = Math.max(at, start.end() + (int) parser.currentLocation().getCharOffset());
       } catch (IOException e) {
         failures++;
       }

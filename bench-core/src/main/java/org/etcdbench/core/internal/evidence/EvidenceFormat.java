@@ -17,12 +17,22 @@ import org.etcdbench.core.text.TextFile;
 public enum EvidenceFormat {
   ETCDCTL(
       "etcdctl output",
-      "^\\s*\\|\\s*(?:ENDPOINT|ID)\\s*\\|"
+      "^\\s*["
+          + EtcdctlTables.BARS
+          + "] *(?:ENDPOINT|ID) *["
+          + EtcdctlTables.BARS
+          + "]"
           + "|^\\s*\\S{1,300}, [0-9a-f]{1,16}, v?\\d\\.\\d"
           + "|^\\s*[0-9a-f]{1,16}, (?:un)?started, "
           + "|^\\s*\\S{1,300} is (?:un)?healthy: "
-          + "|^Failed to get the status of endpoint "
-          + "|\"(?:raftTerm|peerURLs|health)\"\\s*:"),
+          + "|^\\s*Failed to get the (?:status|hash) of endpoint "
+          + "|^\\s*(?:"
+          + EtcdctlOutput.ALARM_LINE
+          + "|"
+          + EtcdctlOutput.HASH_LINE
+          + ")[ \\t\\r]*$"
+          // in this case only, because stored results have similar keys
+          + "|(?-i:\"(?:Status|HashKV)\"\\s*:\\s*\\{|\"peerURLs\"\\s*:|\"health\"\\s*:\\s*[tf]|\"memberID\"\\s*:|\"alarm\"\\s*:\\s*[12])"),
   METRICS(
       "metrics",
       "^\\s*etcd_(?:server|disk|mvcc|network|debugging|cluster)_\\w{1,100}(?:\\{.*\\})?\\s+[-+\\dN]"),

@@ -1,8 +1,10 @@
 package org.etcdbench.core.internal.evidence;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Throwables;
 import com.google.common.math.LongMath;
 import com.google.common.primitives.Doubles;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.io.IOException;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -10,29 +12,39 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.diagnosis.Conclusions;
 import org.etcdbench.core.internal.diagnosis.History;
-import org.etcdbench.core.internal.diagnosis.LatencyMetric;
-import org.etcdbench.core.internal.diagnosis.MetricRules;
+import org.etcdbench.core.internal.diagnosis.KnownBugs;
 import org.etcdbench.core.internal.diagnosis.Signal;
+import org.etcdbench.core.internal.diagnosis.Source;
 
-/** Reads the history of one cluster, with one query to find it and one for each signal. */
+/** Reads the history of one cluster, with three queries to identify it and one for each signal. */
 final class HistoryQueries {
   /** Five minutes for a week. Prometheus refuses more than 11,000 points. */
   private static final int MAX_POINTS = 2016;
 
   private static final long MIN_STEP_SEC = 15;
 
-  /** A rate needs two samples, which must be in its window at a scrape interval of one minute. */
-  private static final long SCRAPE_SEC = 65;
+  /** More would add load to the server, for little gain. */
+  private static final int CONCURRENT_QUERIES = 3;
 
   private static final int MAX_MEMBERS = 50;
-  private static final String HAS_LEADER = "etcd_server_has_leader";
+  private static final String HAS_LEADER = SignalQueries.HAS_LEADER;
+  private static final String INSTANCE = "instance";
+  private static final String POD = "pod";
+  private static final String ID = "server_id";
 
   /** The labels that tell clusters apart in common setups. Other labels may differ by member. */
   private static final List<String> CLUSTER_LABELS =
@@ -53,33 +65,123 @@ final class HistoryQueries {
     this.start = this.until.minusSeconds(stepSec * (points - 1));
   }
 
-  History read(LabelSelector asked) throws IOException, InterruptedException, EvidenceException {
+  /** Returns the history, and adds the members' known bugs and the queries that failed. */
+  History read(LabelSelector asked, Conclusions found)
+      throws IOException, InterruptedException, EvidenceException {
     LabelSelector cluster = findCluster(asked);
-    Map<Signal, Map<String, double[]>> series = new EnumMap<>(Signal.class);
-    for (Signal signal : Signal.timeSeries()) {
-      series.put(signal, range(expression(signal, cluster)));
+    List<JsonNode> members =
+        labels(List.of(INSTANCE, POD, ID), everSeen(cluster.of("etcd_server_id")));
+    String memberLabel = memberLabel(members);
+    for (JsonNode member :
+        labels(List.of(memberLabel, "server_version"), cluster.of("etcd_server_version"))) {
+      KnownBugs.of(
+              Source.PROMETHEUS,
+              member.path(memberLabel).asText(),
+              member.path("server_version").asText())
+          .ifPresent(found::add);
     }
-    History history = new History(start, Duration.ofSeconds(stepSec), points, series);
+    Map<String, String> names = new HashMap<>();
+    members.forEach(one -> names.put(one.path(ID).asText(), one.path(memberLabel).asText()));
+    Function<JsonNode, String> nameOf =
+        labels ->
+            labels.has(SignalQueries.PEER)
+                ? names.getOrDefault(
+                    labels.path(SignalQueries.PEER).asText(),
+                    "member " + labels.path(SignalQueries.PEER).asText())
+                : labels.path(memberLabel).asText("(no " + memberLabel + ")");
+    Duration step = Duration.ofSeconds(stepSec);
+    History history =
+        new History(
+            start,
+            step,
+            points,
+            signals(new SignalQueries(cluster, memberLabel, step), nameOf, found));
     // a job that is not named after etcd may have other targets
     if (cluster.matchers().stream()
         .noneMatch(one -> one.startsWith("job=") && one.contains("etcd"))) {
       history.of(Signal.UP).keySet().retainAll(history.of(Signal.HAS_LEADER).keySet());
     }
-    requireOneLeader(history);
+    requireOneLeader(history, memberLabel);
     return history;
+  }
+
+  private String everSeen(String series) {
+    return "count_over_time(" + series + "[" + stepSec * points + "s])";
+  }
+
+  /** The distinct values of these labels, at the end of the period. */
+  private List<JsonNode> labels(List<String> names, String series)
+      throws IOException, InterruptedException {
+    String query = "count by (" + String.join(",", names) + ") (" + series + ")";
+    return server
+        .ask("query", Map.of("query", query, "time", until.toString()))
+        .valueStream()
+        .map(one -> one.path("metric"))
+        .toList();
+  }
+
+  /**
+   * Chooses the label whose values match the members best. A pod of a StatefulSet gets a new
+   * address at each restart, whereas the pod of a proxy may change, or serve several members.
+   */
+  static String memberLabel(List<JsonNode> members) {
+    ToLongFunction<String> count =
+        label -> members.stream().map(one -> one.path(label)).distinct().count();
+    long ids = count.applyAsLong(ID);
+    long pods = count.applyAsLong(POD);
+    return members.stream().allMatch(one -> one.has(POD))
+            && 2 * pods > ids
+            && Math.abs(pods - ids) <= Math.abs(count.applyAsLong(INSTANCE) - ids)
+        ? POD
+        : INSTANCE;
+  }
+
+  private Map<Signal, Map<String, double[]>> signals(
+      SignalQueries queries, Function<JsonNode, String> nameOf, Conclusions found)
+      throws IOException, InterruptedException {
+    ExecutorService pool =
+        Executors.newFixedThreadPool(
+            CONCURRENT_QUERIES,
+            new ThreadFactoryBuilder().setDaemon(true).setNameFormat("prometheus-%d").build());
+    try {
+      Map<Signal, Future<Map<String, double[]>>> replies = new EnumMap<>(Signal.class);
+      Signal.timeSeries()
+          .forEach(
+              signal -> replies.put(signal, pool.submit(() -> range(queries.of(signal), nameOf))));
+      Map<Signal, Map<String, double[]>> series = new EnumMap<>(Signal.class);
+      for (Map.Entry<Signal, Future<Map<String, double[]>>> reply : replies.entrySet()) {
+        try {
+          series.put(reply.getKey(), reply.getValue().get());
+        } catch (ExecutionException e) {
+          if (!(e.getCause() instanceof Prometheus.QueryException refusal)) {
+            Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
+            throw new IllegalStateException(e);
+          }
+          found.missing(
+              "the signal " + reply.getKey().code(),
+              "Its query failed: "
+                  + refusal.getMessage()
+                  + ". If it is too large, shorten --since.");
+        }
+      }
+      return series;
+    } finally {
+      pool.shutdownNow();
+    }
   }
 
   private LabelSelector findCluster(LabelSelector asked)
       throws IOException, InterruptedException, EvidenceException {
-    String query =
-        "count by (%s) (count_over_time(%s[%ss]))"
-            .formatted(String.join(",", CLUSTER_LABELS), asked.of(HAS_LEADER), stepSec * points);
-    List<JsonNode> clusters =
-        server
-            .ask("query", Map.of("query", query, "time", until.toString()))
-            .valueStream()
-            .map(one -> one.path("metric"))
-            .toList();
+    List<JsonNode> clusters;
+    try {
+      clusters = labels(CLUSTER_LABELS, everSeen(asked.of(HAS_LEADER)));
+    } catch (Prometheus.QueryException e) {
+      if (e.isInvalid() && !asked.matchers().isEmpty()) {
+        throw new EvidenceException("--selector", "Prometheus refuses it: " + e.getMessage());
+      }
+      throw new IOException(
+          "the query failed: " + e.getMessage() + "; if it is too large, shorten --since", e);
+    }
     if (clusters.isEmpty()) {
       throw new EvidenceException(
           "--prometheus",
@@ -120,7 +222,8 @@ final class HistoryQueries {
     return selector;
   }
 
-  private static void requireOneLeader(History history) throws EvidenceException {
+  private static void requireOneLeader(History history, String memberLabel)
+      throws EvidenceException {
     Map<String, double[]> members = history.of(Signal.IS_LEADER);
     long[] leaders =
         IntStream.range(0, history.points())
@@ -132,75 +235,15 @@ final class HistoryQueries {
     if (members.size() > MAX_MEMBERS || (leaders.length > 0 && leaders[leaders.length / 2] > 1)) {
       throw new EvidenceException(
           "--prometheus",
-          "these instances have several leaders, so they are several clusters; choose one with --selector 'instance=~\"A|B|C\"' from: "
+          "these instances have several leaders, so they are several clusters; choose one with --selector '"
+              + memberLabel
+              + "=~\"A|B|C\"' from: "
               + members.keySet().stream().limit(MAX_MEMBERS).collect(Collectors.joining(", ")));
     }
   }
 
-  private String expression(Signal signal, LabelSelector cluster) {
-    String window = "[" + (Math.max(stepSec, SCRAPE_SEC) + SCRAPE_SEC) + "s])";
-    Function<String, String> rate = metric -> "rate(" + cluster.of(metric) + window;
-    Function<String, String> least =
-        metric ->
-            "min by (instance) (min_over_time("
-                + cluster.of(metric)
-                + "["
-                + Math.max(stepSec, SCRAPE_SEC)
-                + "s]))";
-    Function<String, String> most = inner -> "max by (instance) (" + inner + ")";
-    return switch (signal) {
-      case UP -> least.apply("up");
-      case HAS_LEADER -> least.apply(HAS_LEADER);
-      case IS_LEADER -> most.apply(cluster.of("etcd_server_is_leader"));
-      case LEADER_CHANGES -> most.apply(cluster.of("etcd_server_leader_changes_seen_total"));
-      case START_TIME ->
-          most.apply(
-              cluster.of("process_start_time_seconds")
-                  + " and on (instance) "
-                  + cluster.of(HAS_LEADER));
-      case WAL_SYNC_P99_MS -> p99Ms(LatencyMetric.WAL_SYNC, rate);
-      case COMMIT_P99_MS -> p99Ms(LatencyMetric.COMMIT, rate);
-      case ROUND_TRIP_P99_MS -> p99Ms(LatencyMetric.ROUND_TRIP, rate);
-      case WRITES_PER_SEC ->
-          most.apply(
-              rate.apply("etcd_mvcc_put_total") + " + " + rate.apply("etcd_mvcc_delete_total"));
-      case FAILED_PROPOSALS_PER_SEC -> most.apply(rate.apply("etcd_server_proposals_failed_total"));
-      case FAILED_REQUEST_SHARE -> {
-        // streams end as Unavailable whenever a client disconnects
-        LabelSelector unary =
-            cluster
-                .and("grpc_type", "=", "unary")
-                .and("grpc_service", "=~", "etcdserverpb.(KV|Lease)");
-        LabelSelector failed =
-            unary.and("grpc_code", "=~", String.join("|", MetricRules.FAILURE_CODES));
-        LabelSelector ok = unary.and("grpc_code", "=", "OK");
-        // selecting the codes avoids reading hundreds of series that are always 0
-        String failures =
-            "sum by (instance) (rate(" + failed.of("grpc_server_handled_total") + window + ")";
-        yield "%1$s / (%1$s + sum by (instance) (rate(%2$s%3$s))"
-            .formatted(failures, ok.of("grpc_server_handled_total"), window);
-      }
-      case FILES_SHARE ->
-          most.apply(
-              cluster.of("process_open_fds")
-                  + " / "
-                  + cluster.of("process_max_fds")
-                  + " and on (instance) "
-                  + cluster.of(HAS_LEADER));
-      case DB_BYTES -> most.apply(cluster.of("etcd_mvcc_db_total_size_in_bytes"));
-      case IN_USE_BYTES -> most.apply(cluster.of("etcd_mvcc_db_total_size_in_use_in_bytes"));
-      case QUOTA_BYTES -> most.apply(cluster.of("etcd_server_quota_backend_bytes"));
-      default -> throw new IllegalArgumentException(signal + " is not a time series");
-    };
-  }
-
-  /** Takes the slowest peer of a round trip. The comparison drops the NaN of an idle period. */
-  private static String p99Ms(LatencyMetric metric, Function<String, String> rate) {
-    return "1000 * max by (instance) (histogram_quantile(0.99, sum by (instance, le, To) (%s)) >= 0)"
-        .formatted(rate.apply(metric.metric() + "_bucket"));
-  }
-
-  private Map<String, double[]> range(String query) throws IOException, InterruptedException {
+  private Map<String, double[]> range(String query, Function<JsonNode, String> nameOf)
+      throws IOException, InterruptedException {
     Map<String, double[]> members = new TreeMap<>();
     for (JsonNode series :
         server.ask(
@@ -223,7 +266,7 @@ final class HistoryQueries {
           values[(int) point] = value;
         }
       }
-      members.put(series.at("/metric/instance").asText("(no instance)"), values);
+      members.put(nameOf.apply(series.path("metric")), values);
     }
     return members;
   }

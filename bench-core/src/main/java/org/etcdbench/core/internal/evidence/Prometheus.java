@@ -10,26 +10,44 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.etcdbench.core.access.TlsMaterial;
 
-/** A client of the query API of Prometheus, as its "HTTP API" page describes it. */
+/** A client of the query API of Prometheus, as its "HTTP API" page describes it. Thread-safe. */
 public final class Prometheus {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
   private static final int MAX_REPLY_BYTES = 32 << 20;
   private static final JsonMapper MAPPER = new JsonMapper();
 
   private final URI url;
   private final Optional<String> token;
   private final SSLSocketFactory sockets;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> warnings = new ConcurrentSkipListSet<>();
+
+  /** The server works, but did not run this query. */
+  static final class QueryException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final String errorType;
+
+    private QueryException(JsonNode reply) {
+      super(reply.path("error").asText());
+      this.errorType = reply.path("errorType").asText();
+    }
+
+    /** Whether the query is malformed, and not just too large. */
+    boolean isInvalid() {
+      return errorType.equals("bad_data");
+    }
+  }
 
   /**
    * Creates a client. It follows no redirect, so the token goes only to this URL.
@@ -55,6 +73,11 @@ public final class Prometheus {
     return URI.create(text.replaceFirst("(?:/graph|/query|/api/v1)?/*$", "") + "/");
   }
 
+  /** The base URL, which has no credentials. */
+  public URI url() {
+    return url;
+  }
+
   /** The warnings of all replies, such as that a store did not respond. */
   List<String> warnings() {
     return List.copyOf(warnings);
@@ -76,14 +99,17 @@ public final class Prometheus {
     if (http instanceof HttpsURLConnection https) {
       https.setSSLSocketFactory(sockets);
     }
-    http.setConnectTimeout((int) TIMEOUT.toMillis());
+    http.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
     http.setReadTimeout((int) TIMEOUT.toMillis());
     http.setInstanceFollowRedirects(false);
     token.ifPresent(text -> http.setRequestProperty("Authorization", "Bearer " + text));
     int status = http.getResponseCode();
     JsonNode reply = reply(http, status);
+    if (reply.has("errorType")) {
+      throw new QueryException(reply);
+    }
     if (!reply.path("status").asText().equals("success")) {
-      throw new IOException(failure(status, reply));
+      throw new IOException(failure(status));
     }
     reply.path("warnings").forEach(warning -> warnings.add(warning.asText()));
     return reply.at("/data/result");
@@ -110,12 +136,7 @@ public final class Prometheus {
     }
   }
 
-  private static String failure(int status, JsonNode reply) {
-    if (reply.has("error")) {
-      return "the query failed: "
-          + reply.path("error").asText()
-          + "; if it is too large, shorten --since";
-    }
+  private static String failure(int status) {
     return "HTTP status "
         + status
         + (status == HttpURLConnection.HTTP_UNAUTHORIZED

@@ -3,13 +3,19 @@ package org.etcdbench.core.internal.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.common.io.Resources;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
 import org.etcdbench.core.internal.diagnosis.Problem;
 import org.etcdbench.core.internal.diagnosis.Severity;
@@ -23,7 +29,7 @@ class DiagnoserTest {
   private static final String HEADING =
       "| ENDPOINT | ID | VERSION | DB SIZE | IS LEADER | IS LEARNER | RAFT TERM | RAFT INDEX | RAFT APPLIED INDEX | ERRORS |\n";
 
-  private static ClusterDiagnosis diagnose(String... files) throws Exception {
+  static ClusterDiagnosis diagnose(String... files) throws Exception {
     Diagnoser evidence = new Diagnoser(Time.SYSTEM);
     for (int i = 0; i < files.length; i++) {
       evidence.read("f" + i, new ByteArrayInputStream(files[i].getBytes(StandardCharsets.UTF_8)));
@@ -31,7 +37,7 @@ class DiagnoserTest {
     return evidence.finish(Optional.of(Duration.ofMinutes(1)));
   }
 
-  private static List<String> serious(ClusterDiagnosis diagnosis) {
+  static List<String> serious(ClusterDiagnosis diagnosis) {
     return diagnosis.problems().stream()
         .filter(one -> one.severity() != Severity.NOTE)
         .map(Problem::code)
@@ -89,6 +95,144 @@ class DiagnoserTest {
     assertThat(
             serious(diagnose(list, "a:2379 is unhealthy: timeout\nb:2379 is unhealthy: timeout")))
         .containsExactly("quorum-lost", "member-down");
+  }
+
+  private static String resource(String name) throws IOException {
+    return Resources.toString(
+        Resources.getResource(DiagnoserTest.class, name), StandardCharsets.UTF_8);
+  }
+
+  /** Each file has the status, health, member list, hashes and alarms of three real members. */
+  @ParameterizedTest
+  @CsvSource({
+    "3.5-ok-table, ''",
+    "3.5-learner-simple, ''",
+    "3.5-learner-json, ''",
+    "3.5-down-table, member-down",
+    "3.5-nospace-table, quota",
+    "3.5-quorum-json, quorum-lost no-leader member-down",
+    "3.3-nospace-json, quota data-bug",
+    "3.3-quorum-simple, quorum-lost member-down data-bug"
+  })
+  void judgesTheOutputOfARealEtcdctl(String name, String codes) throws Exception {
+    ClusterDiagnosis diagnosis = diagnose(resource("etcd-" + name + ".txt"));
+
+    assertThat(String.join(" ", serious(diagnosis))).isEqualTo(codes);
+    assertThat(diagnosis.logs()).as("etcdctl's own log lines are not a member's").isNull();
+  }
+
+  @Test
+  void statesAnAlarmOnceAndAFailureWithTheReasonThatEtcdctlLogged() throws Exception {
+    Problem alarm = diagnose(resource("etcd-3.5-nospace-table.txt")).problems().get(0);
+
+    assertThat(alarm.members()).containsExactly("m0", "m1", "m2");
+    assertThat(alarm.sentences()).hasSize(1);
+    assertThat(diagnose(resource("etcd-3.5-down-table.txt")).problems().get(0).sentences())
+        .singleElement(InstanceOfAssertFactories.STRING)
+        .endsWith("connection refused.");
+  }
+
+  @Test
+  void aClusterInWhichEveryHealthCheckFailsIsCritical() throws Exception {
+    assertThat(diagnose("a:2379 is unhealthy: timeout\nb:2379 is unhealthy: timeout").problems())
+        .extracting(Problem::severity)
+        .containsExactly(Severity.CRITICAL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Failed to get the status of endpoint a:2379 (etcdserver: permission denied)",
+        "Failed to get the hash of endpoint a:2379 (context deadline exceeded)",
+        "a:2379, 11\nb:2379, 12"
+      })
+  void aRefusedRequestOrHashesOfUnknownRevisionsAreOnlyMissingEvidence(String text)
+      throws Exception {
+    ClusterDiagnosis diagnosis = diagnose(text);
+
+    assertThat(diagnosis.problems()).isEmpty();
+    assertThat(diagnosis.facts()).isEmpty();
+    assertThat(diagnosis.gaps()).hasSize(4);
+  }
+
+  private static String hash(String member, int revision, int hash) {
+    return "[{\"Endpoint\":\"%s\",\"HashKV\":{\"header\":{\"revision\":%s},\"hash\":%s,\"compact_revision\":-1}}]\n"
+        .formatted(member, revision, hash);
+  }
+
+  @Test
+  void onlyHashesOfOneRevisionProveThatTheMinorityDiffers() throws Exception {
+    assertThat(diagnose(hash("a", 9, 1) + hash("b", 9, 2) + hash("c", 9, 1)).problems())
+        .extracting(Problem::code, Problem::members)
+        .containsExactly(tuple("corruption", List.of("b")));
+    assertThat(diagnose(hash("a", 9, 1) + hash("b", 10, 2)).problems()).isEmpty();
+    assertThat(diagnose(hash("a", 9, 1) + hash("b", 9, 1)).gaps()).hasSize(3);
+  }
+
+  private static String status(int id, int index, int revision) {
+    return "[{\"Endpoint\":\"m%s\",\"Status\":{\"header\":{\"member_id\":%1$s,\"revision\":%s},\"version\":\"3.5.30\",\"dbSize\":9,\"leader\":1,\"raftIndex\":%s,\"raftAppliedIndex\":%3$s}}]\n"
+        .formatted(id, revision, index);
+  }
+
+  @Test
+  void differentRevisionsAreSuspiciousOnlyAfterTheSameEntries() throws Exception {
+    assertThat(serious(diagnose(status(1, 50, 40) + status(2, 50, 37))))
+        .containsExactly("corruption");
+    assertThat(serious(diagnose(status(1, 50, 40) + status(2, 47, 37)))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "900 kB, 90 MB, true",
+    "20 kB, 2.0 MB, false",
+    "300 MB, 500 MB, false",
+    "300 MB, 700 MB, true"
+  })
+  void sizesAreUnequalIfBothTheirRatioAndTheirDifferenceAreLarge(
+      String small, String large, boolean unequal) throws Exception {
+    String rows =
+        "a:1, a1, 3.5.30, %s, true, false, 4, 9, 9,\nb:1, b1, 3.5.30, %s, false, false, 4, 9, 9,";
+
+    assertThat(serious(diagnose(rows.formatted(small, large))).contains("unequal-sizes"))
+        .isEqualTo(unequal);
+  }
+
+  @Test
+  void refusesTheOutputOfHundredsOfMembers() {
+    String rows =
+        IntStream.range(0, 1000)
+            .mapToObj(i -> i + ":1 is unhealthy: timeout\n")
+            .collect(Collectors.joining());
+
+    assertThatThrownBy(() -> diagnose(rows))
+        .isInstanceOf(EvidenceException.class)
+        .hasMessageContaining("200");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, failed-requests", "1, ''"})
+  void theRequestsThatALearnerRefusesAreNoFailures(int learner, String code) throws Exception {
+    String page =
+        "etcd_server_is_learner %s\ngrpc_server_handled_total{grpc_code=\"Unavailable\",grpc_method=\"Range\"} 500";
+
+    assertThat(String.join(" ", serious(diagnose(page.formatted(learner))))).isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Txn, 0, slow-requests", "Defragment, 0, ''", "Defragment, 20, slow-requests"})
+  void requestsAreSlowByTheirHistogramOrBySlowApplies(String method, int slowApplies, String code)
+      throws Exception {
+    String page =
+        """
+        etcd_server_slow_apply_total %2$s
+        etcd_mvcc_range_total 1000
+        grpc_server_handling_seconds_bucket{grpc_method="%1$s",le="0.25"} 0
+        grpc_server_handling_seconds_bucket{grpc_method="%1$s",le="0.5"} 500
+        grpc_server_handling_seconds_bucket{grpc_method="%1$s",le="+Inf"} 500
+        """;
+
+    assertThat(String.join(" ", serious(diagnose(page.formatted(method, slowApplies)))))
+        .isEqualTo(code);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.etcdbench.report.format.internal.export;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -48,6 +49,13 @@ public final class DiagnosisJson {
     return text.toString();
   }
 
+  /** The {@code problems} array, as a value that Jackson can write. */
+  public static Object problems(List<Problem> problems) {
+    ArrayNode array = JsonNodeFactory.instance.arrayNode();
+    problems.forEach(one -> problem(array.addObject(), one));
+    return array;
+  }
+
   private static void problem(ObjectNode node, Problem problem) {
     node.put("code", problem.code())
         .put("severity", JsonFields.lower(problem.severity()))
@@ -63,7 +71,7 @@ public final class DiagnosisJson {
     node.put("member", evidence.member())
         .put("from", period == null ? null : period.from().toString())
         .put("to", period == null ? null : period.to().toString())
-        .put("signal", JsonFields.lower(evidence.signal()).replace('_', '-'))
+        .put("signal", evidence.signal().code())
         .put("value", JsonFields.finite(evidence.value()))
         .put("source", JsonFields.lower(evidence.source()).replace('_', '-'));
   }

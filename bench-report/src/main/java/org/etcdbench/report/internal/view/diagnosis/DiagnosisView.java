@@ -1,16 +1,18 @@
 package org.etcdbench.report.internal.view.diagnosis;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.diagnosis.ClusterDiagnosis;
-import org.etcdbench.core.internal.diagnosis.Conclusions;
 import org.etcdbench.core.internal.diagnosis.Problem;
 import org.etcdbench.core.internal.diagnosis.Ranking;
 import org.etcdbench.core.internal.diagnosis.Severity;
 import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -78,7 +80,7 @@ public final class DiagnosisView {
     return Document.of("", List.of(answer, body)).plus(this::sections);
   }
 
-  private static Tone tone(Problem problem) {
+  static Tone tone(Problem problem) {
     return switch (problem.severity()) {
       case CRITICAL -> Tone.BAD;
       case WARNING -> Tone.WARN;
@@ -122,10 +124,7 @@ public final class DiagnosisView {
                   " ",
                   shortened(diagnosis.facts(), full ? Integer.MAX_VALUE : MAX_FACTS + detailed))));
     }
-    for (Conclusions.Gap gap : diagnosis.gaps()) {
-      notes.add(
-          note(Tone.NEUTRAL, "Not checked", RowWords.capitalized(gap.what()) + ". " + gap.how()));
-    }
+    notes.addAll(gaps());
     String coverage =
         logs()
             .filter(any -> full)
@@ -133,6 +132,23 @@ public final class DiagnosisView {
             .orElse("");
     notes.add(note(Tone.NEUTRAL, "Read", String.join(", ", diagnosis.inputs()) + "." + coverage));
     return List.of(new Block.Notes(notes));
+  }
+
+  /** Gaps that the same step closes share a note. */
+  private List<Block.Note> gaps() {
+    Map<String, List<String>> byStep = new LinkedHashMap<>();
+    diagnosis
+        .gaps()
+        .forEach(
+            gap -> byStep.computeIfAbsent(gap.how(), how -> new ArrayList<>()).add(gap.what()));
+    return byStep.entrySet().stream()
+        .map(
+            one ->
+                note(
+                    Tone.NEUTRAL,
+                    "Not checked",
+                    RowWords.capitalized(SlowMembers.list(one.getValue())) + ". " + one.getKey()))
+        .toList();
   }
 
   private static List<String> shortened(List<String> sentences, int most) {

@@ -77,6 +77,8 @@ record HistorySection(History history) {
     }
     double[] writes = history.median(Signal.WRITES_PER_SEC);
     panels.add(linear("writes", Unit.PER_SEC, lines(Map.of("cluster", writes), 1)));
+    double[] reads = history.total(Signal.READS_PER_SEC);
+    panels.add(linear("reads", Unit.PER_SEC, lines(Map.of("cluster", reads), 1)));
     panels.add(
         linear("database size", Unit.MIB, lines(history.of(Signal.DB_BYTES), Units.BYTES_PER_MIB)));
     panels.removeIf(panel -> panel.lines().isEmpty());
@@ -154,6 +156,8 @@ record HistorySection(History history) {
       case LEADER_CHANGE -> Marker.DIAMOND;
       case RESTART -> Marker.CROSS;
       case DEFRAGMENTATION -> Marker.PLUS;
+      case JOIN -> Marker.TRIANGLE;
+      case DEPARTURE -> Marker.DOWN;
     };
   }
 
