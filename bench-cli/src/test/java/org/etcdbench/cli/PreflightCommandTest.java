@@ -52,10 +52,12 @@ class PreflightCommandTest {
     CliRun run = preflight("--conns", "7").endsWith(ExitCode.OK);
 
     assertThat(run.err()).contains("only the load generator is checked\n");
-    assertThat(run.out()).contains("; no cluster was checked: ").doesNotContain("fsync");
+    assertThat(run.out())
+        .containsPattern("no\\s+cluster\\s+was\\s+checked")
+        .doesNotContain("fsync");
     assertThat(preflight("--conns", "7", "--full").endsWith(ExitCode.OK).out())
-        .contains("\ngenerator-cpu  generator  ")
-        .containsPattern("open-files .*room for 7\\b(.*\\n)?.*connections");
+        .contains("generator-cpu (generator)")
+        .containsPattern("(?s)open-files .*room\\s+for\\s+7\\s+connections");
   }
 
   @Test
@@ -63,8 +65,8 @@ class PreflightCommandTest {
     CliRun missing = preflight("--dir", directory.resolve("none").toString());
 
     assertThat(missing.endsWith(ExitCode.FAILED).out())
-        .contains("\nfsync ", "cannot be measured: ")
-        .startsWith("not ready for a benchmark: ");
+        .containsPattern("\nFAIL +fsync")
+        .startsWith("NOT READY ");
   }
 
   @Test

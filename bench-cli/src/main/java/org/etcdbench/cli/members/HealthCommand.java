@@ -31,6 +31,7 @@ public final class HealthCommand extends MemberCommand {
     return new Outcome(
             OperatorTables.health(health).withFact("alarmsDenied", denied),
             healthy,
+            List.of(),
             denied
                 ? List.of(
                     "alarms were not checked, because this user may not list them; use a user with the root role")

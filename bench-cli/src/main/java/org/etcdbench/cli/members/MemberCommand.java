@@ -6,13 +6,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.MemberCoverage;
 import org.etcdbench.core.cluster.operate.Operator;
+import org.etcdbench.core.internal.diagnosis.Problem;
 import org.etcdbench.core.result.member.MemberEntry;
+import org.etcdbench.report.format.internal.export.DiagnosisJson;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.diagnosis.ClusterNotes;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.operator.Listing;
 import org.etcdbench.report.operator.OperatorFormat;
 import picocli.CommandLine.Mixin;
@@ -36,9 +42,15 @@ abstract class MemberCommand implements Callable<Integer> {
    *
    * @param caveats what the command could not check
    */
-  record Outcome(Listing<?> listing, boolean good, List<String> caveats) {
+  record Outcome(Listing<?> listing, boolean good, List<Problem> problems, List<String> caveats) {
     static Outcome of(Listing<?> listing, boolean good) {
-      return new Outcome(listing, good, List.of());
+      return new Outcome(listing, good, List.of(), List.of());
+    }
+
+    /** Adds what the rules of {@code diagnose} found, in words and in the JSON. */
+    Outcome withProblems(List<Problem> found) {
+      return new Outcome(
+          listing.withFact("problems", DiagnosisJson.problems(found)), good, found, caveats);
     }
 
     /**
@@ -67,7 +79,8 @@ abstract class MemberCommand implements Callable<Integer> {
                 verb,
                 String.join(", ", names)));
       }
-      return new Outcome(listing.withFact("withoutEndpoint", skipped.orElse(null)), good, all);
+      return new Outcome(
+          listing.withFact("withoutEndpoint", skipped.orElse(null)), good, problems, all);
     }
   }
 
@@ -86,15 +99,24 @@ abstract class MemberCommand implements Callable<Integer> {
     Target target = members.target(readOnly(), surroundings, err());
     Outcome outcome = ask(target);
     output.print(outcome.listing(), spec);
-    for (String caveat : outcome.caveats()) {
-      // scripts read the other formats line by line
-      if (output.format() == OperatorFormat.TABLE) {
-        CommandOutput.print(spec, out -> out.append(printable(caveat)).append('\n'));
-      } else {
-        err().println("# WARNING: " + printable(caveat));
-      }
-    }
+    printNotes(outcome);
     return outcome.good() && target.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private void printNotes(Outcome outcome) {
+    if (output.format() == OperatorFormat.TABLE) {
+      Document notes = ClusterNotes.of(outcome.problems(), outcome.caveats());
+      CommandOutput.print(
+          spec,
+          out -> new TerminalWriter(surroundings.screen().width(), false).writeSummary(notes, out));
+      return;
+    }
+    // scripts read the other formats line by line
+    Stream.concat(
+            outcome.problems().stream()
+                .map(one -> String.join(" ", one.sentences()) + " " + one.advice()),
+            outcome.caveats().stream())
+        .forEach(text -> err().println("# WARNING: " + printable(text)));
   }
 
   private Outcome ask(Target target) throws ClusterException, InterruptedException {

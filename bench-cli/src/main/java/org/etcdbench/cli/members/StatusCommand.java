@@ -4,7 +4,6 @@ import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.core.cluster.operate.Operator;
-import org.etcdbench.core.internal.diagnosis.Problem;
 import org.etcdbench.core.internal.diagnosis.StatusRules;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.Outcome;
@@ -27,12 +26,10 @@ public final class StatusCommand extends MemberCommand {
   @Override
   Outcome ask(Operator operator, Target target) throws InterruptedException {
     List<MemberStatus> statuses = operator.statuses();
-    for (Problem problem : StatusRules.problems(statuses)) {
-      err().println("# WARNING: " + String.join(" ", problem.sentences()) + " " + problem.advice());
-    }
     return Outcome.of(
             OperatorTables.status(statuses),
             statuses.stream().allMatch(status -> status.errors().isEmpty()))
+        .withProblems(StatusRules.problems(statuses))
         .withCoverage(operator, "checked");
   }
 }

@@ -2,13 +2,14 @@ package org.etcdbench.report.operator;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
+import org.etcdbench.report.internal.view.diagnosis.PreflightView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.jspecify.annotations.Nullable;
 
 /** The results of the preflight checks, in display order. */
@@ -22,10 +23,6 @@ public record PreflightReport(List<Check> checks) {
           Field.<Check>of("LIMIT", "limit", Check::limit),
           Field.<Check>of("SOURCE", "source", Check::source));
 
-  private static final int COLUMNS = 120;
-  private static final int FOUND = 3;
-  private static final List<Integer> MAX_WIDTHS = List.of(14, 17, 7, 0, 20, 26);
-
   public PreflightReport {
     checks = List.copyOf(checks);
   }
@@ -37,9 +34,7 @@ public record PreflightReport(List<Check> checks) {
 
   public void write(OperatorFormat format, Appendable out) throws IOException {
     if (format == OperatorFormat.TABLE) {
-      writeJoinEstimate(out);
-      writeTable(checks, out);
-      out.append('\n').append(inWords()).append('\n');
+      TerminalWriter.PLAIN.writeFull(new PreflightView(checks).document(), out);
       return;
     }
     listing().write(format, out);
@@ -47,33 +42,7 @@ public record PreflightReport(List<Check> checks) {
 
   /** Writes the overall verdict and the checks that did not pass. */
   public void writeSummary(Appendable out) throws IOException {
-    writeJoinEstimate(out);
-    out.append(inWords()).append('\n');
-    List<Check> others = checks.stream().filter(of -> of.verdict() != Verdict.PASS).toList();
-    if (!others.isEmpty()) {
-      out.append('\n');
-      writeTable(others, out);
-    }
-  }
-
-  /** The join estimate comes first, because it is made only when the user asks for it. */
-  private void writeJoinEstimate(Appendable out) throws IOException {
-    for (Check check : checks) {
-      if (check.topic() == Check.Topic.JOIN) {
-        String prefix = check.verdict() == Verdict.UNKNOWN ? "no join estimate: " : "";
-        out.append(String.join("\n", WrappedTable.wrap(prefix + check.found(), COLUMNS)));
-        out.append("\n\n");
-      }
-    }
-  }
-
-  private static void writeTable(List<Check> checks, Appendable out) throws IOException {
-    List<List<String>> rows =
-        checks.stream()
-            .map(check -> FIELDS.stream().map(field -> field.text().apply(check)).toList())
-            .toList();
-    new WrappedTable(FIELDS.stream().map(Field::header).toList(), MAX_WIDTHS, FOUND, COLUMNS, rows)
-        .write(out);
+    TerminalWriter.PLAIN.writeSummary(new PreflightView(checks).document(), out);
   }
 
   private Listing<Check> listing() {
@@ -81,7 +50,7 @@ public record PreflightReport(List<Check> checks) {
     facts.put("fit", fit());
     return Listing.of("checks", jsonFields(), checks)
         .withLines(PreflightReport::line)
-        .withFacts(facts, inWords());
+        .withFacts(facts, new PreflightView(checks).inWords());
   }
 
   private static List<Field<Check>> jsonFields() {
@@ -101,24 +70,5 @@ public record PreflightReport(List<Check> checks) {
         check.subject(),
         check.found(),
         "limit: " + check.limit());
-  }
-
-  private String inWords() {
-    Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
-    checks.forEach(check -> counts.merge(check.verdict(), 1, Integer::sum));
-    List<String> words = new ArrayList<>();
-    counts.forEach((verdict, count) -> words.add(count + " " + verdict));
-    int unknown = counts.getOrDefault(Verdict.UNKNOWN, 0);
-    boolean ofCluster = checks.stream().anyMatch(check -> check.topic() == Check.Topic.HEALTH);
-    String ready = ofCluster ? "ready for a benchmark" : "this machine is ready";
-    String withoutFailure =
-        unknown == 0
-            ? ready
-            : "no check failed, but " + unknown + " of " + checks.size() + " could not be made";
-    String answer =
-        fit()
-            ? withoutFailure + (ofCluster ? "" : "; no cluster was checked")
-            : "not ready for a benchmark";
-    return answer + ": " + String.join(", ", words);
   }
 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
@@ -93,10 +95,9 @@ class PreflightReportTest {
         new PreflightReport(List.of(PASSED, unfit().checks().get(2), unfit().checks().get(3)));
 
     assertThat(warned.fit()).isTrue();
-    assertThat(text(warned, OperatorFormat.TABLE))
-        .endsWith("\nno check failed, but 1 of 3 could not be made: 1 PASS, 1 WARN, 1 UNKNOWN\n");
+    assertThat(text(warned, OperatorFormat.TABLE)).startsWith("INCOMPLETE ").contains("1 of 3");
     assertThat(text(new PreflightReport(List.of(PASSED)), OperatorFormat.TABLE))
-        .endsWith("\nready for a benchmark: 1 PASS\n");
+        .startsWith("READY ");
     assertThat(unfit().fit()).isFalse();
   }
 
@@ -104,7 +105,7 @@ class PreflightReportTest {
   @CsvSource({
     "PASS, the estimate",
     "WARN, the estimate",
-    "UNKNOWN, no join estimate: the estimate"
+    "UNKNOWN, No join estimate: the estimate"
   })
   void beginsWithTheJoinEstimateWhateverItsVerdict(Verdict verdict, String firstLine)
       throws IOException {
@@ -115,19 +116,33 @@ class PreflightReportTest {
     report.writeSummary(summary);
 
     assertThat(summary.toString())
-        .startsWith(
-            firstLine
-                + "\n\n"
-                + (verdict == Verdict.UNKNOWN ? "no check failed" : "ready for a benchmark"));
-    assertThat(text(report, OperatorFormat.TABLE)).startsWith(firstLine + "\n\nCHECK");
+        .startsWith(firstLine + "\n\n" + (verdict == Verdict.UNKNOWN ? "INCOMPLETE" : "READY"));
+    assertThat(text(report, OperatorFormat.TABLE)).startsWith(firstLine + "\n\n");
   }
 
   @Test
-  void cutsWordsThatAreWiderThanTheirColumn() {
-    assertThat(WrappedTable.wrap("to /a/very/long/path it", 8))
-        .containsExactly("to", "/a/very/", "long/pat", "h it");
-    assertThat(WrappedTable.wrap("exactly8 is eight", 8)).containsExactly("exactly8", "is eight");
-    assertThat(WrappedTable.wrap("", 8)).containsExactly("");
+  void theSummaryHasOneNoteForACheckThatCouldNotBeMadeOnSeveralMembers() throws IOException {
+    List<Check> checks = new ArrayList<>(List.of(PASSED));
+    for (int i = 1; i <= 3; i++) {
+      checks.add(
+          new Check(
+              Topic.WAL_FSYNC,
+              "m" + i,
+              Verdict.UNKNOWN,
+              "only " + i + " syncs",
+              "p99 < 10 ms",
+              "FAQ"));
+    }
+    StringBuilder summary = new StringBuilder();
+    new PreflightReport(checks).writeSummary(summary);
+
+    assertThat(
+            summary
+                .toString()
+                .lines()
+                .filter(line -> line.startsWith("UNKNOWN") || line.startsWith("PASS")))
+        .singleElement(InstanceOfAssertFactories.STRING)
+        .contains("m1, m2, m3");
   }
 
   private static String text(PreflightReport report, OperatorFormat format) throws IOException {

@@ -1,0 +1,125 @@
+package org.etcdbench.report.internal.view.diagnosis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.member.Check;
+import org.etcdbench.core.result.member.Check.Verdict;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Tone;
+
+/** The answer of {@code preflight}. Its summary has only the checks that did not pass. */
+public record PreflightView(List<Check> checks) {
+  private static final List<Verdict> WORST_FIRST =
+      List.of(Verdict.FAIL, Verdict.WARN, Verdict.UNKNOWN, Verdict.PASS);
+
+  public Document document() {
+    List<Block> blocks = new ArrayList<>();
+    // the join estimate comes first, because it is made only when the user asks for it
+    checks.stream()
+        .filter(check -> check.topic() == Check.Topic.JOIN)
+        .map(
+            check ->
+                (check.verdict() == Verdict.UNKNOWN ? "No join estimate: " : "") + check.found())
+        .forEach(text -> blocks.add(new Block.Prose(text)));
+    blocks.add(answer());
+    List<Block.Note> all = sorted().map(check -> note(List.of(check), true)).toList();
+    blocks.add(new Block.Fitted(List.of(new Block.Notes(all)), 1, variant -> List.of(summary())));
+    return Document.of("", blocks);
+  }
+
+  private long count(Verdict verdict) {
+    return checks.stream().filter(check -> check.verdict() == verdict).count();
+  }
+
+  private boolean ofCluster() {
+    return checks.stream().anyMatch(check -> check.topic() == Check.Topic.HEALTH);
+  }
+
+  private Block answer() {
+    if (count(Verdict.FAIL) > 0) {
+      return Block.Answer.of(
+          Tone.BAD, "NOT READY", List.of("This setup is " + inWords() + "."), "");
+    }
+    if (count(Verdict.UNKNOWN) > 0) {
+      return Block.Answer.of(Tone.NEUTRAL, "INCOMPLETE", List.of(RowWords.sentence(inWords())), "");
+    }
+    String sentence = RowWords.sentence((ofCluster() ? "the cluster is " : "") + inWords());
+    return Block.Answer.of(
+        count(Verdict.WARN) > 0 ? Tone.WARN : Tone.GOOD, "READY", List.of(sentence), "");
+  }
+
+  /** The answer and the number of checks with each verdict, as a phrase. */
+  public String inWords() {
+    long unknown = count(Verdict.UNKNOWN);
+    String ready = ofCluster() ? "ready for a benchmark" : "this machine is ready";
+    String withoutFailure =
+        unknown == 0
+            ? ready
+            : "no check failed, but " + unknown + " of " + checks.size() + " could not be made";
+    String answer =
+        count(Verdict.FAIL) == 0
+            ? withoutFailure + (ofCluster() ? "" : "; no cluster was checked")
+            : "not ready for a benchmark";
+    return Stream.of(Verdict.values())
+        .filter(verdict -> count(verdict) > 0)
+        .map(verdict -> count(verdict) + " " + verdict)
+        .collect(Collectors.joining(", ", answer + ": ", ""));
+  }
+
+  private Stream<Check> sorted() {
+    return checks.stream()
+        .sorted(Comparator.comparingInt(check -> WORST_FIRST.indexOf(check.verdict())));
+  }
+
+  /**
+   * A check that could not be made usually has the same reason on each member, so one stands for
+   * all.
+   */
+  private Block summary() {
+    Map<List<Object>, List<Check>> alike = new LinkedHashMap<>();
+    sorted()
+        .filter(check -> check.verdict() != Verdict.PASS)
+        .forEach(
+            check ->
+                alike
+                    .computeIfAbsent(
+                        List.of(
+                            check.verdict(),
+                            check.topic(),
+                            check.verdict() == Verdict.UNKNOWN ? "" : check.found()),
+                        first -> new ArrayList<>())
+                    .add(check));
+    return new Block.Notes(alike.values().stream().map(group -> note(group, false)).toList());
+  }
+
+  private static Block.Note note(List<Check> group, boolean full) {
+    Check check = group.get(0);
+    boolean same = group.stream().allMatch(one -> one.found().equals(check.found()));
+    List<String> subjects = group.stream().map(Check::subject).distinct().toList();
+    String text =
+        (same ? "" : "on " + check.subject() + ", ") + check.found().replaceFirst("\\.$", "") + ".";
+    if (full || check.verdict() != Verdict.UNKNOWN) {
+      text += " Expected: " + check.limit() + (full ? " (" + check.source() + ")." : ".");
+    }
+    Tone tone =
+        switch (check.verdict()) {
+          case PASS -> Tone.GOOD;
+          case WARN -> Tone.WARN;
+          case FAIL -> Tone.BAD;
+          case UNKNOWN -> Tone.NEUTRAL;
+        };
+    return new Block.Note(
+        tone,
+        check.verdict().name(),
+        check.topic().label() + " (" + String.join(", ", subjects) + ")",
+        text,
+        "");
+  }
+}
