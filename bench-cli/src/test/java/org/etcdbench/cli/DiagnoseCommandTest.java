@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,15 @@ class DiagnoseCommandTest {
   void otherCommandsPointHere(String command) {
     assertThat(CliRun.runBare(command, STATUS).endsWith(ExitCode.USAGE).err())
         .contains(" diagnose ");
+  }
+
+  @Test
+  void membersThatDoNotRespondAreAnErrorUnlessThereIsOtherEvidence() throws IOException {
+    String gone = "http://127.0.0.1:" + FreePorts.next();
+
+    CliRun.runBare("diagnose", "--endpoints", gone).endsWith(ExitCode.FAILED);
+    assertThat(json("--endpoints", gone, STATUS).path("problems").findValuesAsText("code"))
+        .contains("member-down");
   }
 
   @Test

@@ -162,6 +162,17 @@ class MemberEvidenceIT {
   }
 
   @Test
+  void statusListsNoProblemOfAHealthyClusterAndDiagnoseReadsItsTable() throws Exception {
+    String all = " --endpoints " + String.join(",", urls);
+    Path table =
+        Files.writeString(directory.resolve("status.txt"), cli("cluster status" + all).out());
+
+    assertThat(json(cli("cluster status -w json" + all)).required("problems")).isEmpty();
+    assertThat(DiagnoseCommandTest.json(table.toString()).path("status").asText())
+        .isEqualTo("incomplete");
+  }
+
+  @Test
   void preflightPassesNoCheckOfAllMembersThroughOneEndpoint() throws Exception {
     JsonNode checks = preflight("--endpoints " + urls.get(0), ExitCode.OK);
 

@@ -169,7 +169,12 @@ public final class DiagnoseCommand implements Callable<Integer> {
               .find(endpoints, true, surroundings, line -> CommandOutput.progress(spec, line))
               .orElseThrow();
       try (Operator operator = target.open()) {
-        diagnoser.ask(operator, target.access(), pages, between.orElse(LIVE_INTERVAL));
+        diagnoser.ask(
+            operator,
+            target.access(),
+            pages,
+            between.orElse(LIVE_INTERVAL),
+            files.isEmpty() && query.isEmpty());
       }
     }
     if (query.isPresent()) {

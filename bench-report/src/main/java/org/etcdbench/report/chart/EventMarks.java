@@ -2,6 +2,7 @@ package org.etcdbench.report.chart;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.DoubleFunction;
 
 /**
  * Draws each event as a vertical line with a marker and, if it fits, a label.
@@ -53,7 +54,7 @@ record EventMarks(List<TimeChart.Event> events, List<SideLabels.Place> places) {
   }
 
   /** Draws the labels below {@code top}, and the lines down to {@code bottom}. */
-  void draw(Svg svg, double top, double bottom) {
+  void draw(Svg svg, double top, double bottom, DoubleFunction<String> moments) {
     if (events.isEmpty()) {
       return;
     }
@@ -66,7 +67,7 @@ record EventMarks(List<TimeChart.Event> events, List<SideLabels.Place> places) {
       double y = top + (place.lane() + 0.5) * SideLabels.LANE;
       lines.append("M%s %sV%s".formatted(Svg.tenths(place.x()), Svg.tenths(y), end));
       if (place.named() || place.x() >= lastSign + SIGN) {
-        sign(svg, events.get(i), place, y);
+        sign(svg, events.get(i), moments.apply(events.get(i).atSec()), place, y);
         lastSign = place.named() ? lastSign : place.x();
       }
     }
@@ -75,8 +76,8 @@ record EventMarks(List<TimeChart.Event> events, List<SideLabels.Place> places) {
     svg.end();
   }
 
-  private static void sign(Svg svg, TimeChart.Event event, SideLabels.Place place, double y) {
-    String at = Unit.SECONDS.text(event.atSec());
+  private static void sign(
+      Svg svg, TimeChart.Event event, String at, SideLabels.Place place, double y) {
     svg.path(event.marker().path(place.x(), y, 4));
     svg.endWithTip("%s: %s, %s".formatted(at, event.kind(), event.text()));
     place.draw(svg, y);

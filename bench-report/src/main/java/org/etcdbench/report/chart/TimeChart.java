@@ -1,5 +1,6 @@
 package org.etcdbench.report.chart;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A time series chart: stacked panels that share a time axis and event markers.
@@ -15,9 +17,15 @@ import java.util.stream.Stream;
  * @param sections labeled periods, such as runs, in ascending order; may be empty
  * @param events in any order; may be empty
  * @param pointSec the number of seconds per point, at least 1
+ * @param origin the time at 0 s, to label the axis in UTC; null to label it with elapsed time
  */
 public record TimeChart(
-    String title, List<Panel> panels, List<Section> sections, List<Event> events, int pointSec)
+    String title,
+    List<Panel> panels,
+    List<Section> sections,
+    List<Event> events,
+    int pointSec,
+    @Nullable Instant origin)
     implements Chart {
 
   private static final double LANE = 15;
@@ -196,7 +204,13 @@ public record TimeChart(
 
   /** Creates a chart with one point per second. */
   public TimeChart(String title, List<Panel> panels, List<Section> sections, List<Event> events) {
-    this(title, panels, sections, events, 1);
+    this(title, panels, sections, events, 1, null);
+  }
+
+  /** Creates a chart whose axis shows elapsed time. */
+  public TimeChart(
+      String title, List<Panel> panels, List<Section> sections, List<Event> events, int pointSec) {
+    this(title, panels, sections, events, pointSec, null);
   }
 
   public TimeChart {
@@ -235,15 +249,22 @@ public record TimeChart(
                         panel.targets(),
                         ends.getOrDefault(panel.label(), List.of())))
             .toList();
-    return new TimeChart(title, reaching, sections, events, pointSec);
+    return new TimeChart(title, reaching, sections, events, pointSec, origin);
+  }
+
+  TimeAxis axis() {
+    return new TimeAxis(origin);
+  }
+
+  private String moment(double sec) {
+    return axis().moments(Unit.SECONDS::text).apply(sec);
   }
 
   @Override
   public String description() {
     Stream<String> happened =
         EventMarks.chronological(events).stream()
-            .map(
-                e -> "At " + Unit.SECONDS.text(e.atSec()) + " " + e.kind() + ": " + e.text() + ".");
+            .map(e -> "At " + moment(e.atSec()) + " " + e.kind() + ": " + e.text() + ".");
     return Stream.concat(panels.stream().map(Panel::sentence), happened)
         .collect(Collectors.joining(" "));
   }
@@ -271,9 +292,9 @@ public record TimeChart(
       new TimePanel(panels.get(i), frame, xs, names, atEnds).draw(svg, titleY);
     }
     Axes axes = new Axes(svg, all);
-    axes.labels(xs, TimeTicks.labels(xs.ticks()));
+    axes.labels(xs, axis().labels(xs.ticks()));
     axes.title(timeTitle());
-    marks.draw(svg, marksAt, bottom);
+    marks.draw(svg, marksAt, bottom, this::moment);
     new TimeTooltips(svg, this, all, xs).draw(COLUMNS);
     legend.draw(svg, bottom + BELOW);
     return svg.finish();
@@ -281,11 +302,11 @@ public record TimeChart(
 
   private String timeTitle() {
     if (pointSec == 1) {
-      return "time";
+      return axis().title();
     }
     boolean shaded =
         panels.stream().flatMap(p -> p.lines().stream()).anyMatch(l -> !l.ranges().isEmpty());
-    String each = "time; each point is " + pointSec + " s";
+    String each = axis().title() + "; each point is " + pointSec + " s";
     return shaded ? each + ", shading shows the per-second min and max" : each;
   }
 
@@ -318,7 +339,7 @@ public record TimeChart(
     double from = low >= 0 && low < high / 4 ? 0 : low;
     int most = (int) Math.max(3, (right - left) / 60);
     double to = high > from ? high : from + 1;
-    return new Scale(false, from, to, left, right, TimeTicks.between(from, to, most));
+    return new Scale(false, from, to, left, right, axis().ticks(from, to, most));
   }
 
   private void sections(Svg svg, double top, Frame all, Scale xs) {

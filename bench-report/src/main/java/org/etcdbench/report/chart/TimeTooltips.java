@@ -48,7 +48,7 @@ record TimeTooltips(Svg svg, TimeChart chart, Frame frame, Scale xs) {
     double before = last && to >= xs.high() ? Double.POSITIVE_INFINITY : to;
     List<String> values = values(from, before);
     if (!values.isEmpty()) {
-      DoubleFunction<String> sec = TimeTicks.labels(xs.ticks());
+      DoubleFunction<String> sec = chart.axis().moments(TimeTicks.labels(xs.ticks()));
       String when = sec.apply(Math.rint(from)) + " to " + sec.apply(Math.rint(to));
       svg.rect(xs.at(from), frame.top(), xs.at(to) - xs.at(from), frame.bottom() - frame.top());
       svg.endWithTip(label + when + ": " + String.join(", ", values));

@@ -4,9 +4,11 @@ import com.google.common.primitives.Doubles;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.DoubleFunction;
 import java.util.function.DoublePredicate;
@@ -28,6 +30,9 @@ public final class HistoryRules {
   private final Conclusions found;
   private final List<Event> events;
   private final Coincidences coincidences;
+
+  /** A member's syncs and commits are usually slow together, and share their coincidences. */
+  private final Set<List<Object>> said = new HashSet<>();
 
   private HistoryRules(History history, Conclusions found) {
     this.history = history;
@@ -221,11 +226,13 @@ public final class HistoryRules {
   /** A passing disturbance ranks one level lower. */
   private void add(Problem problem, Excess excess) {
     Severity lower = problem.severity() == Severity.CRITICAL ? Severity.WARNING : Severity.NOTE;
+    String meanwhile = coincidences.during(excess.main());
+    String unsaid =
+        said.add(List.of(problem.fault(), problem.members(), meanwhile)) ? meanwhile : "";
     found.add(
         problem
             .as(excess.lasting() ? problem.severity() : lower)
-            .withEach(
-                one -> excess.dated(history, one).followedBy(coincidences.during(excess.main()))));
+            .withEach(one -> excess.dated(history, one).followedBy(unsaid)));
   }
 
   private void membership() {

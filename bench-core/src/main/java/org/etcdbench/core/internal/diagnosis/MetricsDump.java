@@ -52,7 +52,7 @@ public record MetricsDump(String source, Map<Series, Double> values) {
   }
 
   /** A value that is equal for all dumps of one member. */
-  String identity() {
+  public String identity() {
     return label("etcd_server_id", "server_id")
         .or(() -> sum(STARTED).stream().mapToObj(Double::toString).findFirst())
         .orElse(source);

@@ -30,7 +30,7 @@ public final class StatusRules {
   /** Errors with which a running member refuses a user. */
   private static final Pattern REFUSED =
       Pattern.compile(
-          "permission denied|user name is empty|authentication failed|invalid auth token");
+          "permission denied|user name (?:is empty|not found)|authentication failed|invalid auth token");
 
   private final Map<String, MemberState> states = new LinkedHashMap<>();
   private final Map<String, String> unhealthy = new LinkedHashMap<>();
@@ -230,8 +230,9 @@ public final class StatusRules {
       } else if (entry.learner()) {
         found.fact(entry.name() + " is a learner, which does not vote.");
       }
-      boolean asked = unhealthy.containsKey(entry.name()) || isDown(entry);
-      if (entry.started() && hasStatus() && !states.containsKey(entry.id()) && !asked) {
+      boolean asked =
+          healthy.contains(entry.name()) || unhealthy.containsKey(entry.name()) || isDown(entry);
+      if (entry.started() && hasStatus() && !hasStatus(entry) && !asked) {
         found.missing(
             "the status of " + entry.name(),
             "Add --cluster to etcdctl, or --cluster-members to diagnose.");
@@ -259,14 +260,20 @@ public final class StatusRules {
     return listed.values().stream().filter(entry -> !entry.learner());
   }
 
+  /** jq 1.6 rounds the IDs, so the endpoint counts too. */
+  private boolean hasStatus(MemberEntry entry) {
+    return states.containsKey(entry.id())
+        || states.values().stream().anyMatch(one -> isNamed(entry, one.name()));
+  }
+
+  private static boolean isNamed(MemberEntry entry, String member) {
+    return member.equals(entry.name())
+        || entry.clientUrls().stream().anyMatch(url -> address(url).equals(address(member)));
+  }
+
   private boolean isDown(MemberEntry entry) {
-    return !states.containsKey(entry.id())
-        && failed().keySet().stream()
-            .anyMatch(
-                member ->
-                    member.equals(entry.name())
-                        || entry.clientUrls().stream()
-                            .anyMatch(url -> address(url).equals(address(member))));
+    return !hasStatus(entry)
+        && failed().keySet().stream().anyMatch(member -> isNamed(entry, member));
   }
 
   private void checkQuorum(Conclusions found) {
@@ -341,7 +348,7 @@ public final class StatusRules {
           applied.size() == 1
               ? "%s have %s the same entries, up to index %s."
                   .formatted(who, verb, Units.number(Collections.min(applied)))
-              : "The members are within %s entries of each other, which is normal under load."
+              : "The members' indexes differ by at most %s, which is normal under load."
                   .formatted(Units.number(newest - Collections.min(applied))));
     }
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.internal.Units;
@@ -50,6 +51,7 @@ public final class Diagnoser {
   private final List<MetricsDump> dumps = new ArrayList<>();
   private final LogAnalyzer logs;
   private boolean hasLogs;
+  private boolean asked;
   private boolean hasLiveMetrics;
   private @Nullable History history;
 
@@ -103,7 +105,8 @@ public final class Diagnoser {
       }
     }
     if (inputs.size() == before) {
-      throw new EvidenceException(source, "is incomplete or damaged. diagnose reads " + FORMATS);
+      throw new EvidenceException(
+          source, "is incomplete, or has invalid JSON. diagnose reads " + FORMATS);
     }
   }
 
@@ -125,12 +128,19 @@ public final class Diagnoser {
     };
   }
 
-  /** Queries the members, and reads their metrics twice. It writes no key. */
-  public void ask(Operator operator, Access access, List<URI> metricsUrls, Duration interval)
-      throws InterruptedException {
+  /**
+   * Queries the members, and reads their metrics twice. It writes no key.
+   *
+   * @param required whether to fail if no member responds, instead of reporting that
+   */
+  public void ask(
+      Operator operator, Access access, List<URI> metricsUrls, Duration interval, boolean required)
+      throws ClusterException, InterruptedException {
     List<MetricsDump> scraped =
-        new LiveCluster(operator, access, metricsUrls, time).read(interval, status, found);
+        new LiveCluster(operator, access, metricsUrls, time)
+            .read(interval, required, status, found);
     MetricRules.check(scraped, Optional.of(interval), found);
+    asked = true;
     hasLiveMetrics = !scraped.isEmpty();
     inputs.add(Units.count(operator.urls().size(), "endpoint") + " (status, health and metrics)");
   }
@@ -161,7 +171,7 @@ public final class Diagnoser {
   public ClusterDiagnosis finish(Optional<Duration> interval) {
     status.check(found);
     MetricRules.check(dumps, interval, found);
-    if (!status.hasStatus()) {
+    if (!status.hasStatus() && !asked) {
       found.missing(
           "the members' status and alarms",
           "Add the output of: etcdctl endpoint status --cluster -w json");

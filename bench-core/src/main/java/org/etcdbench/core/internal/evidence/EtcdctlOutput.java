@@ -5,6 +5,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -322,7 +323,8 @@ final class EtcdctlOutput {
 
   /** IDs are decimal numbers, or hexadecimal strings with {@code --hex}. */
   private static String id(JsonNode id) {
-    return id.isIntegralNumber() ? id.bigIntegerValue().toString(16) : id.asText();
+    boolean decimal = id.isIntegralNumber() || id.asText().matches("\\d{17,20}");
+    return decimal ? new BigInteger(id.asText()).toString(16) : id.asText();
   }
 
   private void health(String endpoint, boolean healthy, String error) {

@@ -1,14 +1,16 @@
 package org.etcdbench.core.internal.evidence;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimap;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -35,32 +37,53 @@ import org.etcdbench.core.time.Time;
 record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time time) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** Adds the status to the rules, and returns up to two dumps of each member's metrics. */
-  List<MetricsDump> read(Duration interval, StatusRules rules, Conclusions found)
-      throws InterruptedException {
-    Map<String, String> names = new HashMap<>();
-    try {
-      for (MemberEntry entry : operator.members()) {
-        rules.add(entry);
-        names.put(entry.id(), entry.name());
-        entry.clientUrls().forEach(url -> names.put(url, entry.name()));
+  /** Where a member serves its metrics by default. */
+  private record Page(String member, URI url) {}
+
+  /**
+   * Adds the status to the rules, and returns up to two dumps of each member's metrics.
+   *
+   * @param required whether there is no other evidence
+   * @throws ClusterException if it is required and no member responds, as with a wrong CA
+   */
+  List<MetricsDump> read(Duration interval, boolean required, StatusRules rules, Conclusions found)
+      throws ClusterException, InterruptedException {
+    List<MemberStatus> unnamed = operator.statuses();
+    List<MemberEntry> listed = memberList(unnamed, required, found);
+    listed.forEach(rules::add);
+    List<MemberStatus> statuses = new ArrayList<>();
+    Map<String, Page> pages = new LinkedHashMap<>();
+    Multimap<String, String> refused = LinkedHashMultimap.create();
+    List<MemberHealth> health = operator.health();
+    for (int i = 0; i < unnamed.size(); i++) {
+      Optional<MemberEntry> entry = entryOf(unnamed.get(i), listed);
+      MemberStatus status =
+          unnamed.get(i).named(entry.map(MemberEntry::name).orElse(unnamed.get(i).endpoint()));
+      statuses.add(status);
+      boolean running = status.answered() || health.get(i).healthy();
+      // the error of a health check also lists the alarms, which would hide that a member is down
+      rules.health(
+          status.name(), running ? health.get(i).error() : String.join(", ", status.errors()));
+      if (running) {
+        pages.put(
+            entry.map(MemberEntry::id).orElse(status.id()),
+            new Page(status.name(), URI.create(status.endpoint()).resolve("/metrics")));
       }
-    } catch (ClusterException e) {
-      found.missing("the member list", String.valueOf(e.getMessage()));
+      if (running && !status.answered()) {
+        refused.put(String.join(", ", status.errors()), status.name());
+      }
     }
-    List<MemberStatus> statuses =
-        operator.statuses().stream()
-            .map(
-                one ->
-                    one.named(
-                        names.getOrDefault(
-                            one.answered() ? one.id() : one.endpoint(), one.endpoint())))
-            .toList();
-    checkHealth(statuses, rules, found);
+    refused
+        .asMap()
+        .forEach(
+            (reason, names) ->
+                found.missing(
+                    "the status of " + SlowMembers.list(names), "Reason: " + reason + "."));
+    addAlarms(statuses, rules, found);
     List<MemberStatus> responding = statuses.stream().filter(MemberStatus::answered).toList();
     PageClient client = new PageClient(time, TIMEOUT, access.tls().sslContext());
     long secondNs = time.nanoTime() + interval.toNanos();
-    List<MetricsDump> dumps = new ArrayList<>(scrape(client, responding, found));
+    List<MetricsDump> dumps = new ArrayList<>(scrape(client, pages, found));
     for (MemberStatus status : responding) {
       // before 3.6, only the metrics state the quota
       OptionalLong quota =
@@ -73,20 +96,39 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
     }
     if (!dumps.isEmpty()) {
       time.sleepUntil(secondNs);
-      dumps.addAll(scrape(client, responding, found));
+      dumps.addAll(scrape(client, pages, found));
     }
     return dumps;
   }
 
-  private void checkHealth(List<MemberStatus> statuses, StatusRules rules, Conclusions found)
-      throws InterruptedException {
-    List<MemberHealth> health = operator.health();
-    for (int i = 0; i < statuses.size(); i++) {
-      MemberStatus status = statuses.get(i);
-      rules.health(
-          status.name(),
-          status.answered() ? health.get(i).error() : String.join(", ", status.errors()));
+  private List<MemberEntry> memberList(
+      List<MemberStatus> statuses, boolean required, Conclusions found)
+      throws ClusterException, InterruptedException {
+    try {
+      return operator.members();
+    } catch (ClusterException e) {
+      if (statuses.stream().anyMatch(MemberStatus::answered)) {
+        found.missing("the member list", String.valueOf(e.getMessage()));
+      } else if (required) {
+        throw e;
+      }
+      return List.of();
     }
+  }
+
+  private static Optional<MemberEntry> entryOf(MemberStatus status, List<MemberEntry> listed) {
+    return listed.stream()
+        .filter(
+            one ->
+                status.answered()
+                    ? one.id().equals(status.id())
+                    : one.clientUrls().contains(status.endpoint()))
+        .filter(MemberEntry::started)
+        .findFirst();
+  }
+
+  private void addAlarms(List<MemberStatus> statuses, StatusRules rules, Conclusions found)
+      throws InterruptedException {
     // listing the alarms needs a quorum, and the status includes them since 3.4
     if (statuses.stream().anyMatch(one -> one.leader() && one.raftAppliedIndex() == 0)) {
       try {
@@ -97,15 +139,16 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
     }
   }
 
-  private List<MetricsDump> scrape(PageClient client, List<MemberStatus> members, Conclusions found)
+  /** Takes the members by ID. */
+  private List<MetricsDump> scrape(PageClient client, Map<String, Page> members, Conclusions found)
       throws InterruptedException {
     List<URI> urls =
-        metricsUrls.isEmpty()
-            ? members.stream().map(one -> URI.create(one.endpoint()).resolve("/metrics")).toList()
+        metricsUrls.isEmpty() || members.isEmpty()
+            ? members.values().stream().map(Page::url).toList()
             : metricsUrls;
     List<CompletableFuture<PageClient.Response>> pages = urls.stream().map(client::fetch).toList();
     Map<String, String> unread = new LinkedHashMap<>();
-    members.forEach(one -> unread.put(one.id(), one.name()));
+    members.forEach((id, page) -> unread.put(id, page.member()));
     List<MetricsDump> dumps = new ArrayList<>();
     String reason = "";
     for (CompletableFuture<PageClient.Response> response : pages) {

@@ -27,7 +27,8 @@ final class MetricsText {
 
   static List<MetricsDump> read(String source, String text) throws EvidenceException {
     List<MetricsDump> dumps = new ArrayList<>();
-    Map<String, MetricsDump> open = new HashMap<>();
+    Map<List<String>, MetricsDump> open = new HashMap<>();
+    List<List<String>> targets = new ArrayList<>();
     for (String line : Splitter.on('\n').trimResults(CharMatcher.anyOf(" \t\r>")).split(text)) {
       Matcher sample = SAMPLE.matcher(line);
       Double value = sample.matches() ? Doubles.tryParse(sample.group(3)) : null;
@@ -42,7 +43,12 @@ final class MetricsText {
       // federation labels each sample with its member
       String instance = labels.getOrDefault("instance", "");
       MetricsDump.Series series = new MetricsDump.Series(sample.group(1), labels);
-      MetricsDump dump = open.get(instance);
+      List<String> target =
+          List.of(
+              instance,
+              labels.getOrDefault("job", ""),
+              labels.getOrDefault("prometheus_replica", ""));
+      MetricsDump dump = open.get(target);
       if (dump == null || dump.values().containsKey(series)) {
         if (dumps.size() == MAX_DUMPS) {
           throw new EvidenceException(
@@ -53,11 +59,26 @@ final class MetricsText {
         }
         String page = dumps.isEmpty() ? source : source + " #" + (dumps.size() + 1);
         dump = new MetricsDump(instance.isEmpty() ? page : instance, new HashMap<>());
-        open.put(instance, dump);
+        open.put(target, dump);
+        targets.add(target);
         dumps.add(dump);
       }
       dump.values().put(series, value);
     }
-    return dumps;
+    return fromOneTargetEach(dumps, targets);
+  }
+
+  /** Several jobs or servers may have scraped one member. Their pages are not a series in time. */
+  private static List<MetricsDump> fromOneTargetEach(
+      List<MetricsDump> dumps, List<List<String>> targets) {
+    Map<String, List<String>> firstTargets = new HashMap<>();
+    List<MetricsDump> kept = new ArrayList<>();
+    for (int i = 0; i < dumps.size(); i++) {
+      List<String> target = targets.get(i);
+      if (firstTargets.computeIfAbsent(dumps.get(i).identity(), first -> target).equals(target)) {
+        kept.add(dumps.get(i));
+      }
+    }
+    return kept;
   }
 }

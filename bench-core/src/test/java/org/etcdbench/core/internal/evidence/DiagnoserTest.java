@@ -143,6 +143,7 @@ class DiagnoserTest {
   @ValueSource(
       strings = {
         "Failed to get the status of endpoint a:2379 (etcdserver: permission denied)",
+        "Failed to get the status of endpoint a:2379 (etcdserver: user name not found)",
         "Failed to get the hash of endpoint a:2379 (context deadline exceeded)",
         "a:2379, 11\nb:2379, 12"
       })
@@ -274,6 +275,16 @@ class DiagnoserTest {
     assertThat(diagnose(metrics("a1", 1, 900, 0), metrics("a1", 2, 200, 0)).problems())
         .extracting(Problem::code)
         .containsExactly("restarts");
+  }
+
+  @Test
+  void aMemberThatTwoJobsScrapeCountsOnce() throws Exception {
+    String sample =
+        "etcd_server_leader_changes_seen_total{instance=\"a:2379\",job=\"%s\"} 3 1767000000000\n";
+
+    assertThat(diagnose(sample.formatted("x") + sample.formatted("y")).problems().get(0).evidence())
+        .extracting(one -> one.value())
+        .containsExactly(3.0);
   }
 
   @Test

@@ -1,16 +1,11 @@
 package org.etcdbench.report.internal.view.diagnosis;
 
-import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.diagnosis.History;
@@ -31,7 +26,6 @@ record HistorySection(History history) {
   private static final int MAX_POINTS = 400;
 
   private static final int MAX_EVENTS = 100;
-  private static final int CLOCK_LABELS = 4;
 
   /** Empty if there is nothing to draw. */
   static Optional<Section> of(History history) {
@@ -73,7 +67,8 @@ record HistorySection(History history) {
               true,
               lines(history.of(Signal.of(metric)), 1),
               List.of(limit),
-              List.of()));
+              // leaves room for the label of the limit
+              List.of(3.0 * metric.limitMs())));
     }
     double[] writes = history.median(Signal.WRITES_PER_SEC);
     panels.add(linear("writes", Unit.PER_SEC, lines(Map.of("cluster", writes), 1)));
@@ -116,11 +111,6 @@ record HistorySection(History history) {
   }
 
   private TimeChart chart(List<TimeChart.Panel> panels) {
-    int every = (history.points() + CLOCK_LABELS - 1) / CLOCK_LABELS;
-    List<TimeChart.Section> clock =
-        IntStream.iterate(0, point -> point < history.points(), point -> point + every)
-            .mapToObj(point -> new TimeChart.Section(sec(point), clock(point)))
-            .toList();
     List<TimeChart.Event> marks =
         latestEvents()
             .map(
@@ -129,21 +119,15 @@ record HistorySection(History history) {
                         sec(event.point()),
                         marker(event.kind()),
                         event.kind().noun(),
-                        history.time(event.point()) + ", " + event.member()))
+                        event.member()))
             .toList();
     return new TimeChart(
         "The members since " + history.time(0) + " UTC",
         panels,
-        clock,
+        List.of(),
         marks,
-        (int) sec(pointsPerGroup()));
-  }
-
-  /** The title has the first date in full, and a label has room for only the time or the day. */
-  private String clock(int point) {
-    boolean days = sec(history.points()) > Duration.ofDays(CLOCK_LABELS).toSeconds();
-    return DateTimeFormatter.ofPattern(days ? "MM-dd" : "HH:mm", Locale.ROOT)
-        .format(history.at(point).atOffset(ZoneOffset.UTC));
+        (int) sec(pointsPerGroup()),
+        history.start());
   }
 
   private Stream<History.Event> latestEvents() {

@@ -119,7 +119,8 @@ final class LogTimelineSection {
         panels,
         clock,
         marks(),
-        Math.toIntExact(stepSec));
+        Math.toIntExact(stepSec),
+        null);
   }
 
   private String clock(long sec) {

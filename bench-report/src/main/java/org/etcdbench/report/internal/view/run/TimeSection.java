@@ -142,7 +142,7 @@ final class TimeSection {
       add(panels, "Leader disk latency (mean)", Unit.MS, true, disk(lines));
       add(panels, "Leader database size", Unit.MIB, false, Stream.of(database(lines)));
     }
-    return new TimeChart(name, panels, timeline.sections(), found.events(), lines.pointSec());
+    return new TimeChart(name, panels, timeline.sections(), found.events(), lines.pointSec(), null);
   }
 
   /** The user's targets for the given figures. */
