@@ -34,7 +34,8 @@ final class Coincidences {
     for (Event event : events) {
       if (parts.size() < MAX_EVENTS
           && event.point() >= period.from() - history.lagPoints()
-          && event.point() <= period.to() + 1) {
+          // a restart shows only when the member is back
+          && event.point() <= period.to() + (event.kind() == History.Kind.RESTART ? 1 : 0)) {
         parts.add(words(event));
       }
     }
@@ -54,20 +55,18 @@ final class Coincidences {
   }
 
   private static Optional<String> burst(double[] perSec, String noun, Excess.Period period) {
-    double peak =
-        Arrays.stream(perSec, period.from(), period.to() + 1)
-            .filter(Double::isFinite)
-            .max()
-            .orElse(0);
-    if (peak < MIN_BURST_PER_SEC) {
-      return Optional.empty();
-    }
-    double[] known = DoubleStream.of(perSec).filter(Double::isFinite).sorted().toArray();
-    double usual = known[known.length / 2];
-    return peak < BURST_FACTOR * usual
-        ? Optional.empty()
-        : Optional.of(
+    double then = median(Arrays.stream(perSec, period.from(), period.to() + 1));
+    double usual = median(DoubleStream.of(perSec));
+    return then >= MIN_BURST_PER_SEC && then >= BURST_FACTOR * usual
+        ? Optional.of(
             "%s rose to %s/s from the usual %s"
-                .formatted(noun, Units.number(peak), Units.number(usual)));
+                .formatted(noun, Units.number(then), Units.number(usual)))
+        : Optional.empty();
+  }
+
+  /** NaN if no value is known. */
+  private static double median(DoubleStream values) {
+    double[] known = values.filter(Double::isFinite).sorted().toArray();
+    return known.length == 0 ? Double.NaN : known[known.length / 2];
   }
 }

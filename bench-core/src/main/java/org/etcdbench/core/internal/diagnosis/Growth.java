@@ -75,11 +75,12 @@ public record Growth(
     double[] peaks = peaks(sizes, shrinks);
     long dbBytes = (long) sizes[usable[usable.length - 1]];
     List<Growth> fits = new ArrayList<>();
-    for (int count = usable.length; count >= MIN_POINTS; count /= 2) {
+    int fewest = Math.max(MIN_POINTS, (int) MIN_RECENT.dividedBy(history.step()));
+    for (int count = usable.length; ; count = Math.max(fewest, count / 2)) {
       int[] points = Arrays.copyOfRange(usable, usable.length - count, usable.length);
-      Growth fit = fit(history, member, dbBytes, peaks, points);
-      if (fits.isEmpty() || fit.observed().compareTo(MIN_RECENT) >= 0) {
-        fits.add(fit);
+      fits.add(fit(history, member, dbBytes, peaks, points));
+      if (count <= fewest) {
+        break;
       }
     }
     Growth longest =

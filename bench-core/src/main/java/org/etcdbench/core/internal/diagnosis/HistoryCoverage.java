@@ -61,7 +61,7 @@ final class HistoryCoverage {
         .filter(holes -> share > NOTABLE_SHARE || holes.total().compareTo(NOTABLE) >= 0)
         .map(
             holes ->
-                Units.percent(100 * share, share < 0.01 ? 1 : 0)
+                Units.percent(100 * share, share < 0.01 || share > 0.99 ? 1 : 0)
                     + " of the period, "
                     + holes.when(history));
   }

@@ -242,7 +242,7 @@ public final class HistoryRules {
         found.fact(
             "%s %s by %s UTC."
                 .formatted(
-                    SlowMembers.list(changes.stream().map(Event::member).toList()),
+                    SlowMembers.list(changes.stream().map(Event::member).sorted().toList()),
                     kind == Kind.JOIN ? "joined" : "left",
                     history.time(changes.get(changes.size() - 1).point())));
       }
@@ -297,10 +297,10 @@ public final class HistoryRules {
                                 member,
                                 Signal.RESTARTS,
                                 all.size(),
-                                "%s restarted %s, last by %s UTC."
+                                "%s restarted %sby %s UTC."
                                     .formatted(
                                         member,
-                                        Units.count(all.size(), "time"),
+                                        all.size() == 1 ? "" : all.size() + " times, last ",
                                         history.time(all.get(all.size() - 1).point())))
                             .during(
                                 history.at(all.get(0).point() - 1),

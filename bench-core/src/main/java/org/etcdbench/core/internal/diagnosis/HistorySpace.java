@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 
 /** Judges the databases' sizes over time. */
 record HistorySpace(History history, Conclusions found) {
@@ -66,7 +67,17 @@ record HistorySpace(History history, Conclusions found) {
             + SpaceRules.size(growth.dbBytes());
     Instant full = growth.quotaReachedAt();
     if (growth.bytesPerDay() == 0) {
-      found.fact(size + " and is not growing steadily.");
+      double first =
+          DoubleStream.of(history.of(Signal.DB_BYTES).getOrDefault(growth.member(), new double[0]))
+              .filter(Double::isFinite)
+              .findFirst()
+              .orElseThrow();
+      long grown = growth.dbBytes() - (long) first;
+      found.fact(
+          size
+              + (grown > 0
+                  ? ". It grew by " + SpaceRules.size(grown) + ", but not steadily."
+                  : " and is not growing."));
       return;
     }
     String sentence =

@@ -1,7 +1,6 @@
 package org.etcdbench.core.internal.evidence;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Throwables;
 import com.google.common.math.LongMath;
 import com.google.common.primitives.Doubles;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
@@ -153,9 +152,11 @@ final class HistoryQueries {
         try {
           series.put(reply.getKey(), reply.getValue().get());
         } catch (ExecutionException e) {
-          if (!(e.getCause() instanceof Prometheus.QueryException refusal)) {
-            Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
+          if (!(e.getCause() instanceof IOException failure)) {
             throw new IllegalStateException(e);
+          }
+          if (!(failure instanceof Prometheus.QueryException refusal)) {
+            throw failure;
           }
           found.missing(
               "the signal " + reply.getKey().code(),

@@ -45,7 +45,7 @@ class HistoryRulesTest {
   @Test
   void namesTheTimeTheBucketAndWhatElseHappened() {
     set(Signal.WAL_SYNC_P99_MS, i -> i > 120 && i <= 132 ? 50 : 3);
-    set(Signal.WRITES_PER_SEC, i -> i == 125 ? 900 : 100);
+    set(Signal.WRITES_PER_SEC, i -> i > 120 && i <= 130 ? 900 : 100);
     set(Signal.DB_BYTES, i -> i < 122 ? 5e7 : 2e7);
 
     Problem problem = check().problems().get(0);

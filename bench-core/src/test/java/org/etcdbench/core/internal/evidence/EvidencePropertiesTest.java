@@ -17,7 +17,7 @@ import org.etcdbench.core.internal.diagnosis.Evidence;
 import org.junit.jupiter.api.Test;
 
 /** Generated evidence with a known answer. */
-class ReaderPropertiesTest {
+class EvidencePropertiesTest {
   private static final int CASES = 60;
   private static final List<String> HEADINGS =
       List.of(
@@ -191,7 +191,7 @@ class ReaderPropertiesTest {
   @Test
   void fioGivesTheSameP99InEveryUnitAndForm() throws Exception {
     for (int i = 0; i < CASES; i++) {
-      long ms = 10 + random.nextInt(900);
+      long ms = 10L + random.nextInt(900);
       String text =
           "fio-3.33\nclat percentiles (usec):\n | 99.00th=[ 7]\nsync percentiles (%s):\n | 90.00th=[ 1],\n | 99.00th=[%6d], 99.50th=[999999999]";
       for (String form :
