@@ -67,8 +67,7 @@ public final class HistoryRules {
         .mapToObj(metric::bucketOf)
         .filter(worst -> worst.toMs() <= metric.limitMs())
         .forEach(
-            worst ->
-                found.fact("The p99 of " + metric.noun() + " was at worst " + worst.text() + "."));
+            worst -> found.fact("The p99 of " + metric.noun() + " was " + worst.atWorst() + "."));
     members.forEach(
         (member, values) ->
             rate(values, ms -> metric.exceeds(metric.bucketOf(ms)))

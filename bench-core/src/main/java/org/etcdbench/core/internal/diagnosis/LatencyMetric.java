@@ -75,6 +75,11 @@ public enum LatencyMetric {
           : "between " + number(fromMs) + " and " + number(toMs) + " ms";
     }
 
+    /** The text for the highest of several values. */
+    String atWorst() {
+      return (fromMs == 0 ? "always " : "at worst ") + text();
+    }
+
     private static String number(double ms) {
       return ms < 10 ? Units.fixed(ms, 1).replace(".0", "") : Units.number(Math.round(ms));
     }

@@ -100,7 +100,7 @@ public final class MetricRules {
       LatencyMetric.Range worst =
           Collections.max(p99s.get(metric), Comparator.comparingDouble(LatencyMetric.Range::toMs));
       if (worst.toMs() <= metric.limitMs()) {
-        found.fact("The p99 of " + metric.noun() + " was at worst " + worst.text() + ".");
+        found.fact("The p99 of " + metric.noun() + " was " + worst.atWorst() + ".");
       }
     }
     if (!putsPerSec.isEmpty()) {
