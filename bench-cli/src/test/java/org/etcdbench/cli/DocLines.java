@@ -135,7 +135,7 @@ final class DocLines {
   }
 
   private static boolean measuresNothing(Call call) {
-    return Set.of("import", "report", "compare", "predict").contains(call.args().get(0))
+    return Set.of("import", "report", "compare", "predict", "diagnose").contains(call.args().get(0))
         && call.args().stream()
             .skip(1)
             .filter(word -> word.contains("/"))

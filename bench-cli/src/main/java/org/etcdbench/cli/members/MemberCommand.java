@@ -17,7 +17,7 @@ import org.etcdbench.core.internal.diagnosis.Problem;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
 import org.etcdbench.report.internal.doc.Document;
-import org.etcdbench.report.internal.view.diagnosis.ClusterNotes;
+import org.etcdbench.report.internal.view.diagnosis.ListingNotes;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.operator.Listing;
 import org.etcdbench.report.operator.OperatorFormat;
@@ -105,7 +105,7 @@ abstract class MemberCommand implements Callable<Integer> {
 
   private void printNotes(Outcome outcome) {
     if (output.format() == OperatorFormat.TABLE) {
-      Document notes = ClusterNotes.of(outcome.problems(), outcome.caveats());
+      Document notes = ListingNotes.of(outcome.problems(), outcome.caveats());
       CommandOutput.print(
           spec,
           out -> new TerminalWriter(surroundings.screen().width(), false).writeSummary(notes, out));

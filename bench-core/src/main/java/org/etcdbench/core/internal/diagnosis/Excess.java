@@ -35,7 +35,7 @@ record Excess(Period main, int periods, Duration total, boolean lasting) {
    */
   record Period(int from, int to, double typical, double worst, Duration length, boolean lasting) {}
 
-  /** What the values of a series are. */
+  /** The meaning of the values of a series. */
   enum Scale {
     /** A rate or percentile over a window, which makes a period look longer by that much. */
     RATE,

@@ -279,8 +279,15 @@ public final class StatusRules {
   private void checkQuorum(Conclusions found) {
     long voters = voters().count();
     long down = voters().filter(entry -> !entry.started() || isDown(entry)).count();
-    // a passed health check proves a quorum, whatever could not be reached from here
-    if (voters > 0 && 2 * down >= voters && healthy.isEmpty()) {
+    // a leader proves a quorum, whatever could not be reached from here; 3.3 reports no errors
+    boolean led =
+        !healthy.isEmpty()
+            || states.values().stream()
+                .anyMatch(
+                    one ->
+                        one.leader()
+                            || (one.appliedIndex() != null && !one.errors().contains(NO_LEADER)));
+    if (voters > 0 && 2 * down >= voters && !led) {
       found.add(
           Fault.QUORUM_LOST.shownBy(
               Source.STATUS.onCluster(

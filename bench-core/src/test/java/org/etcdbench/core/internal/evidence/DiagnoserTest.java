@@ -95,6 +95,14 @@ class DiagnoserTest {
     assertThat(
             serious(diagnose(list, "a:2379 is unhealthy: timeout\nb:2379 is unhealthy: timeout")))
         .containsExactly("quorum-lost", "member-down");
+    assertThat(
+            serious(
+                diagnose(
+                    list,
+                    "a:2379 is unhealthy: timeout\nb:2379 is unhealthy: timeout",
+                    "c:2379, c3, 3.5.30, 20 MB, false, false, 4, 90, 90,")))
+        .as("a member that has a leader proves a quorum")
+        .containsExactly("member-down");
   }
 
   private static String resource(String name) throws IOException {

@@ -8,9 +8,9 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Tone;
 
-/** What follows the table of a {@code cluster} command. */
-public final class ClusterNotes {
-  private ClusterNotes() {}
+/** The notes below the table of a {@code cluster} command. */
+public final class ListingNotes {
+  private ListingNotes() {}
 
   /**
    * Builds the notes, which may be none.
