@@ -258,17 +258,24 @@ final class HistoryQueries {
                 until.toString(),
                 "step",
                 Long.toString(stepSec)))) {
-      double[] values = new double[points];
-      Arrays.fill(values, Double.NaN);
+      // a replaced member has two IDs under one name
+      double[] values =
+          members.computeIfAbsent(nameOf.apply(series.path("metric")), first -> unknown());
       for (JsonNode sample : series.path("values")) {
         long point = Math.round((sample.path(0).asDouble() - start.getEpochSecond()) / stepSec);
         Double value = Doubles.tryParse(sample.path(1).asText());
         if (point >= 0 && point < points && value != null) {
-          values[(int) point] = value;
+          double other = values[(int) point];
+          values[(int) point] = other > value ? other : value;
         }
       }
-      members.put(nameOf.apply(series.path("metric")), values);
     }
     return members;
+  }
+
+  private double[] unknown() {
+    double[] values = new double[points];
+    Arrays.fill(values, Double.NaN);
+    return values;
   }
 }
