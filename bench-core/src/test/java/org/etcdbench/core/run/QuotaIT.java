@@ -19,7 +19,10 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
@@ -115,10 +118,13 @@ class QuotaIT extends RunsOnExistingMembers {
       MemberFacts facts =
           member -> Optional.of(new MemberFacts.Facts(OptionalLong.of(24 * MIB), Map.of()));
 
+      // the guard stops a faster load earlier, which could leave too much room to be reported
+      OpenLoad load = new OpenLoad(1, new Rate.Constant(100), Arrival.CONSTANT, 5000);
+
       BenchResult stopped =
           run(
-                  puts(1, 1_000, new IterationLength.Time(Duration.ofSeconds(60))),
-                  existing(cluster, Set.of(), facts),
+                  puts(1, 20_000, new IterationLength.Time(Duration.ofSeconds(120)), load),
+                  existing(cluster, Set.of(Allowance.GROWTH), facts),
                   1)
               .result();
       RunResult run = onlyRun(stopped);
