@@ -123,7 +123,7 @@ class QuotaIT extends RunsOnExistingMembers {
 
       BenchResult stopped =
           run(
-                  puts(1, 20_000, new IterationLength.Time(Duration.ofSeconds(120)), load),
+                  puts(1, 20_000, new IterationLength.Time(Duration.ofMinutes(2)), load),
                   existing(cluster, Set.of(Allowance.GROWTH), facts),
                   1)
               .result();
