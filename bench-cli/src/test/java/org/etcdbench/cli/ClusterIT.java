@@ -97,8 +97,8 @@ class ClusterIT {
     assertThat(cluster("status", "--name", "default").endsWith(ExitCode.OK).out()).isEqualTo(named);
 
     assertThat(cluster("status", "--endpoints", first).endsWith(ExitCode.OK).out())
-        .hasLineCount(6)
-        .contains("2 of 3 members");
+        .containsOnlyOnce("| http://")
+        .contains("\nINCOMPLETE ", "2 of 3 members");
     assertThat(
             cluster("status", "--endpoints", first, "--cluster-members")
                 .endsWith(ExitCode.OK)
