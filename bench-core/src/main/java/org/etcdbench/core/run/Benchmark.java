@@ -187,6 +187,16 @@ public final class Benchmark {
       guard(this::runTurn);
     }
 
+    /** Ends with the results so far if an interrupt is pending, which a short run could miss. */
+    void endIfInterrupted() {
+      guard(
+          () -> {
+            if (Thread.interrupted()) {
+              throw new InterruptedException();
+            }
+          });
+    }
+
     /** Stops with the results so far, because another benchmark ended early. */
     void stopAfter(End other) {
       ClusterException reason =

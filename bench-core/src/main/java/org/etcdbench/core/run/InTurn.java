@@ -41,6 +41,7 @@ public final class InTurn {
           int expected = schedule.expectedRuns(all.get(0).ended().orElseThrow().result(), done);
           if (expected > done) {
             all.forEach(execution -> execution.addRepetition(done + 1, expected));
+            all.get(0).endIfInterrupted();
           }
         });
   }
@@ -55,6 +56,7 @@ public final class InTurn {
         early = early(executions);
         if (early.isEmpty() && allEnded(executions)) {
           whenComplete.accept(executions);
+          early = early(executions);
         }
       }
       early.ifPresent(end -> stop(executions, end));
