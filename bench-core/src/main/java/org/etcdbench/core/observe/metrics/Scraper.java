@@ -1,4 +1,6 @@
 package org.etcdbench.core.observe.metrics;
+import org.etcdbench.core.observe.metrics.internal.Loopback;
+import java.util.concurrent.TimeUnit;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -17,10 +19,13 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.time.Time;
 
-/** Scrapes all members concurrently. Failed scrapes are recorded and never fatal. Thread-safe. */
+/** Scrapes all members. Failed scrapes are recorded and never fatal. Thread-safe. */
 public final class Scraper {
   /** The time limit for one scrape. */
   static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** How long a member's page may delay the next one. A page takes 10 to 40 ms on busy CPUs. */
+  private static final Duration TURN = Duration.ofMillis(50);
 
   /** Holds a few minutes of unparsed pages from a typical cluster. */
   private static final long MAX_PENDING_BYTES = 32L << 20;
@@ -50,7 +55,7 @@ public final class Scraper {
    * @return whether this scrape succeeded for every member
    */
   public synchronized boolean scrape() {
-    fetchAll();
+    fetchAll(false);
     List<Collected> last = pending.subList(pending.size() - targets.size(), pending.size());
     List<Collected> before = pending.subList(0, pending.size() - targets.size());
     before.forEach(this::take);
@@ -62,19 +67,24 @@ public final class Scraper {
 
   /**
    * Fetches all members' metrics but defers the costlier parsing until after the measurement,
-   * unless the buffered pages grow too large.
+   * unless the buffered pages grow too large. Members on this machine take turns, because together
+   * they would occupy its CPUs for long enough to raise the p99 of a light load.
    */
   public synchronized void collect() {
-    fetchAll();
+    fetchAll(true);
     if (pendingBytes > MAX_PENDING_BYTES) {
       readPending();
     }
   }
 
-  private void fetchAll() {
+  private void fetchAll(boolean inTurn) {
     List<CompletableFuture<PageClient.Response>> answers = new ArrayList<>();
     for (MetricsTarget target : targets) {
-      answers.add(client.fetch(target.url()));
+      CompletableFuture<PageClient.Response> answer = client.fetch(target.url());
+      answers.add(answer);
+      if (inTurn && Loopback.is(target.url())) {
+        answer.handle((page, failure) -> true).completeOnTimeout(false, TURN.toMillis(), TimeUnit.MILLISECONDS).join();
+      }
     }
     for (int i = 0; i < answers.size(); i++) {
       CompletableFuture<PageClient.Response> answer = answers.get(i);
