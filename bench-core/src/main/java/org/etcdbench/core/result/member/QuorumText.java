@@ -151,7 +151,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
             "about "
                 + ms(worstMs.getAsDouble())
                 + " if "
-                + (worse.size() == 1 ? worse.get(0).name() : "one of them")
+                + (worse.size() == 1 ? worse.get(0).name() : "a slow member")
                 + " becomes the leader");
   }
 

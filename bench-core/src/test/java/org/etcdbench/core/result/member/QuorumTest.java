@@ -110,7 +110,7 @@ class QuorumTest {
     assertThat(two.cause()).isEmpty();
     assertThat(two.risk())
         .contains(
-            "Writes would take about 29 ms if a fast member fails, and about 29 ms if one of them becomes the leader.");
+            "Writes would take about 29 ms if a fast member fails, and about 29 ms if a slow member becomes the leader.");
     assertThat(text(withSyncs(3, 3, 3, 3, 28)).risk())
         .contains(
             "Writes would take about 29 ms if 2 fast members fail, and about 29 ms if m5 becomes the leader.");
