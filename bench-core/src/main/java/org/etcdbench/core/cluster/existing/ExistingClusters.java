@@ -3,6 +3,7 @@ package org.etcdbench.core.cluster.existing;
 import io.etcd.jetcd.api.Member;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -306,9 +307,36 @@ public final class ExistingClusters implements ClusterProvider {
       throw new ClusterException(
           "some endpoints do not respond: "
               + GrpcControlPlane.describe(
-                  statuses.stream().filter(status -> !status.answered()).toList()));
+                  statuses.stream().filter(status -> !status.answered()).toList())
+              + aboutMembersDown(control, statuses));
     }
     return statuses;
+  }
+
+  /** Names the members that advertise the silent endpoints; empty if none is known. */
+  private static String aboutMembersDown(GrpcControlPlane control, List<MemberStatus> statuses) {
+    if (statuses.stream().noneMatch(MemberStatus::answered)) {
+      return "";
+    }
+    List<String> silent =
+        statuses.stream().filter(status -> !status.answered()).map(MemberStatus::endpoint).toList();
+    List<ListedMember> listed;
+    try {
+      listed = control.listed();
+    } catch (ClusterException e) {
+      return "";
+    }
+    // without a quorum, no member can be removed
+    boolean removable = 2 * silent.size() < listed.size();
+    return listed.stream()
+        .filter(member -> !Collections.disjoint(member.clientUrls(), silent))
+        .map(
+            member ->
+                ". If "
+                    + member.label()
+                    + " is down, start it"
+                    + (removable ? ", or remove it with etcdctl member remove " + member.id() : ""))
+        .collect(Collectors.joining());
   }
 
   private void requireFit(GrpcControlPlane control, List<Endpoint> endpoints, Snapshots snapshots)

@@ -1,6 +1,4 @@
 package org.etcdbench.core.observe.metrics;
-import org.etcdbench.core.observe.metrics.internal.Loopback;
-import java.util.concurrent.TimeUnit;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -10,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.etcdbench.core.access.UntrustedMemberException;
+import org.etcdbench.core.observe.metrics.internal.Loopback;
 import org.etcdbench.core.observe.metrics.internal.PageClient;
 import org.etcdbench.core.observe.metrics.internal.ServerIds;
 import org.etcdbench.core.result.MemberMetrics;
@@ -83,7 +83,10 @@ public final class Scraper {
       CompletableFuture<PageClient.Response> answer = client.fetch(target.url());
       answers.add(answer);
       if (inTurn && Loopback.is(target.url())) {
-        answer.handle((page, failure) -> true).completeOnTimeout(false, TURN.toMillis(), TimeUnit.MILLISECONDS).join();
+        answer
+            .handle((page, failure) -> true)
+            .completeOnTimeout(false, TURN.toMillis(), TimeUnit.MILLISECONDS)
+            .join();
       }
     }
     for (int i = 0; i < answers.size(); i++) {
