@@ -26,7 +26,10 @@ record ReadTimes(MemberLinks links, Time time) {
   private static final Duration READ_LIMIT = Duration.ofMillis(1_500);
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
-  /** Empty if a member does not respond, or the leader is not among the links. */
+  /**
+   * Empty if a member does not respond, or the leader is not among the links. Learners serve no
+   * linearizable reads, so they are left out.
+   */
   Optional<RoundTrips> measure(String leader) throws InterruptedException {
     Map<String, Long> localNs = new HashMap<>();
     Map<String, Long> confirmedNs = new HashMap<>();
@@ -34,7 +37,7 @@ record ReadTimes(MemberLinks links, Time time) {
     for (int round = 1; ; round++) {
       if (!read(link -> link.readHereWithin(READ_LIMIT), localNs)
           || !read(link -> link.readWithin(READ_LIMIT), confirmedNs)
-          || !localNs.containsKey(leader)) {
+          || !confirmedNs.containsKey(leader)) {
         return Optional.empty();
       }
       RoundTrips trips = roundTrips(leader, localNs, confirmedNs);
@@ -52,9 +55,8 @@ record ReadTimes(MemberLinks links, Time time) {
   private static RoundTrips roundTrips(
       String leader, Map<String, Long> localNs, Map<String, Long> confirmedNs) {
     Map<String, Double> extraMs = new HashMap<>();
-    localNs.forEach(
-        (member, ns) ->
-            extraMs.put(member, (confirmedNs.getOrDefault(member, ns) - ns) / NS_PER_MS));
+    confirmedNs.forEach(
+        (member, ns) -> extraMs.put(member, (ns - localNs.getOrDefault(member, ns)) / NS_PER_MS));
     double onLeaderMs = Objects.requireNonNull(extraMs.remove(leader));
     extraMs.replaceAll((member, ms) -> Math.max(0, ms - Math.max(0, onLeaderMs)));
     return new RoundTrips(leader, extraMs, localNs.getOrDefault(leader, 0L) / NS_PER_MS);
@@ -69,6 +71,9 @@ record ReadTimes(MemberLinks links, Time time) {
     for (MemberLink link : links.links()) {
       long sentNs = time.nanoTime();
       Answer<RangeResponse> answer = MemberLinks.await(call.apply(link));
+      if (answer.ofLearner()) {
+        continue;
+      }
       if (!(answer instanceof Answer.Given || answer.forbidden())) {
         return false;
       }
