@@ -142,6 +142,12 @@ public record ScenarioResult(
     return Optional.ofNullable(cause);
   }
 
+  /** Returns the size of the cluster without learners, which do not count toward a quorum. */
+  public int voters() {
+    return scenario.members()
+        - runs.stream().mapToInt(run -> run.before().learnerIds().size()).min().orElse(0);
+  }
+
   /** Returns the runs that have at least one measurement iteration. */
   public List<RunResult> measuredRuns() {
     return runs.stream().filter(run -> !run.measured().isEmpty()).toList();

@@ -26,7 +26,7 @@ public record LatencySplit(
     double unexplainedMs) {
   /** Compares a smaller and a larger cluster under the same load. */
   static LatencySplit of(MeasuredWrites smaller, MeasuredWrites larger) {
-    int added = larger.members() - smaller.members();
+    int added = Math.max(0, larger.row().voters() - smaller.row().voters());
     boolean network =
         Stream.concat(smaller.runs().stream(), larger.runs().stream())
             .allMatch(QuorumRun::roundTripsKnown);

@@ -82,7 +82,8 @@ final class Summarizer {
     List<TestRow> headlineTests = headlineGroups().map(test).toList();
     Function<KeyFigure, TestRow> testOf = figure -> test.apply(figure.source().group());
     Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
-    String tolerance = effects.comparesSizes() ? FaultTolerance.change(comparison.values()) : "";
+    String tolerance =
+        effects.comparesSizes() ? FaultTolerance.change(comparison.values(), rows().toList()) : "";
     Explanation explanation = Explanation.of(comparison);
     String sufficient =
         results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());

@@ -1,6 +1,7 @@
 package org.etcdbench.report.summary.internal.run;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
@@ -15,8 +16,8 @@ public final class FaultTolerance {
   public static String of(List<ScenarioResult> rows) {
     List<Integer> sizes =
         rows.stream()
-            .flatMap(row -> row.key(ScenarioKey.MEMBERS).stream())
-            .map(Integer::valueOf)
+            .filter(row -> row.key(ScenarioKey.MEMBERS).isPresent())
+            .map(ScenarioResult::voters)
             .distinct()
             .sorted()
             .toList();
@@ -41,6 +42,20 @@ public final class FaultTolerance {
                     + " it tolerates "
                     + (tolerated(size) == 0 ? "none" : tolerated(size)))
         .collect(Collectors.joining("", first, "."));
+  }
+
+  /** Like {@link #change(List)}, for the sizes of these rows, which may include learners. */
+  public static String change(List<String> sizes, List<ScenarioResult> rows) {
+    return change(
+        sizes.stream()
+            .map(
+                size ->
+                    rows.stream()
+                        .filter(row -> row.key(ScenarioKey.MEMBERS).equals(Optional.of(size)))
+                        .map(row -> Integer.toString(row.voters()))
+                        .findFirst()
+                        .orElse(size))
+            .toList());
   }
 
   /** Such as {@code Tolerates 3 member failures instead of 1.}, for sizes with the base first. */
