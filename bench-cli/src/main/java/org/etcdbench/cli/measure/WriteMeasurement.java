@@ -19,7 +19,9 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.internal.status.EarlyStop;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -98,11 +100,23 @@ public final class WriteMeasurement {
       // the summary says why the measurement is unusable, and how to repeat it
       new SummaryOutput(surroundings.screen(), session.err())
           .print(
-              Summary.of(outcome.result()),
+              suggestingThisCommand(outcome.result()),
               List.of(outcome.result()),
               outcome.directory().stream().toList());
     }
     return session.end(outcome, code);
+  }
+
+  /** The result records a {@code run} command, which would measure again but predict nothing. */
+  private Summary suggestingThisCommand(BenchResult result) {
+    Summary summary = Summary.of(result);
+    ResultCommand given = ResultCommand.stored(Invocations.of(command));
+    ResultCommand next =
+        new EarlyStop(result)
+            .higherLimit()
+            .map(limit -> given.withoutOverrides("stop-if").with("--stop-if", limit))
+            .orElse(given);
+    return summary.standing().command().isEmpty() ? summary : summary.withCommand(next.text());
   }
 
   /** The {@code run} command that makes the same measurement. */

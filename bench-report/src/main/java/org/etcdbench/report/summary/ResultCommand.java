@@ -78,7 +78,8 @@ public final class ResultCommand {
     return invocation != null && !stored(invocation).has("--resume");
   }
 
-  private static ResultCommand stored(Invocation invocation) {
+  /** Returns a command as it was given. */
+  public static ResultCommand stored(Invocation invocation) {
     return new ResultCommand(invocation.command(), invocation.arguments());
   }
 
