@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
@@ -128,16 +130,29 @@ public final class Comparability {
     return List.copyOf(notes);
   }
 
+  /** Endpoints differ between sizes, and after a member of one cluster was replaced. */
+  private boolean changedMembership(BenchResult one, BenchResult other) {
+    Set<String> before = existingMemberIds(one);
+    Set<String> after = existingMemberIds(other);
+    return comparison.key().equals(new ComparedKey.OfScenario(ScenarioKey.MEMBERS))
+        || (!before.equals(after) && !Collections.disjoint(before, after));
+  }
+
+  private static Set<String> existingMemberIds(BenchResult result) {
+    return result.scenarios().stream()
+        .filter(row -> result.environment().existingCluster())
+        .flatMap(row -> row.runs().stream())
+        .flatMap(run -> run.before().answered().stream())
+        .map(MemberStatus::id)
+        .collect(Collectors.toSet());
+  }
+
   private List<String> notes(BenchResult one, BenchResult other) {
     List<String> notes = new ArrayList<>();
     Arrays.stream(EnvironmentKey.values())
         .filter(key -> !key.mustMatch())
         .filter(key -> !comparison.key().equals(new ComparedKey.OfEnvironment(key)))
-        // clusters of different sizes have different endpoints
-        .filter(
-            key ->
-                key != EnvironmentKey.MEMBERS_FROM
-                    || !comparison.key().equals(new ComparedKey.OfScenario(ScenarioKey.MEMBERS)))
+        .filter(key -> key != EnvironmentKey.MEMBERS_FROM || !changedMembership(one, other))
         .forEach(
             key ->
                 note(notes, key.label(), key.of(one.environment()), key.of(other.environment())));
