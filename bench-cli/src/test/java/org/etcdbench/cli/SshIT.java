@@ -236,6 +236,19 @@ class SshIT {
   }
 
   @Test
+  void reachesAllHostsThroughAJumpHostThatDropsSimultaneousLogins() throws IOException {
+    hosts.exec(
+        "h1",
+        "cd / && setpriv --reuid bench --regid 64999 --clear-groups /usr/sbin/sshd -f /home/bench/.ssh/sshd_config -p 2223 -o MaxStartups=1");
+    String config =
+        file(
+            "jump_config",
+            Files.readString(hosts.sshConfig()) + "Host h2 h3 h4\n  ProxyJump h1:2223\n");
+
+    CliRun.run("preflight", "--hosts", "h2,h3,h4", "--ssh-config", config).endsWith(ExitCode.OK);
+  }
+
+  @Test
   void namesThePairsOfHostsThatCannotConnect() {
     String address = hosts.exec("h2", "hostname -I").strip().split(" ", 2)[0];
     hosts.exec("h1", "ip route add prohibit " + address);
