@@ -36,8 +36,7 @@ class PredictCommandTest {
     JsonNode saturated =
         new ObjectMapper().readTree(run.endsWith(ExitCode.OK).out()).at("/tests/1/predictions/0");
     // measured with 7 members in the same result
-    assertThat(saturated.at("/predicted_qps/value").asDouble())
-        .isCloseTo(648, withinPercentage(12));
+    assertThat(saturated.at("/predicted_qps/value").asDouble()).isCloseTo(648, withinPercentage(5));
     assertThat(saturated.at("/predicted_bottleneck").asText()).isEqualTo("leader CPU");
     assertThat(directory.resolve("out.md")).content().contains("PREDICTED");
   }

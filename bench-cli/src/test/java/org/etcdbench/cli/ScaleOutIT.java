@@ -15,6 +15,7 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSettings;
@@ -22,6 +23,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.CpuShare;
@@ -112,6 +114,67 @@ class ScaleOutIT {
           new ObjectMapper().readTree(cli("compare -o json " + before + " " + latest()).out());
       assertThat(compared.path("predictions").findValuesAsText("change"))
           .isEqualTo(checked ? List.of("led by m2") : List.of());
+      assertThat(compared.path("predictions").findValuesAsText("leader"))
+          .isEqualTo(checked ? List.of("m2") : List.of());
+    }
+  }
+
+  private CliRun predict(Cluster cluster, String options) {
+    return cli(
+        "predict -p runs=1 -p generator-warmup=0s --out "
+            + directory.resolve("results")
+            + " --endpoints "
+            + urls(cluster.endpoints().subList(0, 1))
+            + " "
+            + options);
+  }
+
+  private LocalClusters plainClusters() throws Exception {
+    return LocalClusters.prepare(EtcdForTests.syncing(EtcdForTests.any(), directory), Time.SYSTEM);
+  }
+
+  @Test
+  void measuresTheDiskOfALearnerAndTheDistancesOfTheVoters() throws Exception {
+    try (LocalClusters clusters = plainClusters();
+        Cluster cluster = clusters.open(3, "theirs")) {
+      ClusterChanges changes = cluster.changes().orElseThrow();
+      Await.until("a learner", () -> added(changes));
+
+      CliRun predicted = predict(cluster, "--members 4 -p measurement.time=2s --stop-if never");
+
+      assertThat(predicted.code())
+          .as(predicted.err())
+          .isIn(ExitCode.OK, ExitCode.INCONCLUSIVE, ExitCode.INVALID);
+      ScenarioResult row = ResultStore.load(latest()).scenarios().get(0);
+      QuorumRun run = QuorumRun.of(row).get(0);
+      assertThat(row.voters()).isEqualTo(3);
+      assertThat(run.learners()).extracting(MemberTiming::name).containsExactly("m4");
+      assertThat(run.roundTripsKnown()).isTrue();
+    }
+  }
+
+  @Test
+  void suggestsTheSamePredictionWithAHigherLimitAfterAProtectiveStop() throws Exception {
+    Components.program("strace");
+    try (LocalClusters clusters = withSyncDelay("m1-m3=80ms", directory);
+        Cluster cluster = clusters.open(3, "theirs")) {
+      // linearizable reads wait for the syncs
+      CliRun stopped = predict(cluster, "--members 7 -p measurement.time=60s --stop-if p99>1ms");
+
+      assertThat(stopped.endsWith(ExitCode.FAILED).err())
+          .containsPattern("etcd-bench predict .*--members 7 .*--stop-if 'p99>\\d+m?s'");
+    }
+  }
+
+  @Test
+  void sendsNoLoadAndNamesAMemberThatIsDown() throws Exception {
+    try (LocalClusters clusters = plainClusters();
+        Cluster cluster = clusters.open(3, "theirs")) {
+      EtcdProcesses.kill(List.of(EtcdProcesses.member(directory, "m3")));
+
+      assertThat(predict(cluster, "--replace m3").endsWith(ExitCode.FAILED).err())
+          .containsPattern("m3 .* etcdctl member remove \\p{XDigit}+");
+      assertThat(directory.resolve("results/latest")).doesNotExist();
     }
   }
 
@@ -179,6 +242,16 @@ class ScaleOutIT {
       assertThat(compared.err()).doesNotContain("members_from");
       assertThat(CliRun.run("compare", latest().toString(), before.toString()).out())
           .contains("1 member compared with 2");
+    }
+  }
+
+  /** etcd refuses a new member until the others have been connected for 5 s. */
+  private static boolean added(ClusterChanges changes) throws InterruptedException {
+    try {
+      changes.add();
+      return true;
+    } catch (ClusterException e) {
+      return false;
     }
   }
 

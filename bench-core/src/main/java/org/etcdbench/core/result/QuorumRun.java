@@ -3,6 +3,7 @@ package org.etcdbench.core.result;
 import static org.etcdbench.core.internal.Units.MS_PER_S;
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,9 +64,7 @@ public record QuorumRun(
     }
     Observations observed = run.observations().orElseThrow();
     List<MemberMetrics> voters =
-        observed.members().stream()
-            .filter(member -> member.gauge(IS_LEARNER).filter(is -> is.max() > 0).isEmpty())
-            .toList();
+        observed.members().stream().filter(member -> !isLearner(member)).toList();
     if (!voters.stream().allMatch(QuorumRun::hasTimings)) {
       return Optional.empty();
     }
@@ -83,6 +82,10 @@ public record QuorumRun(
                 .toList(),
             traffic(test, run, leader.get()));
     return Optional.of(new QuorumRun(run, quorum, trips.isPresent(), leader.get(), followers));
+  }
+
+  private static boolean isLearner(MemberMetrics member) {
+    return member.gauge(IS_LEARNER).filter(is -> is.max() > 0).isPresent();
   }
 
   private static boolean hasTimings(MemberMetrics member) {
@@ -128,6 +131,16 @@ public record QuorumRun(
     return test.load() instanceof OpenLoad open && open.arrival() == Arrival.CONSTANT
         ? new Quorum.Traffic(othersPerSec, run.okPerSec())
         : new Quorum.Traffic(allPerSec, 0);
+  }
+
+  /** The learners' disks, by name. Their round trip is not measured, so it is a typical voter's. */
+  public List<MemberTiming> learners() {
+    return run.observations().stream()
+        .flatMap(observed -> observed.members().stream())
+        .filter(member -> isLearner(member) && hasTimings(member))
+        .map(member -> timing(run, member, quorum.typical().roundTripMs()))
+        .sorted(Comparator.comparing(MemberTiming::name))
+        .toList();
   }
 
   /** Whether a CPU quota paused a member, which makes its syncs look slow. */

@@ -71,6 +71,7 @@ public final class ForecastJson {
     node.put("members", size.members())
         .put("tolerated_failures", FaultTolerance.tolerated(size.members()))
         .put("new_members", size.newMembers().isEmpty() ? null : size.newMembers());
+    objectOrNull(node, "assumed", size.assumed(), ForecastJson::put);
     objectOrNull(node, "predicted_latency_mean_ms", size.latencyMs(), ForecastJson::put);
     objectOrNull(node, "predicted_latency_p99_ms", size.p99Ms(), ForecastJson::put);
     objectOrNull(node, "predicted_qps", size.perSec(), ForecastJson::put);
@@ -92,5 +93,11 @@ public final class ForecastJson {
 
   private static void put(ObjectNode node, Forecast.Range range) {
     node.put("value", range.value()).put("low", range.low()).put("high", range.high());
+  }
+
+  private static void put(ObjectNode node, Forecast.Members members) {
+    node.put("leader", members.leader());
+    members.leaving().forEach(node.putArray("leaving")::add);
+    members.joiningSyncMs().forEach(node.putArray("joining_sync_ms")::add);
   }
 }

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.internal.scaleout.ActualChange;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecast.Range;
@@ -54,7 +56,8 @@ public final class SavedPredictions {
   }
 
   /**
-   * The newest forecast's predictions for tests that the later result has; empty if none has any.
+   * The predictions for tests that the later result has; empty if there are none. They come from
+   * the newest of the forecasts that are closest to the change that was made.
    */
   public List<PredictionCheck> check(BenchResult before, BenchResult after) {
     return forecasts
@@ -62,7 +65,7 @@ public final class SavedPredictions {
         .filter(forecast -> forecast.path("result").asText().equals(before.id()))
         .map(forecast -> check(forecast, before, after))
         .filter(checks -> !checks.isEmpty())
-        .findFirst()
+        .min(Comparator.comparing(checks -> checks.get(0).resemblance()))
         .orElse(List.of());
   }
 
@@ -77,15 +80,18 @@ public final class SavedPredictions {
                 row ->
                     row.scenario().id().equals(test.path("id").asText())
                         && size.latencyMs().isPresent())
-            .flatMap(row -> PredictionCheck.sameTest(row, size.members(), after).stream())
             .forEach(
                 row ->
-                    checks.add(
-                        new PredictionCheck(
-                            test.path("load").asText(),
-                            forecast.path("change").asText(),
-                            size,
-                            row)));
+                    PredictionCheck.sameTest(row, size.members(), after)
+                        .map(
+                            later ->
+                                new PredictionCheck(
+                                    test.path("load").asText(),
+                                    forecast.path("change").asText(),
+                                    size,
+                                    later,
+                                    ActualChange.between(row, later)))
+                        .ifPresent(checks::add));
       }
     }
     return checks;
@@ -100,7 +106,17 @@ public final class SavedPredictions {
         Optional.ofNullable(node.path("predicted_bottleneck").textValue()),
         node.path("new_members").asText(""),
         range(node.path("predicted_latency_p99_ms")),
-        Optional.empty());
+        Optional.empty(),
+        Optional.of(node.path("assumed"))
+            .filter(JsonNode::isObject)
+            .map(SavedPredictions::members));
+  }
+
+  private static Forecast.Members members(JsonNode node) {
+    return new Forecast.Members(
+        node.path("leader").asText(),
+        node.path("leaving").valueStream().map(JsonNode::asText).toList(),
+        node.path("joining_sync_ms").valueStream().map(JsonNode::asDouble).toList());
   }
 
   private static Optional<Range> range(JsonNode node) {

@@ -2,8 +2,12 @@ package org.etcdbench.report.scaleout;
 
 import static org.etcdbench.core.internal.Units.MS_PER_S;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberMetrics;
@@ -27,6 +31,11 @@ final class CommitSimulation {
   private static final double MAX_PAUSE_MS = 100;
 
   private static final double MAX_OTHERS_PER_SEC = 2_000;
+
+  private static final int WRITES_FOR_MEAN = 4_000;
+
+  /** Other traffic is simulated too, so above this rate a mean covers fewer writes. */
+  private static final double LIGHT_OTHERS_PER_SEC = 100;
 
   private final SplittableRandom random;
   private final Quorum cluster;
@@ -55,6 +64,22 @@ final class CommitSimulation {
     this.syncEndMs = new double[members.size()];
   }
 
+  /** The mean wait in any cluster, with the distributions of a run. Each is simulated only once. */
+  static ToDoubleFunction<Quorum> meanWaitMs(QuorumRun run, boolean oneClient) {
+    Map<Quorum, Double> known = new HashMap<>();
+    return cluster ->
+        known.computeIfAbsent(cluster, any -> new CommitSimulation(run, cluster).meanMs(oneClient));
+  }
+
+  private double meanMs(boolean oneClient) {
+    int count = (int) (WRITES_FOR_MEAN / Math.max(1, othersPerSec() / LIGHT_OTHERS_PER_SEC));
+    return DoubleStream.of(waitsMs(count, oneClient)).average().orElseThrow();
+  }
+
+  private double othersPerSec() {
+    return Math.min(MAX_OTHERS_PER_SEC, cluster.traffic().randomPerSec());
+  }
+
   /**
    * The waits of consecutive writes.
    *
@@ -62,7 +87,7 @@ final class CommitSimulation {
    */
   double[] waitsMs(int count, boolean oneClient) {
     double evenPerSec = cluster.traffic().evenPerSec();
-    double othersPerSec = Math.min(MAX_OTHERS_PER_SEC, cluster.traffic().randomPerSec());
+    double othersPerSec = othersPerSec();
     boolean allRandom = !oneClient && evenPerSec == 0;
     double[] waitsMs = new double[count];
     double nowMs = 1;

@@ -51,9 +51,12 @@ final class DiskDistribution {
    */
   private static double[] valuesMs(MetricReading.Histogram histogram) {
     double meanMs = meanMs(histogram);
+    // one stall shows no rate, and on a shared disk it appears in every member's histograms
+    double secondSlowest = Math.max(0.5, 1 - 1.5 / histogram.count());
     List<Quantile> quantiles =
         IntStream.range(0, VALUES)
-            .mapToObj(i -> histogram.quantile((i + 0.5) / VALUES).orElseThrow())
+            .mapToObj(
+                i -> histogram.quantile(Math.min(secondSlowest, (i + 0.5) / VALUES)).orElseThrow())
             .toList();
     double lowMs = 0;
     double highMs = 2 * meanMs;

@@ -77,6 +77,7 @@ public record Forecast(
    *     empty
    * @param p99Ms empty if it is withheld, and for concurrent clients
    * @param measured the same test at this size, if the result has it
+   * @param assumed empty for a prediction that was saved without it
    */
   public record Size(
       int members,
@@ -86,7 +87,8 @@ public record Forecast(
       Optional<String> limit,
       String newMembers,
       Optional<Range> p99Ms,
-      Optional<ScenarioResult> measured) {
+      Optional<ScenarioResult> measured,
+      Optional<Members> assumed) {
     /** Creates a prediction of the mean and the throughput only. */
     public Size(
         int members,
@@ -94,7 +96,29 @@ public record Forecast(
         Optional<Range> perSec,
         Optional<String> withheld,
         Optional<String> limit) {
-      this(members, latencyMs, perSec, withheld, limit, "", Optional.empty(), Optional.empty());
+      this(
+          members,
+          latencyMs,
+          perSec,
+          withheld,
+          limit,
+          "",
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+  }
+
+  /**
+   * The members that a prediction assumes.
+   *
+   * @param leaving sorted by name
+   * @param joiningSyncMs the mean WAL sync time of each member that joins
+   */
+  public record Members(String leader, List<String> leaving, List<Double> joiningSyncMs) {
+    public Members {
+      leaving = List.copyOf(leaving);
+      joiningSyncMs = List.copyOf(joiningSyncMs);
     }
   }
 

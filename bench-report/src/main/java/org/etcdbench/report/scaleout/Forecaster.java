@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -50,7 +51,7 @@ public final class Forecaster {
     this.current = currentSize(result, plan);
     List<ScenarioResult> rows =
         result.scenarios().stream()
-            .filter(row -> row.scenario().members() == current)
+            .filter(row -> row.voters() == current)
             .filter(MeasuredWrites::writesToLeader)
             .sorted(MeasuredWrites.representativeFirst())
             .toList();
@@ -99,7 +100,7 @@ public final class Forecaster {
   public static int currentSize(BenchResult result, MembershipPlan plan) {
     List<Integer> measured =
         result.scenarios().stream()
-            .map(row -> row.scenario().members())
+            .map(ScenarioResult::voters)
             .distinct()
             .sorted(Comparator.reverseOrder())
             .toList();
@@ -132,6 +133,7 @@ public final class Forecaster {
 
   private WriteModel model(MeasuredWrites test) {
     OptionalDouble cpus = plan.joining().cpus();
+    OptionalInt clients = test.row().clients();
     return WriteModel.of(
         test,
         test.runs().stream()
@@ -142,7 +144,10 @@ public final class Forecaster {
                         run,
                         timings(run),
                         cpus.isPresent() ? cpus : RunModel.cpusOf(result, run),
-                        plan.linkBytesPerSec()))
+                        plan.linkBytesPerSec(),
+                        clients.orElse(1) > 1
+                            ? Quorum::commitMs
+                            : CommitSimulation.meanWaitMs(run, clients.isPresent())))
             .toList());
   }
 
@@ -176,21 +181,34 @@ public final class Forecaster {
 
   /** Two outcomes if it matters in every run which of the current members the new ones resemble. */
   private Stream<Outcome> outcomes(int size) {
-    Outcome fast = new Outcome(plan, size, Outcome.Like.FASTEST);
-    Outcome slow = new Outcome(plan, size, Outcome.Like.SLOWEST);
+    List<MemberTiming> learners = learners();
+    Outcome fast = new Outcome(plan, size, Outcome.Like.FASTEST, learners);
+    Outcome slow = new Outcome(plan, size, Outcome.Like.SLOWEST, learners);
     Predicate<RunModel> differ =
         run ->
             run.predictedMs(slow.of(run.timings()))
                 > SAME_OUTCOME_MS
                     + (1 + WriteModel.MODEL_ERROR) * run.predictedMs(fast.of(run.timings()));
-    return representative().filter(model -> model.runs().stream().allMatch(differ)).isPresent()
+    return representative()
+            .filter(model -> model.steady().runs().stream().allMatch(differ))
+            .isPresent()
         ? Stream.of(fast, slow)
-        : Stream.of(new Outcome(plan, size, Outcome.Like.TYPICAL));
+        : Stream.of(new Outcome(plan, size, Outcome.Like.TYPICAL, learners));
+  }
+
+  /** The learners to promote; none if the plan describes the new members, or lets one lead. */
+  private List<MemberTiming> learners() {
+    QuorumRun run = models.get(0).typical().run();
+    List<String> voters = run.quorum().inOrder().stream().map(MemberTiming::name).toList();
+    return plan.joining().candidates().isEmpty() && plan.leader().map(voters::contains).orElse(true)
+        ? run.learners()
+        : List.of();
   }
 
   private Forecast.Test test(WriteModel model, List<Outcome> outcomes, RowWords words) {
     ScenarioResult row = model.test().row();
     String details = words.details(row);
+    Optional<TailModel> tail = model.tail();
     return new Forecast.Test(
         row,
         words.loadAlone(row) + (details.isEmpty() ? "" : ", " + details),
@@ -203,7 +221,8 @@ public final class Forecaster {
                     model.predict(
                         outcome,
                         PredictionCheck.sameTest(row, outcome.members(), result)
-                            .filter(any -> !plan.namesMembers())))
+                            .filter(any -> !plan.namesMembers()),
+                        tail))
             .toList());
   }
 

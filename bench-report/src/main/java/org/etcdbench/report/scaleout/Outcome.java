@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.SlowMembers;
@@ -17,8 +18,9 @@ import org.etcdbench.report.internal.scaleout.MembershipPlan;
  *
  * @param members its size
  * @param like which current member the new ones resemble, where the plan does not describe them
+ * @param learners the members that are promoted before any other joins
  */
-record Outcome(MembershipPlan plan, int members, Like like) {
+record Outcome(MembershipPlan plan, int members, Like like, List<MemberTiming> learners) {
   /** The timings that a new member is assumed to have. */
   enum Like {
     TYPICAL,
@@ -41,8 +43,21 @@ record Outcome(MembershipPlan plan, int members, Like like) {
     }
   }
 
-  List<MemberTiming> joining(Quorum current) {
-    return plan.joining().first(plan.added(current.voters(), members), like.in(current));
+  /** The learners that become voters. */
+  List<MemberTiming> promoted(Quorum current) {
+    return learners.stream().limit(plan.added(current.voters(), members)).toList();
+  }
+
+  /** The members that do not exist yet. */
+  List<MemberTiming> fresh(Quorum current) {
+    return plan.joining()
+        .first(
+            plan.added(current.voters(), members) - promoted(current).size(),
+            like.in(current.plus(learners)));
+  }
+
+  private List<MemberTiming> joining(Quorum current) {
+    return Stream.concat(promoted(current).stream(), fresh(current).stream()).toList();
   }
 
   /** The members that leave only because the cluster shrinks. The slowest leave first. */
@@ -83,6 +98,14 @@ record Outcome(MembershipPlan plan, int members, Like like) {
         .map(one -> all.ledBy(one).without(leaving))
         .min(Comparator.comparingDouble(Quorum::commitMs))
         .orElseThrow();
+  }
+
+  /** What a later measurement can be checked against. */
+  Forecast.Members assumed(Quorum current) {
+    return new Forecast.Members(
+        of(current).leader().name(),
+        Stream.concat(plan.leaving().stream(), surplus(current).stream()).sorted().toList(),
+        joining(current).stream().map(MemberTiming::syncMs).toList());
   }
 
   /** Tells outcomes of the same size apart; empty if there is only one. */

@@ -19,6 +19,9 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
   /** A change of the mean latency by this factor is explained. */
   private static final double LARGE_FACTOR = 1.25;
 
+  /** Uneven syncs are named if they cause this share of a slowdown. */
+  private static final double UNEVEN_SHARE = 0.5;
+
   private Quorum current() {
     return model.typical().timings();
   }
@@ -45,6 +48,14 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
     List<String> sentences = new ArrayList<>();
     if (large) {
       sentences.add(causes(outcome));
+      double unevenMs = latencyMs - model.steady().predictedMs(outcome::of);
+      double addedMs = latencyMs - model.measuredMs();
+      if (addedMs > 0 && unevenMs >= UNEVEN_SHARE * addedMs) {
+        sentences.add(
+            "Syncs that take much longer than their mean cause "
+                + QuorumText.ms(Math.min(unevenMs, addedMs))
+                + " of it.");
+      }
     }
     if (text.delaysWrites() && !slow.includes(after.leader())) {
       sentences.add(text.cause().orElseThrow());
@@ -53,10 +64,6 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
     }
     if (!text.delaysWrites()) {
       text.risk().ifPresent(risk -> sentences.add(text.evidence() + " " + risk));
-    }
-    // the known weakness of the tail model; see docs/design/scale-out.md
-    if (large && latencyMs < model.measuredMs() && !model.typical().concurrent()) {
-      sentences.add("Long waits hide other delays, so the p99 may end up above its interval.");
     }
     new Remedies(model, outcome::of).sentence().ifPresent(sentences::add);
     return sentences.isEmpty()
@@ -127,9 +134,10 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
                 + ".");
       }
     }
+    learners().ifPresent(sentences::add);
     for (Outcome.Like like : Outcome.Like.values()) {
       outcomes.stream()
-          .filter(outcome -> outcome.like() == like && !outcome.joining(current()).isEmpty())
+          .filter(outcome -> outcome.like() == like && !outcome.fresh(current()).isEmpty())
           .reduce((smaller, larger) -> larger)
           .ifPresent(outcome -> sentences.add(newMembers(outcome)));
     }
@@ -141,8 +149,25 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
     return sentences.stream().distinct().toList();
   }
 
+  private Optional<String> learners() {
+    List<MemberTiming> learners = model.typical().run().learners();
+    if (learners.isEmpty()) {
+      return Optional.empty();
+    }
+    String names = SlowMembers.list(learners.stream().map(MemberTiming::name).toList());
+    String are =
+        learners.size() == 1 ? "The learner " + names + " is" : "The learners " + names + " are";
+    return Optional.of(
+        outcomes.stream().allMatch(outcome -> outcome.promoted(current()).isEmpty())
+            ? are + " not counted (sync " + list(learners, MemberTiming::syncMs) + ")."
+            : are
+                + " promoted first (sync "
+                + list(learners, MemberTiming::syncMs)
+                + "), and assumed to be as close as the others.");
+  }
+
   private String newMembers(Outcome outcome) {
-    String times = times(outcome.joining(current()));
+    String times = times(outcome.fresh(current()));
     return switch (outcome.like()) {
       case FASTEST -> "The current members differ, so new ones may be fast (" + times + ").";
       case SLOWEST ->

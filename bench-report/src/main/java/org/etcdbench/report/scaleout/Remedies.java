@@ -97,8 +97,15 @@ record Remedies(WriteModel model, UnaryOperator<Quorum> cluster) {
             new Step("do without " + SlowMembers.list(names), quorum -> quorum.without(names)));
   }
 
+  /** Unless syncs vary much, the steady model spares the simulation of most steps. */
   private boolean helps(Step step) {
-    return model.runs().stream()
+    RunModel typical = model.typical();
+    Quorum start = cluster.apply(typical.timings());
+    double simulatedMs = typical.modelMs(start);
+    boolean uneven =
+        Math.abs(simulatedMs - typical.steady().modelMs(start)) >= SAME_SHARE * simulatedMs;
+    return (uneven ? Stream.of(model) : Stream.of(model.steady(), model))
+        .flatMap(one -> one.runs().stream())
         .allMatch(
             run -> {
               Quorum before = cluster.apply(run.timings());

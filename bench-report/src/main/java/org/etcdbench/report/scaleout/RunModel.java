@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
@@ -25,20 +26,27 @@ import org.etcdbench.core.scenario.Data;
  * @param timings the members' disks and distances; under a CPU quota, those of another test
  * @param cpus that the leader can use; empty if unknown
  * @param givenLinkBytesPerSec the nominal speed of the leader's link, if the user gave it
+ * @param commitMs the mean time until the leader of a cluster can apply a write
  */
 record RunModel(
     ScenarioResult row,
     QuorumRun run,
     Quorum timings,
     OptionalDouble cpus,
-    OptionalDouble givenLinkBytesPerSec) {
+    OptionalDouble givenLinkBytesPerSec,
+    ToDoubleFunction<Quorum> commitMs) {
   /**
    * Under concurrent load, the leader's CPU time per write grows by this multiple of a follower's,
    * times the logarithm of the growth in size. Measured; see docs/design/scale-out.md.
    */
-  private static final double BATCHED_FOLLOWER_COST = 1;
+  private static final double BATCHED_FOLLOWER_COST = 0.6;
 
   private static final double PERCENT = 100;
+
+  /** The model without the variation of syncs, which is fast enough to try many clusters. */
+  RunModel steady() {
+    return new RunModel(row, run, timings, cpus, givenLinkBytesPerSec, Quorum::commitMs);
+  }
 
   private int current() {
     return timings.voters();
@@ -49,7 +57,7 @@ record RunModel(
     int members = cluster.voters();
     // etcd's apply time includes waiting for the database, which the commit time has already
     double applyMs = Math.max(0, run.applyMs() - timings.blockedMs());
-    double waitMs = run.clientRoundTripMs() + cluster.commitMs() + applyMs;
+    double waitMs = run.clientRoundTripMs() + commitMs.applyAsDouble(cluster) + applyMs;
     if (!concurrent()) {
       return waitMs + linkMs(current()) + addedWorkMs(members);
     }

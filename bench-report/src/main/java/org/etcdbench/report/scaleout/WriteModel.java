@@ -37,6 +37,11 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
         .orElseThrow();
   }
 
+  /** See {@link RunModel#steady}. */
+  WriteModel steady() {
+    return of(test, runs.stream().map(RunModel::steady).toList());
+  }
+
   /** The mean over runs, weighted like the measured mean latency. */
   double mean(ToDoubleFunction<RunModel> value) {
     return test.mean(run -> value.applyAsDouble(modelOf(run, runs)));
@@ -79,7 +84,7 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
         "The model gives "
             + Units.time(modelMs)
             + " for "
-            + test.members()
+            + test.row().voters()
             + " members, but "
             + Units.time(measuredMs)
             + " was measured"
@@ -114,11 +119,14 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
    * Predicts an outcome.
    *
    * @param measured the same test at the outcome's size, if the result has it
+   * @param tail from {@link #tail}
    */
-  Forecast.Size predict(Outcome outcome, Optional<ScenarioResult> measured) {
+  Forecast.Size predict(
+      Outcome outcome, Optional<ScenarioResult> measured, Optional<TailModel> tail) {
     Optional<Resource> limit = limit(outcome);
     Optional<String> withheld =
         misfit(predictedMs(outcome::of)).or(() -> limit.flatMap(this::obstacle));
+    Optional<Forecast.Members> assumed = Optional.of(outcome.assumed(typical.timings()));
     if (withheld.isPresent()) {
       return new Forecast.Size(
           outcome.members(),
@@ -128,7 +136,8 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
           Optional.empty(),
           outcome.label(),
           Optional.empty(),
-          measured);
+          measured,
+          assumed);
     }
     Range latency = latencyMs(outcome, limit);
     // Little's law, scaled to the measured throughput
@@ -149,8 +158,9 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
                 .map(one -> one == Resource.LEADER_CPU ? "leader CPU" : "leader's network link")
                 .orElse(Forecast.NO_LIMIT)),
         outcome.label(),
-        p99Ms(outcome, latency),
-        measured);
+        tail.flatMap(model -> p99Ms(model, outcome, latency)),
+        measured,
+        assumed);
   }
 
   private Range latencyMs(Outcome outcome, Optional<Resource> limit) {
@@ -171,13 +181,19 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
             Math.hypot(residualError, runError(ofRuns))));
   }
 
-  /** Empty for concurrent clients, and without a measured p99 that the model reproduces. */
-  private Optional<Range> p99Ms(Outcome outcome, Range mean) {
-    double logError =
-        Math.max(Math.log1p(TailModel.MODEL_ERROR), Math.log(mean.high() / mean.value()));
+  /** The model of the p99; empty for concurrent clients, and without a measured p99. */
+  Optional<TailModel> tail() {
     return Forecast.p99Ms(test.row()).stream()
         .filter(any -> !runs.get(0).concurrent())
-        .flatMap(measuredMs -> new TailModel(this, measuredMs).p99Ms(outcome).stream())
+        .mapToObj(measuredMs -> new TailModel(this, measuredMs))
+        .findFirst();
+  }
+
+  /** Empty unless the model reproduces the measured p99. */
+  private static Optional<Range> p99Ms(TailModel tail, Outcome outcome, Range mean) {
+    double logError =
+        Math.max(Math.log1p(TailModel.MODEL_ERROR), Math.log(mean.high() / mean.value()));
+    return tail.p99Ms(outcome).stream()
         .mapToObj(ms -> range(Math.max(ms, mean.value()), logError))
         .findFirst();
   }

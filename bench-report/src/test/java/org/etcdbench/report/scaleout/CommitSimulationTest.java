@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MetricReading;
@@ -15,8 +16,8 @@ import org.junit.jupiter.api.Test;
 class CommitSimulationTest {
   private static final int WRITES = 20_000;
 
-  /** The share of slow writes, if every fifth sync of each follower takes 32 to 64 ms. */
-  private static double slowShare(double... syncMs) {
+  /** Every fifth sync of each follower takes 32 to 64 ms, and the others 1 to 2 ms. */
+  private static QuorumRun uneven(double... syncMs) {
     BenchResult result =
         new WriteSamples()
             .followerSyncs(
@@ -26,10 +27,17 @@ class CommitSimulationTest {
                 new MetricReading.Bucket(0.064, 100))
             .row(new ClosedLoad(1, 1), 5, syncMs)
             .build();
-    QuorumRun run = QuorumRun.of(result.scenarios().get(0)).get(0);
-    // writes that are 100 ms apart never wait for each other
-    Quorum spaced = run.quorum().under(new Quorum.Traffic(0, 10));
-    return DoubleStream.of(new CommitSimulation(run, spaced).waitsMs(WRITES, false))
+    return QuorumRun.of(result.scenarios().get(0)).get(0);
+  }
+
+  /** Writes that are 100 ms apart never wait for each other. */
+  private static Quorum spaced(QuorumRun run) {
+    return run.quorum().under(new Quorum.Traffic(0, 10));
+  }
+
+  private static double slowShare(double... syncMs) {
+    QuorumRun run = uneven(syncMs);
+    return DoubleStream.of(new CommitSimulation(run, spaced(run)).waitsMs(WRITES, false))
             .filter(ms -> ms > 30)
             .count()
         / (double) WRITES;
@@ -40,6 +48,38 @@ class CommitSimulationTest {
     // binomial tails: both of two followers, and at least three of four
     assertThat(slowShare(1, 10.8, 10.8)).isCloseTo(0.04, within(0.004));
     assertThat(slowShare(1, 10.8, 10.8, 10.8, 10.8)).isCloseTo(0.0272, within(0.004));
+  }
+
+  @Test
+  void hidesTheSlowSyncsOfAFollowerButNotThoseOfTheLeader() {
+    QuorumRun run = uneven(0.1, 10.8, 10.8);
+    Quorum cluster = spaced(run);
+    ToDoubleFunction<Quorum> meanMs = CommitSimulation.meanWaitMs(run, false);
+
+    // 4% of the writes wait 43 ms for the faster of two slow syncs, and the others about 1.6 ms
+    assertThat(meanMs.applyAsDouble(cluster)).isCloseTo(3.2, withinPercentage(15));
+    assertThat(meanMs.applyAsDouble(cluster.ledBy(cluster.followers().get(0))))
+        .isCloseTo(10.8, withinPercentage(10));
+  }
+
+  @Test
+  void doesNotRepeatASingleStall() {
+    BenchResult result =
+        new WriteSamples()
+            .followerSyncs(
+                new MetricReading.Bucket(0.001, 0),
+                new MetricReading.Bucket(0.002, 99),
+                new MetricReading.Bucket(0.128, 99),
+                new MetricReading.Bucket(0.256, 100))
+            .row(new ClosedLoad(1, 1), 5, 3, 3, 3)
+            .build();
+    QuorumRun run = QuorumRun.of(result.scenarios().get(0)).get(0);
+
+    assertThat(
+            DoubleStream.of(new CommitSimulation(run, spaced(run)).waitsMs(WRITES, false))
+                .max()
+                .orElseThrow())
+        .isLessThan(5);
   }
 
   @Test

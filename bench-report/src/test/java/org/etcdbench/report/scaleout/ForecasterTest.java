@@ -70,10 +70,10 @@ class ForecasterTest {
 
   @Test
   void lowersTheThroughputOfABusyLeaderByItsWorkForEachFollower() {
-    // one CPU and 0.2 ms for each write give 5,000/s; seven members add ln(7/3) x 0.1 ms
+    // one CPU and 0.2 ms for each write give 5,000/s; seven members add 0.6 x ln(7/3) x 0.1 ms
     Forecast.Size seven = predict(new WriteSamples().row(MANY, 20, 1, 1, 1), withCpus(1)).get(1);
 
-    assertThat(ms(seven)).isCloseTo(28.5, withinPercentage(3));
+    assertThat(ms(seven)).isCloseTo(25.1, withinPercentage(3));
     assertThat(seven.limit()).contains("leader CPU");
   }
 

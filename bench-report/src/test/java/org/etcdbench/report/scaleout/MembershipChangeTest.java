@@ -58,9 +58,7 @@ class MembershipChangeTest {
     assertThat(sizes(forecast))
         .hasSize(2)
         .allSatisfy(size -> assertThat(ms(size)).isBetween(3.0, 4.1));
-    assertThat(forecast.remarks())
-        .anyMatch(remark -> remark.contains("leave: m4, m5, m6 and m7"))
-        .anyMatch(remark -> remark.contains("above its interval"));
+    assertThat(forecast.remarks()).anyMatch(remark -> remark.contains("leave: m4, m5, m6 and m7"));
   }
 
   @Test

@@ -2,15 +2,19 @@ package org.etcdbench.report.scaleout;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ResultSamples;
@@ -31,10 +35,31 @@ final class WriteSamples {
 
   private Optional<MachineUse> machine = Optional.empty();
   private List<MetricReading.Bucket> followerBuckets = List.of();
+  private int learners;
+  private List<String> names = List.of();
+  private final Set<String> replaced = new HashSet<>();
 
   /** The members of later rows share two CPUs. */
   WriteSamples onOneMachine(double busyPct) {
     machine = Optional.of(new MachineUse(2, busyPct, 0, null));
+    return this;
+  }
+
+  /** The last members of later rows are learners. */
+  WriteSamples learners(int count) {
+    learners = count;
+    return this;
+  }
+
+  /** The members of later rows have these names, with the leader first. */
+  WriteSamples named(String... members) {
+    names = List.of(members);
+    return this;
+  }
+
+  /** In later rows, this member has another ID. */
+  WriteSamples replaced(String member) {
+    replaced.add(member);
     return this;
   }
 
@@ -58,7 +83,7 @@ final class WriteSamples {
       RunResult run = samples.run(load instanceof ClosedLoad ? test : one, number, latencyMs, 0);
       List<MemberMetrics> members =
           IntStream.range(0, syncMs.length)
-              .mapToObj(i -> metrics(i, syncMs[i], run.okPerSec()))
+              .mapToObj(i -> metrics(i, i >= syncMs.length - learners, syncMs[i], run.okPerSec()))
               .toList();
       Map<String, Double> trips =
           members.stream()
@@ -73,7 +98,10 @@ final class WriteSamples {
               run.startedAt(),
               "",
               run.pinned(),
-              run.before(),
+              ClusterSnapshot.of(
+                  IntStream.range(0, syncMs.length)
+                      .mapToObj(i -> status(i, i >= syncMs.length - learners))
+                      .toList()),
               run.after(),
               run.iterations(),
               new Observations(
@@ -83,7 +111,7 @@ final class WriteSamples {
                   machine.orElse(null),
                   null,
                   List.of(),
-                  new RoundTrips("m1", trips, 0.3)),
+                  new RoundTrips(name(0), trips, 0.3)),
               machine.stream()
                   .map(any -> new Finding(Finding.Code.SHARED_HOST, "shared"))
                   .toList()));
@@ -92,10 +120,22 @@ final class WriteSamples {
     return this;
   }
 
-  private MemberMetrics metrics(int index, double syncMs, double perSec) {
+  private String name(int index) {
+    return names.isEmpty() ? "m" + (index + 1) : names.get(index);
+  }
+
+  private MemberStatus status(int index, boolean learner) {
+    String name = name(index);
+    String id = Integer.toHexString(name.hashCode()) + (replaced.contains(name) ? "2" : "1");
+    return new MemberStatus(
+        name, "http://127.0.0.1:1", id, "3.5.30", index == 0, learner, 2, 9, 9, 1, 1, List.of());
+  }
+
+  private MemberMetrics metrics(int index, boolean learner, double syncMs, double perSec) {
     double leads = index == 0 ? 1 : 0;
+    double learns = learner ? 1 : 0;
     return new MemberMetrics(
-        "m" + (index + 1),
+        name(index),
         "http://127.0.0.1:1/metrics",
         FROM,
         FROM.plusSeconds(SECONDS),
@@ -104,14 +144,18 @@ final class WriteSamples {
         null,
         false,
         Map.of(
-            "etcd_server_is_leader", new MetricReading.Gauge(leads, leads, leads, leads, leads),
-            "etcd_server_proposals_committed_total", new MetricReading.Counter(perSec * SECONDS),
+            "etcd_server_is_leader",
+            new MetricReading.Gauge(leads, leads, leads, leads, leads),
+            "etcd_server_is_learner",
+            new MetricReading.Gauge(learns, learns, learns, learns, learns),
+            "etcd_server_proposals_committed_total",
+            new MetricReading.Counter(perSec * SECONDS),
             "process_cpu_seconds_total",
-                new MetricReading.Counter(
-                    perSec * SECONDS * (index == 0 ? LEADER_CPU_MS : FOLLOWER_CPU_MS) / 1e3),
+            new MetricReading.Counter(
+                perSec * SECONDS * (index == 0 ? LEADER_CPU_MS : FOLLOWER_CPU_MS) / 1e3),
             "etcd_disk_wal_fsync_duration_seconds",
-                new MetricReading.Histogram(
-                    100, 100 * syncMs / 1e3, index == 0 ? List.of() : followerBuckets)));
+            new MetricReading.Histogram(
+                100, 100 * syncMs / 1e3, index == 0 ? List.of() : followerBuckets)));
   }
 
   BenchResult build() {

@@ -40,7 +40,7 @@ final class ForecastTables {
   static Table.Line measured(ScenarioResult row) {
     OptionalDouble p99Ms = Forecast.p99Ms(row);
     return Table.Line.of(
-        Integer.toString(row.scenario().members()),
+        Integer.toString(row.voters()),
         "measured",
         row.verdict().withholds(Slo.Figure.MEAN)
             ? "-"
