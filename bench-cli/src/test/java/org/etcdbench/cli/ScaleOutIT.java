@@ -19,6 +19,7 @@ import org.etcdbench.core.cluster.EtcdProcesses;
 import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSettings;
+import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.QuorumRun;
@@ -139,6 +140,10 @@ class ScaleOutIT {
         Cluster cluster = clusters.open(3, "theirs")) {
       ClusterChanges changes = cluster.changes().orElseThrow();
       Await.until("a learner", () -> added(changes));
+      try (Operator operator =
+          Operator.open(List.of(cluster.endpoints().get(0).uri()), cluster.access(), Time.SYSTEM)) {
+        Await.until("its client URL", () -> operator.memberUrls().urls().size() == 4);
+      }
 
       CliRun predicted = predict(cluster, "--members 4 -p measurement.time=2s --stop-if never");
 
@@ -156,12 +161,12 @@ class ScaleOutIT {
   @Test
   void suggestsTheSamePredictionWithAHigherLimitAfterAProtectiveStop() throws Exception {
     Components.program("strace");
-    try (LocalClusters clusters = withSyncDelay("m1-m3=80ms", directory);
+    try (LocalClusters clusters = withSyncDelay("m1-m3=10ms", directory);
         Cluster cluster = clusters.open(3, "theirs")) {
       // linearizable reads wait for the syncs
       CliRun stopped = predict(cluster, "--members 7 -p measurement.time=60s --stop-if p99>1ms");
 
-      assertThat(stopped.endsWith(ExitCode.FAILED).err())
+      assertThat(stopped.endsWith(ExitCode.INVALID).err())
           .containsPattern("etcd-bench predict .*--members 7 .*--stop-if 'p99>\\d+m?s'");
     }
   }

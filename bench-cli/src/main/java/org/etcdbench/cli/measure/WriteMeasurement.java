@@ -18,6 +18,7 @@ import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
@@ -93,7 +94,7 @@ public final class WriteMeasurement {
     outcome
         .directory()
         .ifPresent(saved -> Verbosity.always(session.err()).println("# Result: " + saved));
-    int code = RunCommand.code(outcome.result());
+    int code = code(outcome.result());
     if (code == ExitCode.OK && outcome.directory().isPresent()) {
       code = then.with(outcome.result(), outcome.directory().get());
     } else if (outcome.measured()) {
@@ -105,6 +106,14 @@ public final class WriteMeasurement {
               outcome.directory().stream().toList());
     }
     return session.end(outcome, code);
+  }
+
+  /** A prediction needs a mean latency, which a valid run on a busy machine may withhold. */
+  private static int code(BenchResult result) {
+    int code = RunCommand.code(result);
+    boolean noMean =
+        result.scenarios().stream().allMatch(row -> row.verdict().withholds(Slo.Figure.MEAN));
+    return code == ExitCode.OK && noMean ? ExitCode.INVALID : code;
   }
 
   /** The result records a {@code run} command, which would measure again but predict nothing. */
