@@ -100,7 +100,7 @@ record Outcome(MembershipPlan plan, int members, Like like, List<MemberTiming> l
         .orElseThrow();
   }
 
-  /** What a later measurement can be checked against. */
+  /** The assumed members, for comparison with a later measurement. */
   Forecast.Members assumed(Quorum current) {
     return new Forecast.Members(
         of(current).leader().name(),
