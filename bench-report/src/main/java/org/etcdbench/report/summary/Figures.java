@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.report.summary.internal.status.ProblemWords;
 
 /**
  * The figures of a test for one value of the compared key, over all runs. Unknown figures are NaN.
@@ -22,6 +24,7 @@ import org.etcdbench.core.result.Cause;
  * @param phases the figures of each phase; empty for a load without phases
  * @param meanMs mean response time
  * @param servedPerSec {@code perSec}, plus requests that were due too late to end in the window
+ * @param invalidatedBy the codes of the findings that {@code problem} describes
  */
 public record Figures(
     String value,
@@ -38,12 +41,8 @@ public record Figures(
     List<Cause.Kind> bottlenecks,
     List<Figures> phases,
     double meanMs,
-    double servedPerSec) {
-
-  /** The problem of an overloaded test, which still gives an upper bound on the capacity. */
-  static final String OVERLOADED = "overloaded";
-
-  static final String PROBLEM_SEPARATOR = ", ";
+    double servedPerSec,
+    List<Finding.Code> invalidatedBy) {
 
   /** The share of the offered rate that a cluster must serve to count as keeping up. */
   private static final double MIN_SERVED_SHARE = 0.98;
@@ -55,6 +54,43 @@ public record Figures(
     Objects.requireNonNull(problem, "problem is null");
     bottlenecks = List.copyOf(bottlenecks);
     phases = List.copyOf(phases);
+    invalidatedBy = List.copyOf(invalidatedBy);
+  }
+
+  /** Creates figures whose finding codes are those that {@code problem} lists by description. */
+  public Figures(
+      String value,
+      int runs,
+      double perSec,
+      double perSecErrorPct,
+      double offeredPerSec,
+      double medianMs,
+      double longestMs,
+      double latencyMs,
+      Change throughput,
+      Change latency,
+      String problem,
+      List<Cause.Kind> bottlenecks,
+      List<Figures> phases,
+      double meanMs,
+      double servedPerSec) {
+    this(
+        value,
+        runs,
+        perSec,
+        perSecErrorPct,
+        offeredPerSec,
+        medianMs,
+        longestMs,
+        latencyMs,
+        throughput,
+        latency,
+        problem,
+        bottlenecks,
+        phases,
+        meanMs,
+        servedPerSec,
+        ProblemWords.codesIn(Objects.requireNonNull(problem, "problem is null")));
   }
 
   /** Creates figures with an unknown mean. */
@@ -101,11 +137,18 @@ public record Figures(
 
   /** Whether the offered rate exceeded the rate that the cluster served. */
   public boolean fellBehind() {
-    return runs > 0 && !keptUp() && (usable() || problem.contains(OVERLOADED));
+    return runs > 0 && !keptUp() && (usable() || invalidatedBy.contains(Finding.Code.OVERLOADED));
+  }
+
+  /** Whether overload is the only problem, so that the figures still bound the capacity. */
+  boolean onlyOverloaded() {
+    return invalidatedBy.equals(List.of(Finding.Code.OVERLOADED));
   }
 
   /** The individual reasons in {@link #problem}. */
   Stream<String> problems() {
-    return usable() ? Stream.empty() : Stream.of(problem.split(PROBLEM_SEPARATOR, -1));
+    return usable() || !invalidatedBy.isEmpty()
+        ? invalidatedBy.stream().map(ProblemWords::of)
+        : Stream.of(problem);
   }
 }

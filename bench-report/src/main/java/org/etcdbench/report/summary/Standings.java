@@ -121,9 +121,7 @@ final class Standings {
     RequestErrors errors = RequestErrors.of(results);
     boolean kubernetes = results.stream().anyMatch(KubernetesAnswer::overloaded);
     boolean overloaded =
-        tests.stream()
-            .flatMap(test -> bad(test).stream())
-            .allMatch(figures -> figures.problem().equals(Figures.OVERLOADED));
+        tests.stream().flatMap(test -> bad(test).stream()).allMatch(Figures::onlyOverloaded);
     return new Standing(
         Badge.INVALID,
         Stream.of(
@@ -207,7 +205,7 @@ final class Standings {
     boolean answered = test.open() && test.figures().stream().anyMatch(Figures::usable);
     return test.figures().stream()
         .filter(figures -> !figures.usable())
-        .filter(figures -> !(answered && figures.problem().equals(Figures.OVERLOADED)))
+        .filter(figures -> !(answered && figures.onlyOverloaded()))
         .toList();
   }
 

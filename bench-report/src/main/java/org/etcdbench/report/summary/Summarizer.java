@@ -5,7 +5,6 @@ import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +36,7 @@ import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.etcdbench.report.summary.internal.run.Title;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
+import org.etcdbench.report.summary.internal.status.ProblemWords;
 import org.etcdbench.report.table.PhaseLine;
 
 /** Assembles a {@link Summary} from its parts. */
@@ -246,6 +246,7 @@ final class Summarizer {
             && !effects.showsContention(group)
             && !isEstimated(row);
     Measured measured = Measured.of(result);
+    List<Finding.Code> codes = invalidatedBy(result);
     return new Figures(
         row.value(),
         result.runCount(),
@@ -257,11 +258,12 @@ final class Summarizer {
         ms(latency, measured),
         comparable ? change(row, Metrics.QPS) : Change.NONE,
         comparable ? change(row, latency) : Change.NONE,
-        problem(result),
+        codes.isEmpty() && !result.measuredAnything() ? "no data" : ProblemWords.of(codes),
         result.foundCause().map(Summarizer::bottlenecks).orElse(List.of()),
         phases(result),
         ms(Metrics.LATENCY_MEAN, measured),
-        servedPerSec(result, measured));
+        servedPerSec(result, measured),
+        codes);
   }
 
   /** A valid test was not overloaded, so requests that completed after its windows count too. */
@@ -282,36 +284,12 @@ final class Summarizer {
     return differences.of(row, metric).map(Change::of).orElse(Change.NONE);
   }
 
-  private static String problem(ScenarioResult row) {
-    String problems =
-        row.verdict().findings().stream()
-            .filter(Finding::invalidates)
-            .map(finding -> words(finding.code()))
-            .distinct()
-            .collect(Collectors.joining(Figures.PROBLEM_SEPARATOR));
-    return problems.isEmpty() && !row.measuredAnything() ? "no data" : problems;
-  }
-
-  /** A short description of a finding code. */
-  private static String words(Finding.Code code) {
-    return switch (code) {
-      case LITTLES_LAW -> "throughput and latency do not match";
-      case GENERATOR_LIMITED -> "load generator too slow";
-      case ERRORS -> "too many errors";
-      case NO_SPACE -> "database full";
-      case QUOTA_NEAR -> "database nearly full";
-      case PROBE_LATENCY -> "probe latency too high";
-      case PROMISE_BROKEN -> "guarantee violated";
-      case MEMBER_SILENT -> "member not responding";
-      case MEMBER_LAGS -> "member lagging";
-      case MEMBERS_CHANGED -> "membership changed";
-      case DATA_DIFFERS -> "data differs between members";
-      case NOT_STEADY -> "no steady state";
-      case NO_ANSWER -> "no response";
-      case ALARM -> "alarm raised";
-      case CODE_BLOCKED -> "asynchronous code blocked";
-      default -> code.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    };
+  private static List<Finding.Code> invalidatedBy(ScenarioResult row) {
+    return row.verdict().findings().stream()
+        .filter(Finding::invalidates)
+        .map(Finding::code)
+        .distinct()
+        .toList();
   }
 
   private static List<Cause.Kind> bottlenecks(Cause cause) {
@@ -340,7 +318,8 @@ final class Summarizer {
               List.of(),
               List.of(),
               ms(Metrics.LATENCY_MEAN, measured),
-              servedPerSec(row, measured)));
+              servedPerSec(row, measured),
+              List.of()));
     }
     return phases;
   }
