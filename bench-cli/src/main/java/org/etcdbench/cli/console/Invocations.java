@@ -102,13 +102,16 @@ public final class Invocations {
             .flatMap(result -> Stream.ofNullable(result.profile().invocation()))
             .flatMap(invocation -> invocation.inputFiles().stream())
             .allMatch(file -> new File(file).isFile());
-    String command = readable ? summary.standing().command() : "";
+    if (!readable) {
+      return summary.withCommand("");
+    }
+    ResultCommand command = summary.standing().suggestion();
+    if (command == null) {
+      return summary;
+    }
     for (int i = 0; i < directories.size(); i++) {
       command = ResumeCommand.locate(command, results.get(i), directories.get(i));
     }
-    return summary.withCommand(
-        command.isEmpty()
-            ? ""
-            : ResultCommand.quoted(program) + command.substring(Screen.IN_CHECKOUT.length()));
+    return summary.withCommand(command.text(program));
   }
 }

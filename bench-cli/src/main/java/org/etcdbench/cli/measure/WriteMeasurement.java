@@ -125,7 +125,7 @@ public final class WriteMeasurement {
             .higherLimit()
             .map(limit -> given.withoutOverrides("stop-if").with("--stop-if", limit))
             .orElse(given);
-    return summary.standing().command().isEmpty() ? summary : summary.withCommand(next.text());
+    return summary.standing().command().isEmpty() ? summary : summary.suggesting(next);
   }
 
   /** The {@code run} command that makes the same measurement. */

@@ -52,6 +52,14 @@ class InvocationsTest {
     assertThat(suggested(result)).isEmpty();
   }
 
+  @Test
+  void leavesACommandThatWasGivenAsTextUnchanged() {
+    Summary summary = Summary.of(recorded("quick")).withCommand("make bench");
+
+    assertThat(Invocations.runnable(summary, List.of(), List.of(), "eb").standing().command())
+        .isEqualTo("make bench");
+  }
+
   private static String suggested(BenchResult result) {
     return Invocations.runnable(
             Summary.of(result), List.of(result), List.of(), "/my tools/etcd-bench")

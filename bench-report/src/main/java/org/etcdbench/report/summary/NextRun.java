@@ -28,41 +28,36 @@ final class NextRun {
   private NextRun() {}
 
   /** Returns a command that resumes the result if possible, and otherwise repeats it. */
-  static String resumeOrRepeat(BenchResult result) {
+  static Optional<ResultCommand> resumeOrRepeat(BenchResult result) {
     EarlyStop stop = new EarlyStop(result);
     Optional<String> limit = stop.higherLimit();
     if (limit.isPresent()) {
-      return text(
-          repeat(result)
-              .map(command -> command.withoutOverrides("stop-if").with("--stop-if", limit.get())));
+      return repeat(result)
+          .map(command -> command.withoutOverrides("stop-if").with("--stop-if", limit.get()));
     }
     boolean stopped =
         stop.resumableOnHosts()
             || result.status() == BenchResult.Status.INTERRUPTED
             || result.status() == BenchResult.Status.PARTIAL;
-    return text(resume(result).filter(command -> stopped).or(() -> repeat(result)));
+    return resume(result).filter(command -> stopped).or(() -> repeat(result));
   }
 
   /** Returns a command with enough runs for a reliable result. */
-  static String forReliableResult(BenchResult result) {
+  static Optional<ResultCommand> forReliableResult(BenchResult result) {
     if (result.kind() != ResultKind.RUN) {
-      return "";
+      return Optional.empty();
     }
-    return text(
-        repeat(result)
-            .map(command -> withEnoughRuns(command.without("--precision", "--max-time"), result))
-            .or(() -> resume(result).map(command -> command.with("--runs", ENOUGH))));
+    return repeat(result)
+        .map(command -> withEnoughRuns(command.without("--precision", "--max-time"), result))
+        .or(() -> resume(result).map(command -> command.with("--runs", ENOUGH)));
   }
 
   /** Returns a command that runs the profile's full load instead of the gentle load. */
-  static String saturated(BenchResult result) {
-    return text(
-        repeat(result)
-            .map(
-                command ->
-                    command
-                        .withoutOverrides("rate", "conns", "measurement.time")
-                        .with("--saturate")));
+  static Optional<ResultCommand> saturated(BenchResult result) {
+    return repeat(result)
+        .map(
+            command ->
+                command.withoutOverrides("rate", "conns", "measurement.time").with("--saturate"));
   }
 
   /** Whether several processes sent the load, each of which needs its own command. */
@@ -129,9 +124,5 @@ final class NextRun {
         || !result.environment().existingCluster()
         || (!ResultCommand.endpoints(result).isEmpty()
             && result.environment().kindOfCluster().filter(ClusterKind::tls).isEmpty());
-  }
-
-  private static String text(Optional<ResultCommand> command) {
-    return command.map(ResultCommand::text).orElse("");
   }
 }

@@ -18,6 +18,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.status.GentleRun;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The command that produced a result, as the basis of every command that is suggested for it.
@@ -202,6 +203,23 @@ public final class ResultCommand {
 
   private ResultCommand except(Predicate<Argument> dropped) {
     return new ResultCommand(command, arguments.stream().filter(dropped.negate()).toList());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ResultCommand that
+        && command.equals(that.command)
+        && arguments.equals(that.arguments);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(command, arguments);
+  }
+
+  @Override
+  public String toString() {
+    return text();
   }
 
   /** Formats the command for a shell in a source checkout. */

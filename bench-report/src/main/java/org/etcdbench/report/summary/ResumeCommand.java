@@ -22,7 +22,18 @@ public final class ResumeCommand {
     return command(result, directory.toString());
   }
 
-  /** Rewrites the resume commands in a text to use the result's current directory. */
+  /** Points a command that resumes the result at its current directory; others stay unchanged. */
+  public static ResultCommand locate(ResultCommand command, BenchResult result, Path directory) {
+    boolean resumes = command.value(OPTION).equals(command(result).value(OPTION));
+    return resumes ? resuming(directory.toString(), command) : command;
+  }
+
+  /**
+   * Rewrites the resume commands in a text to use the result's current directory.
+   *
+   * @deprecated Use {@link #of(BenchResult, Path)}.
+   */
+  @Deprecated(since = "0.1.0")
   public static String locate(String text, BenchResult result, Path directory) {
     return text.replace(of(result), of(result, directory).text());
   }
@@ -33,8 +44,11 @@ public final class ResumeCommand {
 
   /** The new result is saved beside the original, so {@code --out} is not needed. */
   private static ResultCommand command(BenchResult result, String directory) {
-    ResultCommand cluster = ResultCommand.clusterOf(result).without("--out");
-    return cluster.bare().with(OPTION, directory).followedBy(cluster);
+    return resuming(directory, ResultCommand.clusterOf(result).without("--out"));
+  }
+
+  private static ResultCommand resuming(String directory, ResultCommand command) {
+    return command.bare().with(OPTION, directory).followedBy(command.without(OPTION));
   }
 
   /** The parent directory of the result, with a trailing slash. */

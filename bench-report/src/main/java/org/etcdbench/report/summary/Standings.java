@@ -13,7 +13,6 @@ import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.internal.Results;
-import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
@@ -45,7 +44,7 @@ final class Standings {
             .findFirst()
             .orElse(null);
     if (partial != null) {
-      return new Standing(
+      return Standing.of(
           Badge.PARTIAL,
           (results.size() > 1 ? partial.id() + ": " : "") + partial(partial),
           NextRun.resumeOrRepeat(partial));
@@ -57,17 +56,16 @@ final class Standings {
       return invalidStanding(results, tests);
     }
     if (results.size() == 1 && GentleRun.skipsTargets(last)) {
-      return new Standing(
+      return Standing.of(
           Badge.PRELIMINARY,
           "The load was reduced to protect the cluster, so the profile's targets were not checked. To run its own load, add --saturate.",
           NextRun.saturated(last));
     }
     int fewest = measured.stream().mapToInt(Figures::runs).min().orElse(0);
     if (fewest < ReliableResult.MIN_RUNS && headlineRuns.orElse(0) >= ReliableResult.MIN_RUNS) {
-      return new Standing(
+      return Standing.of(
           Badge.RESULT,
-          headlineRuns.getAsInt() + " runs for the headline, " + fewest + " for other tests.",
-          "");
+          headlineRuns.getAsInt() + " runs for the headline, " + fewest + " for other tests.");
     }
     String workers =
         NextRun.hadWorkers(last)
@@ -75,11 +73,11 @@ final class Standings {
             : "";
     String runs = runs(measured, fewest);
     return fewest < ReliableResult.MIN_RUNS
-        ? new Standing(
+        ? Standing.of(
             Badge.PRELIMINARY,
             runs + "; a reliable result needs at least " + ReliableResult.MIN_RUNS + "." + workers,
             common(results, NextRun::forReliableResult))
-        : new Standing(Badge.RESULT, runs + ".", "");
+        : Standing.of(Badge.RESULT, runs + ".");
   }
 
   /** A generator whose virtual machine is paused sends late, however light its load is. */
@@ -112,8 +110,10 @@ final class Standings {
   }
 
   /** Empty unless one command repeats all of the results. */
-  private static String common(List<BenchResult> results, Function<BenchResult, String> command) {
-    return Texts.common(results.stream().map(command));
+  private static Optional<ResultCommand> common(
+      List<BenchResult> results, Function<BenchResult, Optional<ResultCommand>> command) {
+    List<Optional<ResultCommand>> distinct = results.stream().map(command).distinct().toList();
+    return distinct.size() == 1 ? distinct.get(0) : Optional.empty();
   }
 
   private static Standing invalidStanding(List<BenchResult> results, List<TestRow> tests) {
@@ -122,7 +122,7 @@ final class Standings {
     boolean kubernetes = results.stream().anyMatch(KubernetesAnswer::overloaded);
     boolean overloaded =
         tests.stream().flatMap(test -> bad(test).stream()).allMatch(Figures::onlyOverloaded);
-    return new Standing(
+    return Standing.of(
         Badge.INVALID,
         Stream.of(
                 errors.sentences().stream(),
@@ -134,7 +134,7 @@ final class Standings {
             .flatMap(sentences -> sentences)
             .collect(Collectors.joining(" ")),
         errors.haveRemedy() || kubernetes || overloaded
-            ? ""
+            ? Optional.empty()
             : common(results, NextRun::resumeOrRepeat));
   }
 
@@ -150,15 +150,14 @@ final class Standings {
             .findFirst();
     if (cause.filter(finding -> finding.code() == Finding.Code.OVERLOADED).isPresent()) {
       // the same command would overload the cluster again
-      return new Standing(
+      return Standing.of(
           Badge.INVALID,
           "Nothing was measured, because the cluster was overloaded ("
               + cause.get().message()
               + "). "
-              + lowerRate(results.get(0)),
-          "");
+              + lowerRate(results.get(0)));
     }
-    return new Standing(
+    return Standing.of(
         Badge.INVALID,
         "Nothing was measured"
             + cause.map(finding -> " (" + finding.message() + ")").orElse("")

@@ -163,12 +163,17 @@ public record Summary(
   public static Summary soFar(BenchResult result, int done, int all) {
     Summary now = of(result);
     String reason = done + " of " + all + " runs per test so far.";
-    return now.with(new Standing(Standing.Badge.PRELIMINARY, reason, ""));
+    return now.with(Standing.of(Standing.Badge.PRELIMINARY, reason));
   }
 
   /** Returns a copy with another suggested command, which may be empty. */
   public Summary withCommand(String command) {
-    return with(new Standing(standing.badge(), standing.reason(), command));
+    return with(new Standing(standing.badge(), standing.reason(), command, null));
+  }
+
+  /** Returns a copy with another suggested command, which a terminal can adapt. */
+  public Summary suggesting(ResultCommand command) {
+    return with(Standing.of(standing.badge(), standing.reason(), Optional.of(command)));
   }
 
   private Summary with(Standing other) {

@@ -35,7 +35,7 @@ class NextRunTest {
                     "--slo put.p99<50ms",
                     "--runs 3"));
 
-    assertThat(NextRun.forReliableResult(result))
+    assertThat(forReliableResult(result))
         .isEqualTo(
             "./etcd-bench run 'my tests/mine.yaml' --endpoints https://a:2379 --cacert ca.pem --user bench --saturate --slo 'put.p99<50ms' --runs 5");
   }
@@ -43,7 +43,7 @@ class NextRunTest {
   @Test
   void suggestsTheLongerProfileOnTheSameMembersAfterAnUnchangedQuickRun() {
     assertThat(
-            NextRun.forReliableResult(
+            forReliableResult(
                 local(profile("quick"))
                     .withInvocation(
                         run("quick", "--tls", "--etcd /opt/etcd", "--work-dir /mnt/ssd"))))
@@ -54,7 +54,7 @@ class NextRunTest {
   void keepsAnEditedProfileThatIsNamedQuick() {
     ProfileSource edited = new ProfileSource("quick", "members: 1", List.of());
 
-    assertThat(NextRun.forReliableResult(local(edited).withInvocation(run("quick.yaml"))))
+    assertThat(forReliableResult(local(edited).withInvocation(run("quick.yaml"))))
         .isEqualTo("./etcd-bench run quick.yaml --runs 5");
   }
 
@@ -63,18 +63,18 @@ class NextRunTest {
     BenchResult result =
         local(profile("quick")).withInvocation(run("quick", "--etcd-version 3.4,3.5"));
 
-    assertThat(NextRun.forReliableResult(as(result.id() + "-3.5", result.status(), result)))
+    assertThat(forReliableResult(as(result.id() + "-3.5", result.status(), result)))
         .isEqualTo("./etcd-bench run quick --etcd-version 3.4,3.5 --runs 5");
   }
 
   @Test
   void replacesTheNumberOfForksAndATimeLimit() {
     assertThat(
-            NextRun.forReliableResult(
+            forReliableResult(
                 local(profile("locks", "forks=2")).withInvocation(run("locks", "-p forks=2"))))
         .isEqualTo("./etcd-bench run locks --forks 5");
     assertThat(
-            NextRun.forReliableResult(
+            forReliableResult(
                 local(profile("locks")).withInvocation(run("locks", "--max-time 1m"))))
         .isEqualTo("./etcd-bench run locks --runs 5");
   }
@@ -91,31 +91,28 @@ class NextRunTest {
 
   @Test
   void resumesAStoredResultWhoseProfileFileIsUnknown() {
-    assertThat(NextRun.forReliableResult(local(profile("mine"))))
+    assertThat(forReliableResult(local(profile("mine"))))
         .isEqualTo("./etcd-bench run --resume results/20260131T120000Z-mine --runs 5");
   }
 
   @Test
   void hasNoCommandForAStoredResultWhoseCertificatesAreUnknown() {
-    assertThat(
-            NextRun.forReliableResult(
-                on(new ClusterKind(Site.EXISTING, true, false), profile("quick"))))
+    assertThat(forReliableResult(on(new ClusterKind(Site.EXISTING, true, false), profile("quick"))))
         .isEmpty();
   }
 
   @Test
   void leavesTheRateOfAGentleRunToTheGentleLoad() {
-    assertThat(NextRun.resumeOrRepeat(existing(profile("locks", GENTLE))))
+    assertThat(resumeOrRepeat(existing(profile("locks", GENTLE))))
         .isEqualTo(
             "./etcd-bench run locks --endpoints http://a:2379 -p conns=1 -p measurement.time=10s");
   }
 
   @Test
   void repeatsARateThatTheGentleLoadWouldNotReproduce() {
-    assertThat(NextRun.resumeOrRepeat(existing(profile("locks", "rate=50"))))
-        .endsWith(" -p rate=50");
+    assertThat(resumeOrRepeat(existing(profile("locks", "rate=50")))).endsWith(" -p rate=50");
     assertThat(
-            NextRun.resumeOrRepeat(
+            resumeOrRepeat(
                 existing(profile("locks", "rate=60", "conns=3", "measurement.time=10s"))))
         .contains(" -p rate=60 ");
   }
@@ -128,13 +125,26 @@ class NextRunTest {
                 run("quick", "--endpoints a:2379", "-p conns=3", "--user bench", "--out nightly"));
     BenchResult interrupted = as(result.id(), BenchResult.Status.INTERRUPTED, result);
 
-    assertThat(NextRun.resumeOrRepeat(interrupted))
+    assertThat(resumeOrRepeat(interrupted))
         .isEqualTo(
             "./etcd-bench run --resume nightly/20260131T120000Z-quick --endpoints a:2379 --user bench");
-    assertThat(
-            ResumeCommand.locate(
-                NextRun.resumeOrRepeat(interrupted), interrupted, Path.of("my runs", "latest")))
-        .isEqualTo("./etcd-bench run --resume 'my runs/latest' --endpoints a:2379 --user bench");
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void pointsOnlyTheResumeCommandOfAResultAtItsCurrentDirectory() {
+    BenchResult result = existing(profile("locks"));
+    ResultCommand resume = ResumeCommand.command(result).with("--runs", "5");
+    ResultCommand other = ResumeCommand.of(result, Path.of("results", result.id() + "-2"));
+    Path moved = Path.of("my runs", "latest");
+    String expected =
+        "./etcd-bench run --resume 'my runs/latest' --endpoints http://a:2379 --runs 5";
+
+    assertThat(ResumeCommand.locate(resume, result, moved).text()).isEqualTo(expected);
+    assertThat(ResumeCommand.locate(resume.text(), result, moved)).isEqualTo(expected);
+    assertThat(ResumeCommand.locate(other, result, moved)).isEqualTo(other);
+    assertThat(ResumeCommand.locate(ResultCommand.of(result), result, moved))
+        .isEqualTo(ResultCommand.of(result));
   }
 
   @Test
@@ -154,8 +164,16 @@ class NextRunTest {
   @Test
   void attachesAValueThatLooksLikeAnOption() {
     assertThat(
-            NextRun.resumeOrRepeat(
+            resumeOrRepeat(
                 local(profile("quick")).withInvocation(run("quick", "--work-dir -disk"))))
         .isEqualTo("./etcd-bench run quick --work-dir=-disk");
+  }
+
+  private static String forReliableResult(BenchResult result) {
+    return NextRun.forReliableResult(result).map(ResultCommand::text).orElse("");
+  }
+
+  private static String resumeOrRepeat(BenchResult result) {
+    return NextRun.resumeOrRepeat(result).map(ResultCommand::text).orElse("");
   }
 }
