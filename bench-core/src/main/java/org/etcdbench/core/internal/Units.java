@@ -1,5 +1,6 @@
 package org.etcdbench.core.internal;
 
+import java.math.BigDecimal;
 import java.util.Locale;
 
 /**
@@ -78,11 +79,22 @@ public final class Units {
     return Double.isFinite(value) ? fixed(value, digits) + "%" : "";
   }
 
+  /** With at most this many decimals, and no trailing zeros: {@code 99.9}, {@code 50}. */
+  public static String trimmed(double value, int digits) {
+    return Double.isFinite(value)
+        ? new BigDecimal(fixed(value, digits)).stripTrailingZeros().toPlainString()
+        : "";
+  }
+
+  /** With a fixed number of decimals, and a sign unless it rounds to zero. */
+  public static String signed(double value, int digits) {
+    String size = fixed(Math.abs(value), digits);
+    return size.isEmpty() || size.equals(fixed(0, digits)) ? size : (value > 0 ? "+" : "-") + size;
+  }
+
   /** A percentage with a sign, unless it rounds to zero. */
   public static String signedPercent(double value, int digits) {
-    String text = percent(value, digits);
-    boolean zero = text.chars().noneMatch(c -> c >= '1' && c <= '9');
-    return zero ? text.replace("-", "") : (value > 0 ? "+" : "") + text;
+    return Double.isFinite(value) ? signed(value, digits) + "%" : "";
   }
 
   /** A count with its noun: {@code 1 run}, {@code 3 runs}. */

@@ -155,8 +155,17 @@ record CapacitySentences(CapacityAnswer answer) {
             slo ->
                 slo.only().filter(one -> several).map(one -> one.label() + " ").orElse("")
                     + slo.figure().label()
-                    + slo.text().replaceFirst("^[^<>]*([<>])", " $1 ").replace("ms", " ms"))
+                    + limit(slo))
         .collect(Collectors.joining(" and "));
+  }
+
+  private static String limit(Slo slo) {
+    String number = Units.trimmed(slo.limit(), 3);
+    return switch (slo.figure()) {
+      case QPS -> " > " + number;
+      case ERRORS -> " < " + number + "%";
+      default -> " < " + number + " ms";
+    };
   }
 
   List<String> remarks() {

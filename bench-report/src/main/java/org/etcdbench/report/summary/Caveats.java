@@ -23,6 +23,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.StoredTexts;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.internal.run.DiskTimes;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
@@ -30,7 +31,7 @@ import org.etcdbench.report.summary.internal.status.RequestErrors;
 
 /** Describes the limitations of a result, including the resources that each member had. */
 final class Caveats {
-  private static final String NO_CAPACITY = "these results do not measure capacity.";
+  private static final String NO_CAPACITY = ", so these results do not measure capacity";
 
   /**
    * CPU use by other processes above this level is reported. It includes kernel work for the
@@ -225,10 +226,10 @@ final class Caveats {
   /** Describes the resources that members shared, and how that limits the results. */
   private String machine(Comparison comparison) {
     if (results.stream().anyMatch(result -> result.environment().hosts() != null)) {
-      return RowWords.capitalized(shared) + ", so " + NO_CAPACITY;
+      return RowWords.capitalized(shared) + NO_CAPACITY + ".";
     }
     if (results.stream().noneMatch(Caveats::managed)) {
-      return shared.replaceFirst("[.]$", "") + ", so " + NO_CAPACITY;
+      return StoredTexts.clause(shared) + NO_CAPACITY + ".";
     }
     List<MemberCpus> shares =
         results.stream()
@@ -240,8 +241,7 @@ final class Caveats {
     boolean equal =
         shares.stream().map(MemberCpus::label).distinct().count() == 1
             && tests().anyMatch(shares.get(0)::appliesTo);
-    return (equal ? equalMachines(shares.get(0), comparison) : oneMachine())
-        .replaceFirst("[.]$", SEPARATE_MACHINES);
+    return (equal ? equalMachines(shares.get(0), comparison) : oneMachine()) + SEPARATE_MACHINES;
   }
 
   private Stream<Scenario> tests() {
@@ -264,12 +264,12 @@ final class Caveats {
         + (everyTest && codes.contains(Finding.Code.MEMBERS_SHARED_CPU)
             ? "; in some tests they still competed for CPU"
             : "")
-        + ". These results do not measure capacity.";
+        + ". These results do not measure capacity";
   }
 
   private String oneMachine() {
     String cpus = Texts.common(results.stream().map(result -> result.environment().usableCpus()));
     String size = cpus.isEmpty() ? "" : " with " + cpus + (cpus.equals("1") ? " CPU" : " CPUs");
-    return "All members shared one machine" + size + ", so " + NO_CAPACITY;
+    return "All members shared one machine" + size + NO_CAPACITY;
   }
 }

@@ -196,15 +196,12 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   private static String range(List<Part> parts) {
-    List<String> texts =
-        parts.stream()
-            .map(Part::changePct)
-            .sorted(Comparator.comparing(Math::abs))
-            .map(pct -> Units.signedPercent(pct, 0))
-            .toList();
-    String least = texts.get(0);
-    String most = texts.get(texts.size() - 1);
-    return least.equals(most) ? most : least.replace("%", "") + " to " + most;
+    List<Double> pcts =
+        parts.stream().map(Part::changePct).sorted(Comparator.comparing(Math::abs)).toList();
+    double mostPct = pcts.get(pcts.size() - 1);
+    String least = Units.signed(pcts.get(0), 0);
+    String most = Units.signedPercent(mostPct, 0);
+    return least.equals(Units.signed(mostPct, 0)) ? most : least + " to " + most;
   }
 
   /** The display name of a metric, such as {@code p99}. */

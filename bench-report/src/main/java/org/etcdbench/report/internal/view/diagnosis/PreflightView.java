@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.StoredTexts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Tone;
@@ -104,7 +105,7 @@ public record PreflightView(List<Check> checks) {
     boolean same = group.stream().allMatch(one -> one.found().equals(check.found()));
     List<String> subjects = group.stream().map(Check::subject).distinct().toList();
     String text =
-        (same ? "" : "on " + check.subject() + ", ") + check.found().replaceFirst("\\.$", "") + ".";
+        (same ? "" : "on " + check.subject() + ", ") + StoredTexts.clause(check.found()) + ".";
     if (full || check.verdict() != Verdict.UNKNOWN) {
       text += " Expected: " + check.limit() + (full ? " (" + check.source() + ")." : ".");
     }

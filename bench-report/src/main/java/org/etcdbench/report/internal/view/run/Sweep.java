@@ -59,10 +59,15 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
    * The rows of one heat map.
    *
    * @param name describes the rows and their baseline
+   * @param baselineFirst whether the name begins with the baseline, and so continues a title
    */
-  record Area(String name, List<Spot> spots) {
+  record Area(String name, boolean baselineFirst, List<Spot> spots) {
     Area {
       spots = List.copyOf(spots);
+    }
+
+    String title(String metric) {
+      return metric + (baselineFirst ? " " : ", ") + name;
     }
 
     /** Whether the load is open, in which case throughput is an input. */
@@ -148,7 +153,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
         }
       }
       return spots.entrySet().stream()
-          .map(entry -> new Area(entry.getKey(), entry.getValue()))
+          .map(entry -> new Area(entry.getKey(), compared, entry.getValue()))
           .filter(area -> isCrossed(area, compared ? MIN_STEPS : 2))
           .toList();
     }
@@ -198,7 +203,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
 
     /** Uses the first cell as the baseline, for a result without a comparison. */
     private Optional<Area> againstTheFirst(Map.Entry<String, List<Spot>> entry) {
-      Area area = new Area(entry.getKey(), entry.getValue());
+      Area area = new Area(entry.getKey(), false, entry.getValue());
       if (!isCrossed(area, 2)) {
         return Optional.empty();
       }
@@ -219,7 +224,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
               .toList();
       String name =
           "compared with " + at(base, across) + ", " + at(base, down) + ": " + area.name();
-      return Optional.of(new Area(name, spots));
+      return Optional.of(new Area(name, true, spots));
     }
 
     private static int place(Area area, Spot spot, ScenarioKey key) {

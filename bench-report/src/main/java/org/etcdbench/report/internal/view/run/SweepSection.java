@@ -47,7 +47,7 @@ record SweepSection(Sweep sweep) {
       List<Cell> cells = columns.stream().map(column -> cell(area, column, row, of)).toList();
       rows.add(new HeatMap.Row(row, cells));
     }
-    String title = what + (area.name().startsWith("compared") ? " " : ", ") + area.name();
+    String title = area.title(what);
     HeatMap chart =
         new HeatMap(title, name(sweep.across()), name(sweep.down()), higherIsBetter, columns, rows);
     return new Figure(chart, "heat-" + number);

@@ -22,6 +22,7 @@ import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.Marker;
 import org.etcdbench.report.chart.TimeChart;
+import org.etcdbench.report.internal.StoredTexts;
 
 /** Finds the events to mark on a scenario's time chart, such as elections and pauses. */
 final class TimeEvents {
@@ -132,8 +133,7 @@ final class TimeEvents {
         continue;
       }
       Instant at = run.startedAt().plusMillis(Math.round(step.atSeconds() * MS_PER_S));
-      String name = step.event().replaceFirst("@.*", "");
-      add(part, at, Marker.TRIANGLE, name, step.what(), 1);
+      add(part, at, Marker.TRIANGLE, StoredTexts.eventName(step), step.what(), 1);
     }
   }
 
