@@ -108,6 +108,7 @@ class ArchitectureTest {
         knows("record..", "result", "scenario.."),
         knows(
             "observe",
+            "internal.diagnosis",
             "result.member..",
             "scenario..",
             "observe.metrics..",

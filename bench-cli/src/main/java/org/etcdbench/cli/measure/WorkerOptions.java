@@ -149,12 +149,7 @@ public final class WorkerOptions {
 
   /** The coordination cluster's URLs; empty to coordinate through the measured cluster. */
   List<URI> rendezvous() {
-    try {
-      return rendezvous.stream().map(url -> ClientUrls.parse(url, false)).toList();
-    } catch (UsageException e) {
-      throw new UsageException(
-          String.valueOf(e.getMessage()).replace("--endpoints", "--rendezvous"));
-    }
+    return rendezvous.stream().map(url -> ClientUrls.parse("--rendezvous", url, false)).toList();
   }
 
   private Optional<String> name(Map<String, String> environment) {

@@ -107,10 +107,7 @@ final class EtcdctlAccess {
   /** The message of an error in a file, which names the option or variable that specified it. */
   String describe(AccessException error) {
     String variable = "ETCDCTL_" + error.option().toUpperCase(Locale.ROOT);
-    String message = String.valueOf(error.getMessage());
-    return used.containsKey(variable)
-        ? variable + message.substring(error.option().length())
-        : "--" + message;
+    return error.messageFor(used.containsKey(variable) ? variable : "--" + error.option());
   }
 
   /** Lines that announce the variables that were used or ignored. */

@@ -8,6 +8,7 @@ public final class AccessException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final String option;
+  private final String afterOption;
 
   /**
    * Creates a message such as {@code cacert /etc/ca.crt: no such file}.
@@ -15,14 +16,23 @@ public final class AccessException extends Exception {
    * @param option the option or profile key that named the file, without dashes
    */
   public AccessException(String option, Path file, String problem, @Nullable Throwable cause) {
-    super(option + " " + file + ": " + problem, cause);
-    this.option = option;
+    this(option, " " + file + ": " + problem, cause);
   }
 
   /** Omits the file name from the message. */
   AccessException(String option, String problem) {
-    super(option + ": " + problem);
+    this(option, ": " + problem, null);
+  }
+
+  private AccessException(String option, String afterOption, @Nullable Throwable cause) {
+    super(option + afterOption, cause);
     this.option = option;
+    this.afterOption = afterOption;
+  }
+
+  /** The message with another name for the option, such as an environment variable. */
+  public String messageFor(String source) {
+    return source + afterOption;
   }
 
   /** The option or key that named the file, without dashes. The message begins with it. */

@@ -6,18 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.diagnosis.AlarmText;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
 
 /** Detects alarms and nearly exhausted quotas from member statuses. */
 final class SpaceWatch {
-  /** Matches an alarm in a status error. Protobuf omits a member ID of 0. */
-  private static final Pattern ALARM =
-      Pattern.compile("(?:memberID:\\s*(\\d+)\\s+|^\\s*)alarm:\\s*(\\w+)");
-
   private final Map<String, Long> stopAtBytes;
 
   SpaceWatch(Map<String, Long> stopAtBytes) {
@@ -40,19 +35,9 @@ final class SpaceWatch {
       return Optional.empty();
     }
     return status.errors().stream()
-        .flatMap(error -> parse(error).stream())
+        .flatMap(error -> AlarmText.parse(error).stream())
         .findFirst()
         .map(alarm -> trouble(alarm, status, now));
-  }
-
-  /** Parses a status error; empty if it is not an alarm. */
-  static Optional<ActiveAlarm> parse(String error) {
-    Matcher matcher = ALARM.matcher(error);
-    if (!matcher.find()) {
-      return Optional.empty();
-    }
-    long memberId = matcher.group(1) == null ? 0 : Long.parseUnsignedLong(matcher.group(1));
-    return Optional.of(new ActiveAlarm(Long.toHexString(memberId), matcher.group(2)));
   }
 
   private static Trouble trouble(ActiveAlarm alarm, MemberStatus status, Instant now) {

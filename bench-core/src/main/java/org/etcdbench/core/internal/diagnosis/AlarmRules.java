@@ -1,13 +1,11 @@
 package org.etcdbench.core.internal.diagnosis;
 
-import java.math.BigInteger;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.SlowMembers;
@@ -17,9 +15,8 @@ public final class AlarmRules {
   private static final Map<String, Fault> FAULTS =
       Map.of("NOSPACE", Fault.QUOTA, "CORRUPT", Fault.CORRUPTION);
 
-  /** The text form of etcd's {@code AlarmMember}, or the bare name that a health check prints. */
-  private static final Pattern ALARM =
-      Pattern.compile("(?:memberID:(\\d{1,20}) {1,3}alarm:)?\\b(NOSPACE|CORRUPT)\\b");
+  /** A health check prints only the name of an alarm, without a member. */
+  private static final Pattern NAME = Pattern.compile("\\b(NOSPACE|CORRUPT)\\b");
 
   /** The IDs of the members for which each kind was raised. */
   private final Map<String, Set<String>> raised = new TreeMap<>();
@@ -36,13 +33,11 @@ public final class AlarmRules {
 
   /** Adds the alarms that etcd names in an error, and returns whether there are any. */
   public boolean addFrom(String error) {
-    boolean any = false;
-    for (Matcher alarm = ALARM.matcher(error); alarm.find(); any = true) {
-      raise(
-          alarm.group(2),
-          alarm.group(1) == null ? "0" : new BigInteger(alarm.group(1)).toString(16));
-    }
-    return any;
+    NAME.matcher(error).results().forEach(name -> raise(name.group(), "0"));
+    AlarmText.parse(error).stream()
+        .filter(alarm -> FAULTS.containsKey(alarm.kind()))
+        .forEach(alarm -> raise(alarm.kind(), alarm.memberId()));
+    return isNamedIn(error);
   }
 
   /** The ID is 0 if etcd does not know which member is affected. */
@@ -54,7 +49,7 @@ public final class AlarmRules {
   }
 
   static boolean isNamedIn(String error) {
-    return ALARM.matcher(error).find();
+    return NAME.matcher(error).find();
   }
 
   boolean known() {

@@ -73,9 +73,8 @@ public final class Diagnoser {
       try {
         readLog(source, in);
       } catch (LogException e) {
-        String problem = String.valueOf(e.getMessage()).substring(source.length() + 2);
         throw new EvidenceException(
-            source, problem + (formats.isEmpty() ? ". diagnose reads " + FORMATS : ""));
+            source, e.problem() + (formats.isEmpty() ? ". diagnose reads " + FORMATS : ""));
       }
       return;
     }
