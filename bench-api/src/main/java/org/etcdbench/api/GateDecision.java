@@ -1,10 +1,11 @@
 package org.etcdbench.api;
 
 import org.etcdbench.api.runner.GateRunner;
-import org.etcdbench.report.format.GateText;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 
 /**
  * The outcome of comparing a result with its baseline on throughput, p99 latency, error rate, and
@@ -57,7 +58,7 @@ public final class GateDecision {
     return BenchException.unchecked(
         () -> {
           StringBuilder text = new StringBuilder();
-          GateText.writeSummary(report, text);
+          TerminalWriter.USUAL.writeSummary(GateView.of(report), text);
           return text.toString();
         });
   }

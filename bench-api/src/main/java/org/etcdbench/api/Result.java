@@ -23,7 +23,6 @@ import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.write.TerminalWriter;
@@ -290,8 +289,7 @@ public final class Result {
     StringBuilder text = new StringBuilder();
     return BenchException.unchecked(
         () -> {
-          new TerminalWriter(TextSummary.USUAL_WIDTH, false)
-              .writeSummary(Views.of(details).withoutCommand(), text);
+          TerminalWriter.USUAL.writeSummary(Views.of(details).withoutCommand(), text);
           return ProgramHints.of(details).reword(text.toString());
         });
   }

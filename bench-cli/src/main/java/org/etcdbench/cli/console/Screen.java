@@ -3,7 +3,7 @@ package org.etcdbench.cli.console;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import org.etcdbench.report.format.TextSummary;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ public record Screen(
   public static final String VARIABLE = "ETCD_BENCH_TERMINAL";
 
   /** No terminal: output goes to a file or a pipe. */
-  public static final Screen NONE = new Screen(TextSummary.USUAL_WIDTH, null, null, IN_CHECKOUT);
+  public static final Screen NONE = new Screen(TerminalWriter.USUAL_WIDTH, null, null, IN_CHECKOUT);
 
   /** Tables do not fit in fewer columns. */
   private static final int MIN_WIDTH = 60;
@@ -40,11 +40,11 @@ public record Screen(
             .filter(word -> word.matches("\\d{2,4}"))
             .mapToInt(Integer::parseInt)
             .findFirst()
-            .orElse(TextSummary.USUAL_WIDTH);
+            .orElse(TerminalWriter.USUAL_WIDTH);
     boolean dumb = environment.getOrDefault("TERM", "").equals("dumb");
     boolean colours = !dumb && environment.getOrDefault("NO_COLOR", "").isEmpty();
     return new Screen(
-        words.contains("out") ? Math.max(width, MIN_WIDTH) : TextSummary.USUAL_WIDTH,
+        words.contains("out") ? Math.max(width, MIN_WIDTH) : TerminalWriter.USUAL_WIDTH,
         words.contains("out") && colours ? streams.styledOut() : null,
         words.contains("err") && !dumb ? streams.styledErr() : null,
         environment.getOrDefault("ETCD_BENCH_PROGRAM", IN_CHECKOUT));

@@ -8,21 +8,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.core.internal.PprofKind;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.format.DisturbText;
-import org.etcdbench.report.format.ReportFormats;
-import org.etcdbench.report.format.TextSummary;
 import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.disturb.DisturbView;
 import org.etcdbench.report.internal.view.pprof.PprofView;
+import org.etcdbench.report.internal.view.summary.InterleavedView;
 import org.etcdbench.report.internal.view.summary.SideBySideView;
+import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.view.summary.TuningView;
-import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.ResultCommand;
@@ -47,13 +47,25 @@ public final class SummaryOutput {
   /** Prints a summary whose suggested command fits these results in these directories. */
   public void print(Summary summary, List<BenchResult> results, List<Path> directories) {
     Summary runnable = Invocations.runnable(summary, results, directories, screen.program());
-    write((width, colors, to) -> new TextSummary(runnable, width, colors).write(to));
+    print(SummaryView.of(runnable));
+  }
+
+  /**
+   * Prints how the second of two results that alternated compares with the first.
+   *
+   * @deprecated Use {@link #print(Summary, List, List)} for the summary, and {@link
+   *     org.etcdbench.api.Result#gate(org.etcdbench.api.Result)} for the decision.
+   */
+  @Deprecated(since = "0.1.0")
+  public void print(TurnsText turns, List<BenchResult> results) {
+    printInterleaved(
+        new InterleavedView(turns.summary(), turns.decision(), turns.allUsable()), results);
   }
 
   /** Prints how the second of two results that alternated compares with the first. */
-  public void print(TurnsText turns, List<BenchResult> results) {
-    Summary summary = Invocations.runnable(turns.summary(), results, List.of(), screen.program());
-    write(new TurnsText(summary, turns.decision(), turns.allUsable())::write);
+  public void printInterleaved(InterleavedView view, List<BenchResult> results) {
+    Summary summary = Invocations.runnable(view.summary(), results, List.of(), screen.program());
+    print(new InterleavedView(summary, view.decision(), view.allUsable()).document());
   }
 
   /** Prints the decision on two variants that were loaded at the same time. */
@@ -63,7 +75,11 @@ public final class SummaryOutput {
 
   /** Prints the first screen of a document. */
   public void print(Document document) {
-    write((width, colors, to) -> new TerminalWriter(width, colors).writeSummary(document, to));
+    PrintWriter colored = screen.coloured();
+    PrintWriter to = colored == null ? out : colored;
+    out.flush();
+    DocumentPrinter.summary(screen.width(), colored != null).print(document, to);
+    to.flush();
   }
 
   /** Prints results that differ in the members' settings, given as values by name for each. */
@@ -73,20 +89,17 @@ public final class SummaryOutput {
         Invocations.runnable(Summary.of(comparison, results), results, List.of(), screen.program());
     TuningView view =
         new TuningView(Title.subject(results, comparison), summary, comparison, settings);
-    write(
-        (width, colors, to) -> new TerminalWriter(width, colors).writeSummary(view.document(), to));
+    print(view.document());
   }
 
   /** Prints the summary that suits the kind of the result. */
   public void print(BenchResult result) {
-    write(
-        (width, colors, to) ->
-            new TerminalWriter(width, colors).writeSummary(Views.of(result), to));
+    print(Views.of(result));
   }
 
   /** Prints the impact of each event. */
   public void print(DisturbAnswer disturbed) {
-    write((width, colors, to) -> new DisturbText(disturbed, width, colors).write(to));
+    print(DisturbView.of(disturbed, false));
   }
 
   /** Prints the summary of a disturb or storage result. */
@@ -104,7 +117,7 @@ public final class SummaryOutput {
         try {
           Document changes = view.document();
           out.println();
-          write((width, colors, to) -> new TerminalWriter(width, colors).writeSummary(changes, to));
+          print(changes);
         } catch (IOException e) {
           throw new FailedException("cannot list the profiles in " + e.getMessage(), e);
         }
@@ -112,28 +125,9 @@ public final class SummaryOutput {
     }
   }
 
-  private interface Text {
-    void write(int width, boolean colors, Appendable to) throws IOException;
-  }
-
-  private void write(Text text) {
-    PrintWriter colored = screen.coloured();
-    PrintWriter to = colored == null ? out : colored;
-    out.flush();
-    writeAndFlush(to, sink -> text.write(screen.width(), colored != null, sink));
-  }
-
-  private static void writeAndFlush(PrintWriter to, SideFiles.Content content) {
-    try {
-      content.write(to);
-    } catch (IOException e) {
-      throw new FailedException("cannot print: " + e.getMessage(), e);
-    }
-    to.flush();
-  }
-
   public void printFull(BenchResult result) {
-    writeAndFlush(out, to -> ReportFormats.byName("text").write(result, to));
+    DocumentPrinter.FULL.print(Views.of(result), out);
+    out.flush();
   }
 
   /** Prints how capacities differ. */

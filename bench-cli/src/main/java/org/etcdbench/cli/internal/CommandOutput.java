@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.write.HtmlWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints a command's results and progress. */
@@ -21,6 +23,15 @@ public final class CommandOutput {
     } catch (IOException e) {
       throw new FailedException("cannot print: " + e.getMessage(), e);
     }
+  }
+
+  /** The content of an HTML page that embeds JSON for scripts. */
+  public static SideFiles.Content page(Document document, SideFiles.Content json) {
+    return out -> {
+      StringBuilder data = new StringBuilder();
+      json.write(data);
+      HtmlWriter.write(document, data.toString(), "etcd-bench", out);
+    };
   }
 
   /** Prints a line of progress to stderr and flushes it. */

@@ -26,7 +26,8 @@ import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.report.format.CapacityJUnit;
 import org.etcdbench.report.format.CapacityJson;
-import org.etcdbench.report.format.CapacityMarkdown;
+import org.etcdbench.report.internal.view.capacity.CapacityView;
+import org.etcdbench.report.internal.write.MarkdownWriter;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.jspecify.annotations.Nullable;
@@ -144,7 +145,7 @@ public final class CapacityCommand implements Callable<Integer> {
       side.replace(JUNIT, junit, to -> CapacityJUnit.write(result, to));
     }
     if (markdown != null) {
-      side.append(MARKDOWN, markdown, to -> CapacityMarkdown.write(result, to));
+      side.append(MARKDOWN, markdown, to -> MarkdownWriter.write(CapacityView.of(result), to));
     }
     outcome.directory().ifPresent(directory -> session.say("Result: " + directory));
     return session.end(outcome, side.code(code(result)));

@@ -9,6 +9,7 @@ import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
@@ -16,10 +17,11 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
-import org.etcdbench.report.format.DisturbComparisonText;
 import org.etcdbench.report.format.DisturbJson;
 import org.etcdbench.report.format.StorageJson;
-import org.etcdbench.report.format.StorageText;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.disturb.DisturbComparisonView;
+import org.etcdbench.report.internal.view.disturb.StorageComparisonView;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.StorageAnswer;
@@ -101,20 +103,19 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
   private void printComparison(DisturbComparison comparison, List<BenchResult> measured) {
     PrintWriter out = session.command().commandLine().getOut();
     boolean storage = StorageAnswer.of(comparison.sides().get(0).result()).isPresent();
-    int width = session.surroundings().screen().width();
-    CommandOutput.print(
-        session.command(),
-        to -> {
-          if (json && storage) {
-            StorageJson.write(new StorageComparison(comparison.sides()), to);
-          } else if (json) {
-            DisturbJson.write(comparison, to);
-          } else if (storage && !measured.isEmpty()) {
-            StorageText.write(new StorageComparison(comparison.sides()), width, to);
-          } else if (!measured.isEmpty()) {
-            DisturbComparisonText.write(comparison, width, to);
-          }
-        });
+    if (json && storage) {
+      CommandOutput.print(
+          session.command(),
+          to -> StorageJson.write(new StorageComparison(comparison.sides()), to));
+    } else if (json) {
+      CommandOutput.print(session.command(), to -> DisturbJson.write(comparison, to));
+    } else if (!measured.isEmpty()) {
+      Document document =
+          storage
+              ? StorageComparisonView.of(new StorageComparison(comparison.sides()))
+              : DisturbComparisonView.of(comparison);
+      DocumentPrinter.summary(session.surroundings().screen().width(), false).print(document, out);
+    }
     if (full && !json) {
       for (BenchResult result : measured) {
         out.println();

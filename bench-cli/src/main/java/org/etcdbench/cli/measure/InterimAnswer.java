@@ -1,10 +1,9 @@
 package org.etcdbench.cli.measure;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import org.etcdbench.report.format.TextSummary;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
+import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.summary.Summary;
 
 /** Shows a provisional summary on the terminal, which is replaced after each repetition. */
@@ -24,11 +23,7 @@ final class InterimAnswer {
 
   void print(Summary summary) {
     StringWriter text = new StringWriter();
-    try {
-      new TextSummary(summary, width, colours).write(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    DocumentPrinter.summary(width, colours).print(SummaryView.of(summary), new PrintWriter(text));
     text.append('\n');
     lines = (int) text.toString().lines().count();
     terminal.print(text);

@@ -17,6 +17,7 @@ import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.core.access.Secrets;
@@ -28,13 +29,13 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.format.ComparisonText;
-import org.etcdbench.report.format.GateText;
 import org.etcdbench.report.format.TurnsJson;
-import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.internal.view.run.ComparisonView;
+import org.etcdbench.report.internal.view.summary.InterleavedView;
 import org.etcdbench.report.internal.view.summary.SideBySideView;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
@@ -200,16 +201,17 @@ final class InterleavedRun {
     Optional<GateReport> decision = complete ? gate.judgeUsableTests() : Optional.empty();
     if (full) {
       if (allUsable && decision.isPresent()) {
-        CommandOutput.print(session.command(), to -> GateText.write(decision.get(), to));
+        DocumentPrinter.FULL.print(GateView.of(decision.get()), out);
         out.println();
       }
-      CommandOutput.print(session.command(), to -> new ComparisonText(pair).write(comparison, to));
+      DocumentPrinter.FULL.print(ComparisonView.of(comparison, pair), out);
     } else if (allUsable && decision.isPresent() && sideBySide(pair.get(0))) {
       new SummaryOutput(surroundings.screen(), out)
           .print(new SideBySideView(List.of(baseName, otherName), pair, decision.get()));
     } else {
       new SummaryOutput(surroundings.screen(), out)
-          .print(new TurnsText(Summary.of(comparison, pair), decision, allUsable), pair);
+          .printInterleaved(
+              new InterleavedView(Summary.of(comparison, pair), decision, allUsable), pair);
     }
     out.println();
   }
@@ -226,8 +228,7 @@ final class InterleavedRun {
     out.println();
     if (full) {
       Comparison comparison = Comparison.by(new ComparedKey.OfResult(), results);
-      CommandOutput.print(
-          session.command(), to -> new ComparisonText(results).write(comparison, to));
+      DocumentPrinter.FULL.print(ComparisonView.of(comparison, results), out);
       out.println();
     }
   }

@@ -17,6 +17,7 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.InputFiles;
 import org.etcdbench.cli.options.Heading;
@@ -32,8 +33,6 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
-import org.etcdbench.report.internal.write.HtmlWriter;
-import org.etcdbench.report.internal.write.TerminalWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -116,29 +115,20 @@ public final class DiagnoseCommand implements Callable<Integer> {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
     Document document = new DiagnosisView(diagnosis).document();
-    CommandOutput.print(
-        spec,
-        out -> {
-          if (json.asked()) {
-            out.append(DiagnosisJson.of(diagnosis));
-          } else if (full) {
-            TerminalWriter.PLAIN.writeFull(document, out);
-          } else {
-            new TerminalWriter(surroundings.screen().width(), false).writeSummary(document, out);
-          }
-        });
+    if (json.asked()) {
+      CommandOutput.print(spec, out -> out.append(DiagnosisJson.of(diagnosis)));
+    } else {
+      DocumentPrinter.plain(full, surroundings.screen().width())
+          .print(document, spec.commandLine().getOut());
+    }
     spec.commandLine().getOut().flush();
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (html != null) {
       side.replace(
           HTML,
           html,
-          out ->
-              HtmlWriter.write(
-                  document.titled("etcd diagnosis"),
-                  DiagnosisJson.of(diagnosis),
-                  "etcd-bench",
-                  out));
+          CommandOutput.page(
+              document.titled("etcd diagnosis"), out -> out.append(DiagnosisJson.of(diagnosis))));
     }
     return side.code(ExitCode.OK);
   }

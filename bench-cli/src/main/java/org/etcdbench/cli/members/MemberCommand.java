@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.MemberCoverage;
 import org.etcdbench.core.cluster.operate.Operator;
@@ -18,7 +18,6 @@ import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.diagnosis.ListingNotes;
-import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.operator.Listing;
 import org.etcdbench.report.operator.OperatorFormat;
 import picocli.CommandLine.Mixin;
@@ -106,9 +105,8 @@ abstract class MemberCommand implements Callable<Integer> {
   private void printNotes(Outcome outcome) {
     if (output.format() == OperatorFormat.TABLE) {
       Document notes = ListingNotes.of(outcome.problems(), outcome.caveats());
-      CommandOutput.print(
-          spec,
-          out -> new TerminalWriter(surroundings.screen().width(), false).writeSummary(notes, out));
+      DocumentPrinter.summary(surroundings.screen().width(), false)
+          .print(notes, spec.commandLine().getOut());
       return;
     }
     // scripts read the other formats line by line

@@ -1,6 +1,7 @@
 package org.etcdbench.cli.members;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
@@ -16,6 +17,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.FitnessOptions;
@@ -35,11 +37,13 @@ import org.etcdbench.core.preflight.PreflightSettings;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.scenario.Durations;
-import org.etcdbench.report.format.PlainTableText;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.operator.OperatorFormat;
 import org.etcdbench.report.operator.OperatorTables;
 import org.etcdbench.report.operator.PreflightReport;
 import org.etcdbench.report.table.HostTables;
+import org.etcdbench.report.table.PlainTable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -170,15 +174,15 @@ public final class PreflightCommand implements Callable<Integer> {
             hosts.tls(),
             new SshClusters.Context(
                 surroundings.environment(), surroundings.time(), this::progress, warnings));
-    CommandOutput.print(
-        spec,
-        out -> {
-          if (output.format() == OperatorFormat.TABLE) {
-            PlainTableText.write(HostTables.of(setup), out);
-          } else {
-            OperatorTables.hosts(setup).write(output.format(), out);
-          }
-        });
+    if (output.format() == OperatorFormat.TABLE) {
+      PrintWriter out = spec.commandLine().getOut();
+      for (PlainTable table : HostTables.of(setup)) {
+        DocumentPrinter.FULL.print(Document.of("", List.of(Table.of(table))), out);
+        out.append('\n');
+      }
+    } else {
+      CommandOutput.print(spec, out -> OperatorTables.hosts(setup).write(output.format(), out));
+    }
     return ExitCode.OK;
   }
 

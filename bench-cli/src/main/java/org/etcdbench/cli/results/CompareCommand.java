@@ -17,6 +17,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
@@ -30,9 +31,9 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.format.ComparisonJson;
-import org.etcdbench.report.format.ComparisonText;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
+import org.etcdbench.report.internal.view.run.ComparisonView;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +146,8 @@ public final class CompareCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     if (detail.full()) {
-      CommandOutput.print(spec, out -> new ComparisonText(results).write(comparison, out));
+      DocumentPrinter.FULL.print(
+          ComparisonView.of(comparison, results), spec.commandLine().getOut());
       printChecks(checks);
     } else {
       summarize(comparison, results, checks);

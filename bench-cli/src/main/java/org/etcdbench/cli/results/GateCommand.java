@@ -13,6 +13,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
@@ -20,11 +21,12 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.format.GateJson;
-import org.etcdbench.report.format.GateText;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.StartSpreads;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -183,17 +185,12 @@ public final class GateCommand implements Callable<Integer> {
   }
 
   private void print(GateReport report) {
-    CommandOutput.print(
-        spec,
-        out -> {
-          if (json.asked()) {
-            GateJson.write(report, out);
-          } else if (detail.full()) {
-            GateText.write(report, out);
-          } else {
-            GateText.writeSummary(report, out);
-          }
-        });
+    if (json.asked()) {
+      CommandOutput.print(spec, out -> GateJson.write(report, out));
+    } else {
+      DocumentPrinter.plain(detail.full(), TerminalWriter.USUAL_WIDTH)
+          .print(GateView.of(report), spec.commandLine().getOut());
+    }
   }
 
   private void warn(String text) {

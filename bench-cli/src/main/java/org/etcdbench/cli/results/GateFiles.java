@@ -7,11 +7,13 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.format.GateJUnit;
-import org.etcdbench.report.format.GateMarkdown;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.internal.write.MarkdownWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -58,7 +60,7 @@ final class GateFiles {
     write(
         files,
         out -> GateJUnit.write(report, result.startedAt(), out),
-        out -> GateMarkdown.write(report, out));
+        GateView.of(report).titled(GateView.sectionTitle(report.profile())));
     if (benchmarkAction != null) {
       for (ReportFormat format : ReportFormats.allByName("benchmark-action")) {
         files.replace(
@@ -71,15 +73,24 @@ final class GateFiles {
 
   /** Writes a refusal, so that CI does not publish a stale decision. */
   void write(GateRefusal refusal, Instant at, SideFiles files) {
-    write(files, out -> GateJUnit.write(refusal, at, out), out -> GateMarkdown.write(refusal, out));
+    write(
+        files,
+        out -> GateJUnit.write(refusal, at, out),
+        GateView.of(refusal).titled(GateView.sectionTitle(refusal.profile())));
   }
 
-  private void write(SideFiles files, SideFiles.Content xml, SideFiles.Content text) {
+  private void write(SideFiles files, SideFiles.Content xml, Document section) {
     if (junit != null) {
       files.replace(JUNIT, junit, xml);
     }
     if (markdown != null) {
-      files.append(MARKDOWN, markdown, text);
+      files.append(
+          MARKDOWN,
+          markdown,
+          out -> {
+            MarkdownWriter.write(section, out);
+            out.append('\n');
+          });
     }
   }
 }

@@ -12,6 +12,7 @@ import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.InputFiles;
 import org.etcdbench.cli.options.Heading;
@@ -19,10 +20,9 @@ import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.observe.logs.LogAnalyzer;
 import org.etcdbench.core.observe.logs.LogException;
 import org.etcdbench.core.result.log.LogAnalysis;
-import org.etcdbench.report.format.LogHtml;
 import org.etcdbench.report.format.LogJson;
 import org.etcdbench.report.format.LogProfile;
-import org.etcdbench.report.format.LogText;
+import org.etcdbench.report.internal.view.logs.LogView;
 import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -109,7 +109,7 @@ public final class LogsCommand implements Callable<Integer> {
     if (json.asked() || writeOut == JsonOption.Format.JSON) {
       LogJson.write(logs, out);
     } else {
-      LogText.write(logs, full, surroundings.screen().width(), out);
+      DocumentPrinter.plain(full, surroundings.screen().width()).print(LogView.of(logs), out);
     }
     out.flush();
     return writeFiles(logs);
@@ -118,7 +118,8 @@ public final class LogsCommand implements Callable<Integer> {
   private int writeFiles(LogAnalysis logs) {
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (html != null) {
-      side.replace(HTML, html, out -> LogHtml.write(logs, out));
+      side.replace(
+          HTML, html, CommandOutput.page(LogView.page(logs), out -> LogJson.write(logs, out)));
     }
     if (profile == null) {
       return side.code(ExitCode.OK);

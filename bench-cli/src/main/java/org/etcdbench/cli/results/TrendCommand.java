@@ -10,6 +10,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
@@ -18,9 +19,10 @@ import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.format.OtavaFiles;
-import org.etcdbench.report.format.TrendHtml;
 import org.etcdbench.report.format.TrendJson;
-import org.etcdbench.report.format.TrendText;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.trend.TrendView;
+import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendMetric;
 import org.etcdbench.report.trend.TrendSettings;
@@ -134,7 +136,8 @@ public final class TrendCommand implements Callable<Integer> {
       writeOtava(trend, otava, side);
     }
     if (html != null) {
-      side.replace(HTML, html, out -> TrendHtml.write(trend, out));
+      Document page = TrendView.of(trend).titled(TrendView.pageTitle(trend));
+      side.replace(HTML, html, CommandOutput.page(page, out -> TrendJson.write(trend, out)));
     }
     boolean worse = failOnRegression && !trend.regressions().isEmpty();
     return side.code(worse ? ExitCode.REGRESSION : ExitCode.OK);
@@ -161,17 +164,12 @@ public final class TrendCommand implements Callable<Integer> {
   }
 
   private void print(Trend trend) {
-    CommandOutput.print(
-        spec,
-        out -> {
-          if (json.asked()) {
-            TrendJson.write(trend, out);
-          } else if (detail.full()) {
-            new TrendText(trend).write(out);
-          } else {
-            new TrendText(trend).writeSummary(out);
-          }
-        });
+    if (json.asked()) {
+      CommandOutput.print(spec, out -> TrendJson.write(trend, out));
+    } else {
+      DocumentPrinter.plain(detail.full(), TerminalWriter.USUAL_WIDTH)
+          .print(TrendView.of(trend), spec.commandLine().getOut());
+    }
   }
 
   private void writeOtava(Trend trend, Path csv, SideFiles side) {

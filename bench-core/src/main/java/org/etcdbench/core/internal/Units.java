@@ -2,6 +2,7 @@ package org.etcdbench.core.internal;
 
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.stream.DoubleStream;
 
 /**
  * Unit conversions, and the number formats of all text for people. Formats ignore the locale, and
@@ -121,5 +122,26 @@ public final class Units {
    */
   public static String spaced(String sizes) {
     return sizes.replaceAll("(?<=\\d)(?=([KMG]i)?B\\b)", " ");
+  }
+
+  /** The decimal places for a column of milliseconds, chosen to suit its smallest value. */
+  public static int decimalsForMs(double... column) {
+    double least = least(column);
+    if (least > 0 && least < 0.01) {
+      return 6;
+    }
+    if (least < 10) {
+      return 3;
+    }
+    return least < 100 ? 2 : 1;
+  }
+
+  /** The decimal places for a column of rates, chosen to suit its smallest value. */
+  public static int decimalsForRate(double... column) {
+    return least(column) < 10_000 ? 1 : 0;
+  }
+
+  private static double least(double... column) {
+    return DoubleStream.of(column).filter(Double::isFinite).min().orElse(0);
   }
 }

@@ -1,6 +1,5 @@
 package org.etcdbench.report.digits;
 
-import java.util.stream.DoubleStream;
 import org.etcdbench.core.internal.Units;
 
 /** Formats decimals independently of the locale. A non-finite value gives an empty string. */
@@ -31,22 +30,11 @@ public final class Decimals {
 
   /** The decimal places for a column of milliseconds, chosen to suit its smallest value. */
   public static int forMs(double... column) {
-    double least = least(column);
-    if (least > 0 && least < 0.01) {
-      return 6;
-    }
-    if (least < 10) {
-      return 3;
-    }
-    return least < 100 ? 2 : 1;
+    return Units.decimalsForMs(column);
   }
 
   /** The decimal places for a column of rates, chosen to suit its smallest value. */
   public static int forRate(double... column) {
-    return least(column) < 10_000 ? 1 : 0;
-  }
-
-  private static double least(double... column) {
-    return DoubleStream.of(column).filter(Double::isFinite).min().orElse(0);
+    return Units.decimalsForRate(column);
   }
 }

@@ -21,7 +21,7 @@ public final class GateMarkdown {
   }
 
   private static void write(Document document, String profile, Appendable out) throws IOException {
-    MarkdownWriter.write(document.titled("etcd-bench gate: " + profile), out);
+    MarkdownWriter.write(document.titled(GateView.sectionTitle(profile)), out);
     out.append('\n');
   }
 }

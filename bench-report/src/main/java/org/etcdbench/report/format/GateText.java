@@ -16,6 +16,6 @@ public final class GateText {
 
   /** Writes the verdict, the metrics that did not pass, and advice. */
   public static void writeSummary(GateReport report, Appendable out) throws IOException {
-    new TerminalWriter(80, false).writeSummary(GateView.of(report), out);
+    TerminalWriter.USUAL.writeSummary(GateView.of(report), out);
   }
 }

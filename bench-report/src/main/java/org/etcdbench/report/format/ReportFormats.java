@@ -63,7 +63,7 @@ public final class ReportFormats {
   }
 
   private static void writeSummary(BenchResult result, Appendable out) throws IOException {
-    new TerminalWriter(TextSummary.USUAL_WIDTH, false).writeSummary(Views.of(result), out);
+    TerminalWriter.USUAL.writeSummary(Views.of(result), out);
   }
 
   private static void writeText(BenchResult result, Appendable out) throws IOException {

@@ -8,7 +8,7 @@ import org.etcdbench.report.summary.Summary;
 /** Writes the summary of a run or comparison for a terminal. */
 public final class TextSummary {
   /** The width in columns to use if the terminal's width is unknown. */
-  public static final int USUAL_WIDTH = 80;
+  public static final int USUAL_WIDTH = TerminalWriter.USUAL_WIDTH;
 
   private final Summary summary;
   private final TerminalWriter writer;

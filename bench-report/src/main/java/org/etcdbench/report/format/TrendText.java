@@ -20,6 +20,6 @@ public final class TrendText {
 
   /** Writes the verdict and the tests that changed. */
   public void writeSummary(Appendable out) throws IOException {
-    new TerminalWriter(80, false).writeSummary(TrendView.of(trend), out);
+    TerminalWriter.USUAL.writeSummary(TrendView.of(trend), out);
   }
 }

@@ -11,6 +11,6 @@ public final class LogPage {
 
   /** Writes the page, with {@code json} embedded for scripts. */
   public static void write(LogAnalysis logs, String json, Appendable out) throws IOException {
-    HtmlWriter.write(LogView.of(logs).titled("etcd log analysis"), json, "etcd-bench", out);
+    HtmlWriter.write(LogView.page(logs), json, "etcd-bench", out);
   }
 }

@@ -1,7 +1,6 @@
 package org.etcdbench.report.html;
 
 import java.io.IOException;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.trend.TrendView;
 import org.etcdbench.report.internal.write.HtmlWriter;
@@ -22,7 +21,7 @@ public final class TrendPage {
 
   public static void write(Trend trend, Remarks remarks, Appendable out) throws IOException {
     Document document = TrendView.of(trend, remarks.sentence(), remarks.basis());
-    String title = "Trend of " + Units.count(trend.results().size(), "result");
+    String title = TrendView.pageTitle(trend);
     HtmlWriter.write(document.titled(title), remarks.json(), "etcd-bench", out);
   }
 }

@@ -18,7 +18,6 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.stats.Sample;
 import org.jspecify.annotations.Nullable;
 
@@ -116,8 +115,8 @@ public record Metric(
     public String format(double value) {
       double scaled = scaled(value);
       return switch (this) {
-        case OPS_PER_SEC -> Units.fixed(scaled, Decimals.forRate(scaled)) + scaledSymbol;
-        case NS -> Units.fixed(scaled, Decimals.forMs(scaled)) + " " + scaledSymbol;
+        case OPS_PER_SEC -> Units.fixed(scaled, Units.decimalsForRate(scaled)) + scaledSymbol;
+        case NS -> Units.fixed(scaled, Units.decimalsForMs(scaled)) + " " + scaledSymbol;
         case CPU_NS, BYTES -> threeDigits(scaled) + " " + scaledSymbol;
         case BYTES_PER_WRITE -> Units.number(Math.round(scaled)) + " " + scaledSymbol;
         case PERCENT -> Units.fixed(scaled, 1) + scaledSymbol;

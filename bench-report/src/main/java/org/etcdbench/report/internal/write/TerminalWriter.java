@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param width of the terminal, in columns
  */
 public record TerminalWriter(int width, boolean colors) {
+  /** The width in columns to use if the terminal's width is unknown. */
+  public static final int USUAL_WIDTH = 80;
+
+  /** For a summary that does not go to a known terminal. */
+  public static final TerminalWriter USUAL = new TerminalWriter(USUAL_WIDTH, false);
+
   /** For a full report that may go to a file. */
   public static final TerminalWriter PLAIN = new TerminalWriter(120, false);
 

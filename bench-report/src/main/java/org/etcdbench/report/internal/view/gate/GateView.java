@@ -87,6 +87,11 @@ public final class GateView {
     return Document.of("", List.of(verdict, new Block.Items(refusal.reasons())));
   }
 
+  /** The title that distinguishes a gate's section in a CI job summary. */
+  public static String sectionTitle(String profile) {
+    return "etcd-bench gate: " + profile;
+  }
+
   /** A short table of the failed checks, or else of the inconclusive ones; empty if all passed. */
   public static List<Block> problems(GateReport report) {
     return problems(report, MAX_SUMMARY_TESTS);

@@ -42,6 +42,11 @@ public final class LogView {
         .plus(() -> view.sections(view.problems));
   }
 
+  /** The document with the title of its HTML page. */
+  public static Document page(LogAnalysis logs) {
+    return of(logs).titled("etcd log analysis");
+  }
+
   /** Whether the headline names the first problem. */
   private boolean hasFinding() {
     return !problems.isEmpty() && problems.get(0).severity() != Severity.NOTE;

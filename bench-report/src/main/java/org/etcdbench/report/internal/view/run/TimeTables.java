@@ -10,7 +10,6 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.Point;
-import org.etcdbench.report.digits.Decimals;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
 
@@ -54,7 +53,7 @@ final class TimeTables {
   private static int digits(Timeline timeline, SeriesColumn column) {
     return column == SeriesColumn.OK_PER_SEC
         ? 0
-        : Decimals.forMs(
+        : Units.decimalsForMs(
             timeline.parts().stream().flatMapToDouble(part -> shown(part, column)).toArray());
   }
 

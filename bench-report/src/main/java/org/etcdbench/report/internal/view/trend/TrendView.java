@@ -61,6 +61,10 @@ public final class TrendView {
     return of(trend, TrendAnswer.of(trend).remarks().get(0).text(), basis(trend));
   }
 
+  public static String pageTitle(Trend trend) {
+    return "Trend of " + Units.count(trend.results().size(), "result");
+  }
+
   /** Builds the document with a custom headline and description of the data. */
   public static Document of(Trend trend, String headline, String basis) {
     TrendAnswer answer = TrendAnswer.of(trend);
