@@ -2,7 +2,13 @@ package org.etcdbench.report.digits;
 
 import org.etcdbench.core.internal.Units;
 
-/** Formats rates, times and changes. A value that is not finite gives an empty string. */
+/**
+ * Formats rates, times and changes. A value that is not finite gives an empty string.
+ *
+ * @deprecated Format numbers with {@link java.text.NumberFormat}, or write whole reports with
+ *     {@link org.etcdbench.report.format.ReportFormats}.
+ */
+@Deprecated(since = "0.1.0")
 public final class Amounts {
 
   private Amounts() {}

@@ -2,7 +2,13 @@ package org.etcdbench.report.digits;
 
 import org.etcdbench.core.internal.Units;
 
-/** Formats decimals independently of the locale. A non-finite value gives an empty string. */
+/**
+ * Formats decimals independently of the locale. A non-finite value gives an empty string.
+ *
+ * @deprecated Format numbers with {@link java.text.NumberFormat}, or write whole reports with
+ *     {@link org.etcdbench.report.format.ReportFormats}.
+ */
+@Deprecated(since = "0.1.0")
 public final class Decimals {
   public static final double NS_PER_US = 1e3;
 

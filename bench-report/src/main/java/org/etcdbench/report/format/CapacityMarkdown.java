@@ -5,7 +5,12 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
 import org.etcdbench.report.internal.write.MarkdownWriter;
 
-/** Writes the answers and trials of a capacity result as Markdown. */
+/**
+ * Writes the answers and trials of a capacity result as Markdown.
+ *
+ * @deprecated Use {@link ReportFormats#byName} with {@code "md"}.
+ */
+@Deprecated(since = "0.1.0")
 public final class CapacityMarkdown {
   private CapacityMarkdown() {}
 

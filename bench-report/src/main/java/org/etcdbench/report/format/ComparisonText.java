@@ -7,7 +7,13 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.view.run.ComparisonView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 
-/** Writes the full report of a comparison for a terminal. */
+/**
+ * Writes the full report of a comparison for a terminal.
+ *
+ * @deprecated Use {@link ReportFormats#byName} with {@code "text"}. For several results, run {@code
+ *     etcd-bench compare --full}, or use {@link ComparisonJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public final class ComparisonText {
   private final List<BenchResult> results;
 

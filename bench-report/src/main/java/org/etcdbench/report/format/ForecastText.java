@@ -7,7 +7,12 @@ import org.etcdbench.report.internal.write.MarkdownWriter;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.scaleout.Forecast;
 
-/** Writes a forecast for a terminal or as Markdown. */
+/**
+ * Writes a forecast for a terminal or as Markdown.
+ *
+ * @deprecated Run {@code etcd-bench predict}, or use {@link ForecastJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public record ForecastText(Forecast forecast) {
   /** Writes the forecast for a terminal that is {@code width} columns wide. */
   public void write(int width, Appendable out) throws IOException {

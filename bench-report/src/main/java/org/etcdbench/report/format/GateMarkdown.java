@@ -7,7 +7,12 @@ import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.MarkdownWriter;
 
-/** Writes a gate decision as a Markdown section that can be appended to a CI job summary. */
+/**
+ * Writes a gate decision as a Markdown section that can be appended to a CI job summary.
+ *
+ * @deprecated Run {@code etcd-bench gate --markdown}, or use {@link GateJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public final class GateMarkdown {
   private GateMarkdown() {}
 

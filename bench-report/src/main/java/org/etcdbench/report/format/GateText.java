@@ -5,7 +5,13 @@ import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 
-/** Writes a gate decision for a terminal, with the verdict in the first line. */
+/**
+ * Writes a gate decision for a terminal, with the verdict in the first line.
+ *
+ * @deprecated Use {@code GateDecision.toString()} of the library, run {@code etcd-bench gate}, or
+ *     use {@link GateJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public final class GateText {
   private GateText() {}
 

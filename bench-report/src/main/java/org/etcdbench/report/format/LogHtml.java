@@ -4,7 +4,12 @@ import java.io.IOException;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.html.LogPage;
 
-/** Writes a log analysis as a self-contained HTML page that embeds its JSON. */
+/**
+ * Writes a log analysis as a self-contained HTML page that embeds its JSON.
+ *
+ * @deprecated Run {@code etcd-bench logs --html}, or use {@link LogJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public final class LogHtml {
   private LogHtml() {}
 

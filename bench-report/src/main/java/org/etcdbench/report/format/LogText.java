@@ -5,7 +5,12 @@ import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.internal.view.logs.LogView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 
-/** Writes a log analysis for a terminal. */
+/**
+ * Writes a log analysis for a terminal.
+ *
+ * @deprecated Run {@code etcd-bench logs}, or use {@link LogJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public final class LogText {
   private LogText() {}
 

@@ -7,7 +7,13 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.table.PlainTable;
 
-/** Writes {@link PlainTable}s for a terminal. */
+/**
+ * Writes {@link PlainTable}s for a terminal.
+ *
+ * @deprecated Print {@link PlainTable#headings} and {@link PlainTable#rows} in your own layout, or
+ *     write whole reports with {@link ReportFormats}.
+ */
+@Deprecated(since = "0.1.0")
 public final class PlainTableText {
   private PlainTableText() {}
 

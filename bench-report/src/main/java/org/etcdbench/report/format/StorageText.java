@@ -7,7 +7,13 @@ import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.StorageComparison;
 
-/** Writes storage results for a terminal of a given width in columns. */
+/**
+ * Writes storage results for a terminal of a given width in columns.
+ *
+ * @deprecated Use {@link ReportFormats#byName} with {@code "summary"}. For a comparison, use {@link
+ *     StorageJson}.
+ */
+@Deprecated(since = "0.1.0")
 public final class StorageText {
   private StorageText() {}
 

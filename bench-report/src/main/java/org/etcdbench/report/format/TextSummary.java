@@ -5,7 +5,12 @@ import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.Summary;
 
-/** Writes the summary of a run or comparison for a terminal. */
+/**
+ * Writes the summary of a run or comparison for a terminal.
+ *
+ * @deprecated Use {@link ReportFormats#byName} with {@code "summary"}.
+ */
+@Deprecated(since = "0.1.0")
 public final class TextSummary {
   /** The width in columns to use if the terminal's width is unknown. */
   public static final int USUAL_WIDTH = TerminalWriter.USUAL_WIDTH;

@@ -6,7 +6,12 @@ import org.etcdbench.report.internal.view.trend.TrendView;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.trend.Trend;
 
-/** Writes a trend as a self-contained HTML page that embeds its JSON. */
+/**
+ * Writes a trend as a self-contained HTML page that embeds its JSON.
+ *
+ * @deprecated Run {@code etcd-bench trend --html}, or use {@link TrendJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public final class TrendHtml {
   private TrendHtml() {}
 

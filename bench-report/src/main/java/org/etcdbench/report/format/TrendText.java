@@ -5,7 +5,12 @@ import org.etcdbench.report.internal.view.trend.TrendView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.trend.Trend;
 
-/** Writes a trend for a terminal. */
+/**
+ * Writes a trend for a terminal.
+ *
+ * @deprecated Run {@code etcd-bench trend}, or use {@link TrendJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public final class TrendText {
   private final Trend trend;
 

@@ -12,7 +12,9 @@ import org.etcdbench.report.summary.Summary;
  *
  * @param decision covers the tests that are usable on both sides; empty if there are none
  * @param allUsable whether both results are complete and the decision covers all of their tests
+ * @deprecated Run {@code etcd-bench run --against}, or use {@link TurnsJson} for the data.
  */
+@Deprecated(since = "0.1.0")
 public record TurnsText(Summary summary, Optional<GateReport> decision, boolean allUsable) {
   /** Writes the decision and the summary for a terminal that is {@code width} columns wide. */
   public void write(int width, boolean colours, Appendable out) throws IOException {

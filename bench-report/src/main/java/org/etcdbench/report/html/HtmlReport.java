@@ -19,7 +19,10 @@ import org.etcdbench.report.internal.write.HtmlWriter;
 /**
  * Writes a result as a self-contained HTML page that is readable without a network, scripts or
  * styles. Thread-safe.
+ *
+ * @deprecated Use {@link org.etcdbench.report.format.ReportFormats#byName} with {@code "html"}.
  */
+@Deprecated(since = "0.1.0")
 public final class HtmlReport {
   private HtmlReport() {}
 

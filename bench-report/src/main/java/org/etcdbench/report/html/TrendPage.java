@@ -6,7 +6,13 @@ import org.etcdbench.report.internal.view.trend.TrendView;
 import org.etcdbench.report.internal.write.HtmlWriter;
 import org.etcdbench.report.trend.Trend;
 
-/** Writes a trend as a self-contained HTML page. Thread-safe. */
+/**
+ * Writes a trend as a self-contained HTML page. Thread-safe.
+ *
+ * @deprecated Run {@code etcd-bench trend --html}, or use {@link
+ *     org.etcdbench.report.format.TrendJson} for the data.
+ */
+@Deprecated(since = "0.1.0")
 public final class TrendPage {
   private TrendPage() {}
 

@@ -34,6 +34,7 @@ public final class ResumeCommand {
    * @deprecated Use {@link #of(BenchResult, Path)}.
    */
   @Deprecated(since = "0.1.0")
+  @SuppressWarnings("InlineMeSuggester") // callers should replace the approach, not inline it
   public static String locate(String text, BenchResult result, Path directory) {
     return text.replace(of(result), of(result, directory).text());
   }

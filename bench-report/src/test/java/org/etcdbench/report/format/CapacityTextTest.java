@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class CapacityTextTest {
   @Test
+  @SuppressWarnings("deprecation")
   void givesTheEstimateItsIntervalAndAPlanningRateAndThenTheTrialsByRate() throws IOException {
     StringBuilder out = new StringBuilder();
 
@@ -47,6 +48,7 @@ class CapacityTextTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void anOlderResultGetsItsEstimateFromThePassingAndFailingRates() throws IOException {
     StringBuilder out = new StringBuilder();
 

@@ -208,6 +208,7 @@ class DisturbEffectsTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void fourRunsShowADifferenceOnlyIfTheRangesDoNotOverlap() throws IOException {
     BenchResult old = kills(1000, 1100, 1200, 1300);
     StringBuilder text = new StringBuilder();

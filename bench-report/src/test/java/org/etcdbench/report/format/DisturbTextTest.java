@@ -66,6 +66,7 @@ class DisturbTextTest {
         new DisturbResult(List.of(steps), audit));
   }
 
+  @SuppressWarnings("deprecation")
   private static String text(BenchResult result) throws IOException {
     StringBuilder out = new StringBuilder();
     new DisturbText(DisturbAnswer.of(result).orElseThrow(), 80, false).write(out);

@@ -68,6 +68,7 @@ class GateCellsTest {
     return new GatedFigure(candidate, p, verdict, "because", advice);
   }
 
+  @SuppressWarnings("deprecation")
   private static String text(GatedFigure figure) throws IOException {
     GateRules rules =
         new GateRules(List.of(Metrics.LATENCY_P99), Tolerances.parse(List.of()), 0.001);

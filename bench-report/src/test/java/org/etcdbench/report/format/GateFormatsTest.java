@@ -69,6 +69,7 @@ class GateFormatsTest {
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
   }
 
+  @SuppressWarnings("deprecation")
   static String writeRefused(String file) throws IOException {
     BenchResult result = now(4);
     GateRefusal refusal =
@@ -87,6 +88,7 @@ class GateFormatsTest {
     return text.toString();
   }
 
+  @SuppressWarnings("deprecation")
   static String write(int runs, String file) throws IOException {
     BenchResult result = now(runs);
     GateReport report =

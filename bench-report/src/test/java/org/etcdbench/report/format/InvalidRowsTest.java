@@ -31,6 +31,7 @@ class InvalidRowsTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void anInvalidRowHasNoChangeInANarrowTerminal() throws IOException {
     StringBuilder text = new StringBuilder();
     new TextSummary(Summary.of(SLOWER_AND_INVALID), 40, false).write(text);

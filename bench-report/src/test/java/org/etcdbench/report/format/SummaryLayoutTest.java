@@ -75,6 +75,7 @@ class SummaryLayoutTest {
     return Summary.of(samples.build());
   }
 
+  @SuppressWarnings("deprecation")
   private static List<String> lines(Summary summary) throws IOException {
     StringBuilder text = new StringBuilder();
     new TextSummary(summary, 80, false).write(text);

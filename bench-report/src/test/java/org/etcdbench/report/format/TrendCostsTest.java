@@ -21,6 +21,7 @@ class TrendCostsTest {
   private final Nights nights = new Nights(0);
 
   @Test
+  @SuppressWarnings("deprecation")
   void reportsMoreCpuTimeAndMemoryAtTheSameThroughput() throws IOException {
     addTenNights(200, 100, 100);
     addTenNights(240, 150, 100);
@@ -103,6 +104,7 @@ class TrendCostsTest {
     return Trend.of(nights.results(), TrendSettings.defaults());
   }
 
+  @SuppressWarnings("deprecation")
   private static String summary(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
     new TrendText(trend).writeSummary(out);

@@ -151,18 +151,21 @@ class TrendFormatsTest {
     assertThat(Sparkline.of(new double[0], 40)).isEmpty();
   }
 
+  @SuppressWarnings("deprecation")
   private static String text(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
     new TrendText(trend).write(out);
     return out.toString();
   }
 
+  @SuppressWarnings("deprecation")
   private static String summary(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
     new TrendText(trend).writeSummary(out);
     return out.toString();
   }
 
+  @SuppressWarnings("deprecation")
   private static String page(Trend trend) throws IOException {
     StringBuilder out = new StringBuilder();
     TrendHtml.write(trend, out);

@@ -61,6 +61,7 @@ class TurnsTextTest {
     return CommandSamples.as(result.id() + "-" + version, result.status(), result);
   }
 
+  @SuppressWarnings("deprecation")
   private static String text(BenchResult base, BenchResult other) throws IOException {
     List<BenchResult> pair = List.of(base, other);
     Gate gate = new Gate(base, other, RULES, List.of());

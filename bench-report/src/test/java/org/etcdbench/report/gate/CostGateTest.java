@@ -159,6 +159,7 @@ class CostGateTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void aFailureAndItsReasonsComeBeforeTheThroughput() throws IOException {
     List<BenchResult> pair = List.of(OLD, night(new CostSamples(1, 2, 1, 1).result(2), 0));
     GateReport report = new Gate(pair.get(0), pair.get(1), RULES, List.of()).judge();

@@ -151,6 +151,7 @@ class GateTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void checksTheOtherMetricsOfATestThatIsTooShortForAPercentile() throws IOException {
     GateRules rules =
         new GateRules(
@@ -169,6 +170,7 @@ class GateTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void marksLatenciesThatWereThrottled() throws IOException {
     Finding quota = new Finding(Finding.Code.THROTTLED_LATENCY, "each member had a quota");
     BenchResult throttled = new ResultSamples().row(PUT, 5, 1.6, quota).build();

@@ -146,6 +146,7 @@ class ForecasterTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void labelsPredictionsInEveryFormat() throws IOException {
     Forecast forecast =
         Forecaster.predict(

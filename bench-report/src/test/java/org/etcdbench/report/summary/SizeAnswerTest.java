@@ -236,6 +236,7 @@ class SizeAnswerTest {
         .verdict();
   }
 
+  @SuppressWarnings("deprecation")
   private static String terminal(Summary summary) throws IOException {
     StringBuilder text = new StringBuilder();
     new TextSummary(summary, TextSummary.USUAL_WIDTH, false).write(text);

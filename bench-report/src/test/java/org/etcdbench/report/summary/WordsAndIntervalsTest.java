@@ -79,6 +79,7 @@ class WordsAndIntervalsTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void noFormatDeniesADifferenceNextToAnIntervalThatShowsOne() throws IOException {
     List<MatchResult> ratios = new ArrayList<>();
     List<MatchResult> changes = new ArrayList<>();

@@ -119,6 +119,7 @@ class ComparisonSectionTest {
 
   @ParameterizedTest
   @EnumSource(ScenarioKey.class)
+  @SuppressWarnings("deprecation")
   void staysWithinItsWidthWhateverTheNames(ScenarioKey key) throws IOException {
     String longest = "m" + "x".repeat(62);
     ResultSamples samples = new ResultSamples();
