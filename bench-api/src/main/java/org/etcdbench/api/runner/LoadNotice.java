@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.PrefixKeys;
@@ -66,7 +65,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   List<String> ofSearches() {
     return lines(
         "starts at a tenth of "
-            + count(footprint.peak().requestsPerSec())
+            + Units.grouped(footprint.peak().requestsPerSec(), 0)
             + " requests/s or less, and never exceeds that rate",
         stops());
   }
@@ -79,7 +78,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             : "Pauses while the probe read is too slow (" + limits() + ")";
     return lines(
         "about "
-            + count(footprint.peak().requestsPerSec())
+            + Units.grouped(footprint.peak().requestsPerSec(), 0)
             + " requests/s for up to "
             + Durations.format(length),
         pauses
@@ -99,11 +98,11 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     if (prefill.keys() > 0) {
       lines.add(
           "Prefill: "
-              + count((double) prefill.keys())
+              + Units.grouped((double) prefill.keys(), 0)
               + " keys, "
               + Units.bytes(prefill.bytes())
               + ", at up to "
-              + count(prefill.keysPerSec())
+              + Units.grouped(prefill.keysPerSec(), 0)
               + " keys/s and "
               + Units.bytes((long) prefill.bytesPerSec())
               + "/s");
@@ -114,7 +113,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         cluster.safety().keepKeys()
             ? "Cleanup: none; the keys are kept"
             : "Cleanup: the keys are deleted after each run, at up to "
-                + count(PrefixKeys.DELETIONS_PER_SEC)
+                + Units.grouped(PrefixKeys.DELETIONS_PER_SEC, 0)
                 + " keys/s");
     lines.add(stops);
     return lines;
@@ -156,7 +155,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         plan.scenarios().stream().map(Scenario::load).distinct().count() == 1 ? "" : "up to ";
     List<String> rates = new ArrayList<>();
     if (peak.requestsPerSec() > 0) {
-      rates.add(most + count(peak.requestsPerSec()) + " requests/s");
+      rates.add(most + Units.grouped(peak.requestsPerSec(), 0) + " requests/s");
     }
     if (peak.clients() > 0) {
       rates.add("full speed with " + most + Units.count((int) peak.clients(), "client"));
@@ -179,11 +178,11 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         + (peak.watchers() == 0
             ? ""
             : ", "
-                + count(peak.watchers())
+                + Units.grouped(peak.watchers(), 0)
                 + (peak.watchers() == 1 ? " watcher (" : " watchers (")
-                + count(peak.eventsPerSec())
+                + Units.grouped(peak.eventsPerSec(), 0)
                 + " events/s)")
-        + (peak.leases() == 0 ? "" : ", " + count(peak.leases()) + " leases")
+        + (peak.leases() == 0 ? "" : ", " + Units.grouped(peak.leases(), 0) + " leases")
         + ", about "
         + Units.bytes((long) peak.bytesPerSec())
         + "/s of data";
@@ -203,11 +202,12 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     String growth = Units.bytes(forecast.bytes()) + " in each member's database";
     return footprint.raftEntries().isPresent()
         ? "Writes: at most "
-            + count((double) footprint.raftEntries().getAsLong())
+            + Units.grouped((double) footprint.raftEntries().getAsLong(), 0)
             + " under /etcd-bench/, including prefill, leases and cleanup; up to "
             + growth
         : "Writes: as many as the cluster accepts, under /etcd-bench/; estimated from an assumed rate: "
-            + count(new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue())
+            + Units.grouped(
+                new BigDecimal(forecast.writes()).round(new MathContext(2)).doubleValue(), 0)
             + " writes and "
             + growth;
   }
@@ -222,9 +222,5 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     return plan.stopRules().leaderChange()
         ? "Stops if the leader changes or the probe read is too slow: --stop-if '" + limits() + "'"
         : "Does not stop when other clients are slow: --stop-if never";
-  }
-
-  private static String count(double value) {
-    return String.format(Locale.ROOT, "%,.0f", value);
   }
 }

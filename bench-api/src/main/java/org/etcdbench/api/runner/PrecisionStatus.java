@@ -1,6 +1,5 @@
 package org.etcdbench.api.runner;
 
-import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -87,11 +86,7 @@ public final class PrecisionStatus {
 
   /** The target, as {@code --precision} takes it: {@code 5%}. */
   public String target() {
-    return percent(targetPct);
-  }
-
-  static String percent(double value) {
-    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString() + "%";
+    return Units.plain(targetPct) + "%";
   }
 
   /** Describes the precision reached and the runs still needed. */

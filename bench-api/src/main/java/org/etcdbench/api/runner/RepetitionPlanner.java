@@ -159,7 +159,8 @@ final class RepetitionPlanner {
                             .map(
                                 target ->
                                     "Adding runs until the headline is within ±"
-                                        + PrecisionStatus.percent(target)
+                                        + Units.plain(target)
+                                        + "%"
                                         + ", for at most ")
                             .orElse("Adding runs for at most ")
                         + Durations.format(goal.maxTime())));

@@ -20,6 +20,7 @@ import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.ShippedProfiles;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
@@ -119,7 +120,7 @@ public final class CapacityCommand implements Callable<Integer> {
         searches
             + (searches == 1 ? " search" : " searches")
             + (search.atLeastPerSec() != null ? ", about " : ", at most ")
-            + DurationText.text(runner.preview().expected())
+            + Units.clock(runner.preview().expected())
             + " in total");
     session.confirm(runner);
     CapacityProgress progress = new CapacityProgress(session.err());

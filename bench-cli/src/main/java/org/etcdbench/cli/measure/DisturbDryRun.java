@@ -12,7 +12,6 @@ import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.summary.DisturbAnswer;
 
 /** Prints the load and the events that {@code disturb} would run. */
 final class DisturbDryRun {
@@ -42,7 +41,7 @@ final class DisturbDryRun {
             + " on "
             + Units.count(plan.sizes().get(0), "member")
             + ", about "
-            + DurationText.text(preview.expected()));
+            + Units.clock(preview.expected()));
     for (int i = 0; i < names.size(); i++) {
       printLoad(
           kind.plan(preview.plans().get(i), disturb.script(), Map.of()).byDatabase().get(0),
@@ -56,7 +55,7 @@ final class DisturbDryRun {
     for (int i = 0; i < times.size(); i++) {
       out.println(
           "  "
-              + DisturbAnswer.clock(times.get(i).toMillis() / 1000.0)
+              + Units.minutesAndSeconds(times.get(i).toMillis() / 1000.0)
               + "  "
               + (i < events.size() ? events.get(i).text() : "the load ends"));
     }
@@ -68,7 +67,7 @@ final class DisturbDryRun {
             + ": observe "
             + Units.count(preview.plan().sizes().get(0), "member")
             + " for "
-            + DurationText.text(length)
+            + Units.clock(length)
             + ", without events");
     printLoad(preview.plan(), "Load:", out);
   }

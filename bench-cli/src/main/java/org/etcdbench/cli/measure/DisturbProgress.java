@@ -10,7 +10,6 @@ import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Database;
-import org.etcdbench.report.summary.DisturbAnswer;
 
 /**
  * Prints the events of a disturbed or observed cluster as they happen.
@@ -51,7 +50,7 @@ record DisturbProgress(RunSession session, List<String> variants)
 
   @Override
   public void seen(SeenChange change) {
-    session.say(DisturbAnswer.clock(change.atSeconds()) + "  " + change.what());
+    session.say(Units.minutesAndSeconds(change.atSeconds()) + "  " + change.what());
   }
 
   @Override
@@ -62,7 +61,7 @@ record DisturbProgress(RunSession session, List<String> variants)
   @Override
   public void stepEnded(DisturbStep step) {
     session.say(
-        DisturbAnswer.clock(step.atSeconds())
+        Units.minutesAndSeconds(step.atSeconds())
             + "  "
             + step.failed().map(why -> step.event() + " failed: " + why).orElse(step.what()));
   }

@@ -57,7 +57,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
       session.say(
           Units.count(runner.preview().plan().source().script().size(), "event")
               + ", about "
-              + DurationText.text(runner.preview().expected())
+              + Units.clock(runner.preview().expected())
               + " in total");
     }
     session.confirm(runner);

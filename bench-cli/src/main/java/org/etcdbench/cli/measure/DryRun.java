@@ -49,7 +49,7 @@ final class DryRun {
         plan.source().name(),
         testsAndRuns(plan),
         Units.count(new PlannedRuns(plan, false).runs(0, plan.repetitions()), "run"),
-        DurationText.text(expected));
+        Units.clock(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
     printAligned(rows, out);
@@ -81,7 +81,7 @@ final class DryRun {
         scenario.data().valueSizes(),
         text(scenario.warmup()),
         measurement(scenario),
-        DurationText.text(Estimate.ofRun(plan, scenario)));
+        Units.clock(Estimate.ofRun(plan, scenario)));
   }
 
   private static String text(Iterations iterations) {
@@ -149,7 +149,7 @@ final class DryRun {
           "Replacing spoiled runs, at most "
               + plan.maxReplacements()
               + " per test, can add "
-              + DurationText.text(
+              + Units.clock(
                   Estimate.ofRuns(plan.withAllReplacements()).minus(Estimate.ofRuns(plan)))
               + ".");
     }

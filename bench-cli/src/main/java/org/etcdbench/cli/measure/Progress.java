@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
@@ -57,8 +58,8 @@ final class Progress implements RunListener {
     String where = existing ? "; no requests are sent to the cluster" : "";
     String length =
         plan.warmUntilSteady()
-            ? " until steady, at most " + DurationText.text(duration)
-            : ", " + DurationText.text(duration);
+            ? " until steady, at most " + Units.clock(duration)
+            : ", " + Units.clock(duration);
     err.println("# Warming up the generator" + length + each + where);
   }
 
@@ -80,7 +81,7 @@ final class Progress implements RunListener {
         Locale.ROOT,
         "# Run progress: %.2f%% complete, ETA %s%n",
         100.0 * (timeLeft.position(position) - 1) / timeLeft.total(),
-        DurationText.text(timeLeft.get()));
+        Units.clock(timeLeft.get()));
     err.println("# Benchmark: etcd." + scenario.operation().label());
     err.println("# Parameters: (" + parameters(scenario) + ")");
     err.println(

@@ -121,7 +121,7 @@ final class ProgressLine implements RunListener {
 
   @Override
   public void generatorWarmup(Duration duration) {
-    String what = "Warming up the load generator, " + DurationText.text(duration);
+    String what = "Warming up the load generator, " + Units.clock(duration);
     if (live == null) {
       say(what);
     } else {
@@ -147,7 +147,7 @@ final class ProgressLine implements RunListener {
             + "/"
             + timeLeft.total()
             + ", "
-            + DurationText.text(timeLeft.get())
+            + Units.clock(timeLeft.get())
             + " left: "
             + name(scenario)
             + (oneCpu ? " on one CPU" : "");

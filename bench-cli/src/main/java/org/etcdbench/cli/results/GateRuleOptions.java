@@ -1,5 +1,7 @@
 package org.etcdbench.cli.results;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,7 +16,6 @@ import picocli.CommandLine.Option;
 /** Options for the gated metrics and their tolerances. */
 final class GateRuleOptions {
   private static final Pattern SHARE = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?)\\s?%");
-  private static final double PERCENT = 100;
 
   @Option(
       names = "--metrics",

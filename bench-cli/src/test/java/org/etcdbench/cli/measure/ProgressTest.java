@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
@@ -49,7 +50,7 @@ class ProgressTest {
     assertThat(err.toString().lines())
         .containsExactly(
             "",
-            "# Run progress: 0.00% complete, ETA " + DurationText.text(Estimate.of(plan)),
+            "# Run progress: 0.00% complete, ETA " + Units.clock(Estimate.of(plan)),
             "# Benchmark: etcd.put",
             "# Parameters: (clients = 1, conns = 1, driver = lean, key_size = 8, key_space = 10000,"
                 + " members = 3, target = leader, value_size = 256)",
@@ -66,7 +67,7 @@ class ProgressTest {
 
     progress.runStarted(put, 2, 2, 2);
 
-    String left = DurationText.text(Estimate.ofRun(put));
+    String left = Units.clock(Estimate.ofRun(put));
     assertThat(err.toString()).contains("# Run progress: 50.00% complete, ETA " + left + "\n");
   }
 
@@ -80,7 +81,7 @@ class ProgressTest {
 
     progress.runStarted(put, 2, 2, 2);
 
-    String left = DurationText.text(expectedOfOne.multipliedBy(3));
+    String left = Units.clock(expectedOfOne.multipliedBy(3));
     assertThat(err.toString()).contains("# Run progress: 50.00% complete, ETA " + left + "\n");
   }
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.capacity;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,7 +23,6 @@ public record Criterion(Slo slo, @Nullable Duration latest, double allowedShare)
    */
   private static final double RULE_OF_THREE = 3;
 
-  private static final double PERCENT = 100;
   private static final double US_PER_MS = 1000;
 
   public Criterion {

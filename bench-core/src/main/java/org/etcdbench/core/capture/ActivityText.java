@@ -42,7 +42,9 @@ final class ActivityText {
   static List<String> summary(CapturedActivity activity) {
     List<String> loads = new ArrayList<>();
     activity.writes().ifPresent(all -> loads.add(writes(all, activity)));
-    activity.calls().ifPresent(calls -> loads.add(Figures.rate(calls.rangesPerSec()) + " reads/s"));
+    activity
+        .calls()
+        .ifPresent(calls -> loads.add(Units.threeDigits(calls.rangesPerSec()) + " reads/s"));
     loads.add(SetText.keys(sum(activity, KeySet::keys)));
     List<String> summary = new ArrayList<>();
     summary.add(String.join(", ", loads));
@@ -52,7 +54,7 @@ final class ActivityText {
   }
 
   private static String writes(WriteTotals all, CapturedActivity activity) {
-    String rate = Figures.rate(activity.perSec(sum(activity, KeySet::changes))) + " writes/s";
+    String rate = Units.threeDigits(activity.perSec(sum(activity, KeySet::changes))) + " writes/s";
     return all.busiestSecond() == 0
         ? rate
         : rate
@@ -79,9 +81,9 @@ final class ActivityText {
               .map(
                   calls ->
                       "Members counted "
-                          + Figures.rate(calls.putsPerSec())
+                          + Units.threeDigits(calls.putsPerSec())
                           + " puts/s and "
-                          + Figures.rate(calls.txnsPerSec())
+                          + Units.threeDigits(calls.txnsPerSec())
                           + " txns/s (measured)"
                           + (txns && puts
                               ? "; the choice of put or txn for each prefix is assumed"
@@ -94,7 +96,7 @@ final class ActivityText {
     if (together > MULTI_KEY_THRESHOLD) {
       lines.add(
           "Each revision changed "
-              + Figures.rate(together)
+              + Units.threeDigits(together)
               + " keys on average (measured); this profile changes one key per request");
     }
     return lines;
@@ -106,7 +108,7 @@ final class ActivityText {
     double leases = activity.calls().map(ClientCalls::leasesPerSec).orElse(0.0);
     return Stream.of(
             watches == 0 ? "" : Units.number(watches) + (watches == 1 ? " watch" : " watches"),
-            leases == 0 ? "" : Figures.rate(leases) + " new leases/s")
+            leases == 0 ? "" : Units.threeDigits(leases) + " new leases/s")
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(", "));
   }
@@ -115,7 +117,7 @@ final class ActivityText {
   static String reads(ClientCalls calls, CapturedActivity activity) {
     OptionalDouble answer =
         activity.writes().map(calls::answerBytes).orElse(OptionalDouble.empty());
-    return Figures.rate(calls.rangesPerSec())
+    return Units.threeDigits(calls.rangesPerSec())
         + " reads/s"
         + (answer.isPresent()
             ? ", mean response size " + Units.bytes(Math.round(answer.getAsDouble()))

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Watching;
 
@@ -140,7 +141,7 @@ final class ProfileText {
         .append(", operation: ")
         .append(operation.label())
         .append(", rate: ")
-        .append(Figures.rate(load.of(operation)))
+        .append(Units.threeDigits(load.of(operation)))
         .append(data)
         .append(" }\n");
   }

@@ -36,7 +36,7 @@ final class SetText {
   }
 
   private static String change(long count, String what, CapturedActivity activity) {
-    return count == 0 ? "" : Figures.rate(activity.perSec(count)) + " " + what + "/s";
+    return count == 0 ? "" : Units.threeDigits(activity.perSec(count)) + " " + what + "/s";
   }
 
   static String keys(long count) {

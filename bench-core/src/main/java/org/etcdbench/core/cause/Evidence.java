@@ -1,6 +1,7 @@
 package org.etcdbench.core.cause;
 
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.PERCENT;
 import static org.etcdbench.core.result.Indicator.APPLY_BUSY_PCT;
 import static org.etcdbench.core.result.Indicator.COMMIT_P99_MS;
 import static org.etcdbench.core.result.Indicator.FSYNC_BUSY_PCT;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.diagnosis.LatencyMetric;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
@@ -66,7 +68,6 @@ final class Evidence {
   /** The share of mean latency above which the quorum round trip is the bottleneck. */
   static final double NETWORK_LIMIT_PCT = 50;
 
-  private static final double PERCENT = 100;
   private static final Set<Code> MEMBERS =
       Set.of(Code.MEMBER_LOST, Code.MEMBER_RESTARTED, Code.MEMBER_SILENT);
   private static final String FULL = "database space exceeded";
@@ -187,9 +188,9 @@ final class Evidence {
             + "the leader reached its CPU limit"
             + (used == null || most == null
                 ? ""
-                : " (used " + Figures.pct(used) + ", limit " + Figures.pct(most) + ")")
+                : " (used " + Units.percent(used, 0) + ", limit " + Units.percent(most, 0) + ")")
             + " and was throttled in "
-            + Figures.pct(indicators.getOrDefault(LEADER_THROTTLED_PCT, 0.0))
+            + Units.percent(indicators.getOrDefault(LEADER_THROTTLED_PCT, 0.0), 0)
             + " of scheduler periods"
             + logged(LogEvents.Kind.LATE_HEARTBEAT));
   }
@@ -208,7 +209,7 @@ final class Evidence {
         .map(
             pct ->
                 "a member was busy applying proposals "
-                    + Figures.pct(pct)
+                    + Units.percent(pct, 0)
                     + " of the time"
                     + unapplied()
                     + logged(LogEvents.Kind.SLOW_APPLY));
@@ -238,12 +239,12 @@ final class Evidence {
   private Optional<String> busySyncing() {
     return Optional.ofNullable(indicators.get(FSYNC_BUSY_PCT))
         .filter(pct -> pct >= BUSY_LIMIT_PCT)
-        .map(pct -> "fsync was running " + Figures.pct(pct) + " of the time");
+        .map(pct -> "fsync was running " + Units.percent(pct, 0) + " of the time");
   }
 
   private Optional<String> slowSync() {
     return above(FSYNC_P99_MS, LatencyMetric.WAL_SYNC.limitMs())
-        .map(ms -> "fsync p99 " + Figures.ms(ms) + mean());
+        .map(ms -> "fsync p99 " + Units.fineMs(ms) + mean());
   }
 
   /**
@@ -262,9 +263,9 @@ final class Evidence {
         .map(
             parts ->
                 "fsync takes "
-                    + Figures.ms(parts.syncMs())
+                    + Units.fineMs(parts.syncMs())
                     + " of the "
-                    + Figures.ms(responseMs)
+                    + Units.fineMs(responseMs)
                     + " mean write latency");
   }
 
@@ -292,7 +293,7 @@ final class Evidence {
 
   private String mean() {
     Double mean = indicators.get(FSYNC_MEAN_MS);
-    return mean == null ? "" : ", mean " + Figures.ms(mean);
+    return mean == null ? "" : ", mean " + Units.fineMs(mean);
   }
 
   Optional<String> cpu() {
@@ -322,9 +323,9 @@ final class Evidence {
     if (leader != null && most != null && leader > CPU_LIMIT_PCT / PERCENT * most) {
       return Optional.of(
           "CPU-bound: the leader used "
-              + Figures.pct(leader)
+              + Units.percent(leader, 0)
               + " CPU (limit "
-              + Figures.pct(most)
+              + Units.percent(most, 0)
               + ")"
               + logged(LogEvents.Kind.LATE_HEARTBEAT));
     }
@@ -346,16 +347,18 @@ final class Evidence {
 
   private String busy(double taken, @Nullable Double stolen) {
     String host =
-        stolen != null && stolen > 1 ? ", including " + Figures.pct(stolen) + " steal time" : "";
+        stolen != null && stolen > 1
+            ? ", including " + Units.percent(stolen, 0) + " steal time"
+            : "";
     String others =
         above(OTHERS_BUSY_PCT, OTHERS_LIMIT_PCT)
             .map(
                 pct ->
                     (host.isEmpty() ? ", including " : " and ")
-                        + Figures.pct(pct)
+                        + Units.percent(pct, 0)
                         + " from other processes")
             .orElse("");
-    return Figures.pctAbove(taken, CPU_LIMIT_PCT) + host + others + figures();
+    return Units.percentAbove(taken, CPU_LIMIT_PCT) + host + others + figures();
   }
 
   private boolean sharesWithGenerator() {
@@ -377,9 +380,9 @@ final class Evidence {
             .map(
                 ms ->
                     "limited by the network between members: the quorum round trip takes "
-                        + Figures.ms(ms)
+                        + Units.fineMs(ms)
                         + " of the "
-                        + Figures.ms(responseMs)
+                        + Units.fineMs(responseMs)
                         + " mean latency")
         : Optional.empty();
   }
@@ -388,7 +391,7 @@ final class Evidence {
   Optional<String> slowCommits() {
     return above(COMMIT_P99_MS, LatencyMetric.COMMIT.limitMs())
         .filter(ms -> !leaderThrottled() && enough(MetricNames.BACKEND_COMMIT))
-        .map(ms -> "slow backend commits: p99 " + Figures.ms(ms));
+        .map(ms -> "slow backend commits: p99 " + Units.fineMs(ms));
   }
 
   /** Whether any member has enough samples across all runs for a meaningful p99. */
@@ -412,7 +415,7 @@ final class Evidence {
     add(known, "generator CPU ", GENERATOR_CPU_PCT, "");
     Double fsync = indicators.get(FSYNC_P99_MS);
     if (fsync != null && result.scenario().writes()) {
-      known.add("fsync p99 " + Figures.ms(fsync));
+      known.add("fsync p99 " + Units.fineMs(fsync));
     }
     return known.isEmpty() ? "" : " (" + String.join(", ", known) + ")";
   }
@@ -428,7 +431,7 @@ final class Evidence {
   private String leaderLimit() {
     Double most = indicators.get(LEADER_CPU_LIMIT_PCT);
     if (most != null) {
-      return " of " + Figures.pct(most);
+      return " of " + Units.percent(most, 0);
     }
     boolean hostUsageKnown = sharesWithGenerator() && indicators.containsKey(MACHINE_BUSY_PCT);
     return hostUsageKnown ? "" : " of an unknown limit";
@@ -437,7 +440,7 @@ final class Evidence {
   private void add(List<String> known, String what, Indicator indicator, String suffix) {
     Double pct = indicators.get(indicator);
     if (pct != null) {
-      known.add(what + Figures.pct(pct) + suffix);
+      known.add(what + Units.percent(pct, 0) + suffix);
     }
   }
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.cause;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,8 +30,6 @@ final class HostEvidence {
   private static final double UNREAD_SHARE = 0.2;
 
   private static final double MIN_CLIENT_QUEUE_BYTES = 64 << 10;
-
-  private static final double PERCENT = 100;
 
   private final ScenarioResult result;
 
@@ -130,12 +130,12 @@ final class HostEvidence {
     double usedPct = median(hosts, HostEvidence::linkUsedPct);
     return names(hosts)
         + " sent "
-        + Figures.bitRate(
+        + Units.bitRate(
             median(hosts, host -> host.network().map(HostUse.Network::sentBytesPerSec).orElse(0.0)))
         + (usedPct >= LINK_LIMIT_PCT
-            ? ", " + Figures.pct(usedPct) + " of the link's speed"
+            ? ", " + Units.percent(usedPct, 0) + " of the link's speed"
             : ", and data waited "
-                + Figures.ms(median(hosts, host -> host.use().sendQueueMs().orElse(0)))
+                + Units.fineMs(median(hosts, host -> host.use().sendQueueMs().orElse(0)))
                 + " to be delivered");
   }
 
@@ -152,7 +152,7 @@ final class HostEvidence {
                         ? names(hosts)
                         : "the leader's host (" + names(hosts) + ")")
                     + " was "
-                    + Figures.pctAbove(median(hosts, HostRun::busyPct), Evidence.CPU_LIMIT_PCT));
+                    + Units.percentAbove(median(hosts, HostRun::busyPct), Evidence.CPU_LIMIT_PCT));
   }
 
   private static boolean isBusy(HostRun host) {

@@ -2,6 +2,7 @@ package org.etcdbench.core.cause;
 
 import static org.etcdbench.core.internal.Units.MS_PER_S;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +27,6 @@ import org.etcdbench.core.result.RunResult;
 
 /** Extracts bottleneck indicators from one run. */
 final class RunIndicators {
-  private static final double PERCENT = 100;
   private static final double P99 = 0.99;
 
   private final Map<Indicator, Double> found = new EnumMap<>(Indicator.class);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
@@ -80,23 +81,23 @@ final class TimeSplit {
       return "";
     }
     List<String> parts = new ArrayList<>();
-    parts.add(Figures.ms(leaderMs) + " for the leader's WAL sync");
+    parts.add(Units.fineMs(leaderMs) + " for the leader's WAL sync");
     double pathMs = leaderMs;
     Double followerMs = indicators.get(QUORUM_FSYNC_MEAN_MS);
     if (followerMs != null) {
       Double roundTripMs = indicators.get(QUORUM_ROUND_TRIP_MS);
       double quorumMs = followerMs + (roundTripMs == null ? 0 : roundTripMs);
       parts.add(
-          Figures.ms(quorumMs)
+          Units.fineMs(quorumMs)
               + " in parallel for the quorum's WAL sync"
               + (roundTripMs == null
                   ? " (excluding the round trip)"
-                  : " (including a " + Figures.ms(roundTripMs) + " round trip)"));
+                  : " (including a " + Units.fineMs(roundTripMs) + " round trip)"));
       pathMs = Math.max(pathMs, quorumMs);
     }
     Double applyMs = indicators.get(APPLY_MEAN_MS);
     if (applyMs != null) {
-      parts.add(Figures.ms(applyMs) + " to apply");
+      parts.add(Units.fineMs(applyMs) + " to apply");
       pathMs += applyMs;
     }
     return whole(responseMs, parts, pathMs);
@@ -108,7 +109,7 @@ final class TimeSplit {
         ? ""
         : whole(
             responseMs,
-            List.of(Figures.ms(roundTripMs) + " for the quorum round trip"),
+            List.of(Units.fineMs(roundTripMs) + " for the quorum round trip"),
             roundTripMs);
   }
 
@@ -116,9 +117,9 @@ final class TimeSplit {
     String rest =
         pathMs < responseMs
             ? "; the remaining "
-                + Figures.ms(responseMs - pathMs)
+                + Units.fineMs(responseMs - pathMs)
                 + " is spent waiting for batches, queues or CPU"
             : "; this exceeds the mean because some requests waited for only part of a step";
-    return "Mean latency " + Figures.ms(responseMs) + ": " + String.join(", ", parts) + rest;
+    return "Mean latency " + Units.fineMs(responseMs) + ": " + String.join(", ", parts) + rest;
   }
 }

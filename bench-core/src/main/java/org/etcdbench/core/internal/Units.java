@@ -1,6 +1,8 @@
 package org.etcdbench.core.internal;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 
@@ -18,7 +20,10 @@ public final class Units {
   public static final double BYTES_PER_MIB = 1 << 20;
   public static final double BYTES_PER_GIB = 1 << 30;
 
-  private static final double PERCENT = 100;
+  public static final double BYTES_PER_MEGABIT = 1e6 / Byte.SIZE;
+
+  /** Converts a share of 1 to a percentage. */
+  public static final double PERCENT = 100;
 
   /** From this ratio on, a change is shown as a multiple. */
   private static final double MANY_TIMES = 10;
@@ -44,7 +49,7 @@ public final class Units {
       return "";
     }
     int digits = ms >= 99.95 ? 0 : ms >= 0.995 ? 1 : ms >= 0.0995 || ms == 0 ? 2 : 3;
-    return String.format(Locale.ROOT, "%,." + digits + "f", ms);
+    return grouped(ms, digits);
   }
 
   /** A time with its unit: {@code 13.6 ms}, {@code 1.2 s}. */
@@ -82,9 +87,7 @@ public final class Units {
 
   /** With at most this many decimals, and no trailing zeros: {@code 99.9}, {@code 50}. */
   public static String trimmed(double value, int digits) {
-    return Double.isFinite(value)
-        ? new BigDecimal(fixed(value, digits)).stripTrailingZeros().toPlainString()
-        : "";
+    return Double.isFinite(value) ? plain(new BigDecimal(fixed(value, digits))) : "";
   }
 
   /** With a fixed number of decimals, and a sign unless it rounds to zero. */
@@ -122,6 +125,107 @@ public final class Units {
    */
   public static String spaced(String sizes) {
     return sizes.replaceAll("(?<=\\d)(?=([KMG]i)?B\\b)", " ");
+  }
+
+  /** With all of its digits, but no trailing zeros or exponent: {@code 2.5}, {@code 100}. */
+  public static String plain(double value) {
+    return Double.isFinite(value) ? plain(BigDecimal.valueOf(value)) : "";
+  }
+
+  private static String plain(BigDecimal value) {
+    return value.stripTrailingZeros().toPlainString();
+  }
+
+  /** With at most three significant digits: {@code 0.0167}, {@code 1.5}, {@code 12300}. */
+  public static String threeDigits(double value) {
+    return Double.isFinite(value) ? plain(new BigDecimal(value, new MathContext(3))) : "";
+  }
+
+  /** With digit grouping and a fixed number of decimals: {@code 1,204.5}. */
+  public static String grouped(double value, int digits) {
+    return Double.isFinite(value) ? String.format(Locale.ROOT, "%,." + digits + "f", value) : "";
+  }
+
+  /** A percentage with enough decimals (up to two) to show that it exceeds a limit. */
+  public static String percentAbove(double pct, double limitPct) {
+    int digits = 0;
+    while (digits < 2
+        && Double.isFinite(pct)
+        && Double.parseDouble(fixed(pct, digits)) <= limitPct) {
+      digits++;
+    }
+    return percent(pct, digits);
+  }
+
+  /** A share of 1 as a percentage, with one decimal below 10%: {@code 2.5%}, {@code 40%}. */
+  public static String share(double share) {
+    return percent(share * PERCENT, share < 0.1 ? 1 : 0);
+  }
+
+  /** Milliseconds with about three significant digits: {@code 0.052 ms}, {@code 1.25 ms}. */
+  public static String fineMs(double ms) {
+    return Double.isFinite(ms) ? fixed(ms, ms < 0.1 ? 3 : ms < 10 ? 2 : 1) + " ms" : "";
+  }
+
+  /** A round trip or a sync: {@code 250 µs}, {@code 1.25 ms}. */
+  public static String shortTime(long ns) {
+    return ns < NS_PER_MS ? fixed(ns / NS_PER_US, 0) + " µs" : fixed(ns / NS_PER_MS, 2) + " ms";
+  }
+
+  /** A network rate, in the unit of link speeds: {@code 2.5 Mbit/s}, {@code 1,000 Mbit/s}. */
+  public static String bitRate(double bytesPerSec) {
+    double megabits = bytesPerSec / BYTES_PER_MEGABIT;
+    return Double.isFinite(megabits) ? grouped(megabits, megabits < 10 ? 1 : 0) + " Mbit/s" : "";
+  }
+
+  /** Minutes and seconds: {@code 2:40}. */
+  public static String minutesAndSeconds(double seconds) {
+    long whole = (long) seconds;
+    return String.format(Locale.ROOT, "%d:%02d", whole / 60, whole % 60);
+  }
+
+  /** Hours, minutes and seconds, as in JMH's progress line: {@code 00:02:40}. */
+  public static String clock(Duration duration) {
+    long seconds = Math.round(duration.toMillis() / 1000.0);
+    return String.format(
+        Locale.ROOT, "%02d:%02d:%02d", seconds / 3600, seconds / 60 % 60, seconds % 60);
+  }
+
+  /** A long time, rounded to at least a minute: {@code 90 min}, {@code 36 h}, {@code 5 days}. */
+  public static String period(Duration time) {
+    long minutes = Math.max(1, Math.round(time.toSeconds() / 60.0));
+    if (minutes < 120) {
+      return minutes + " min";
+    }
+    long hours = Math.round(minutes / 60.0);
+    return hours < 72 ? hours + " h" : Math.round(hours / 24.0) + " days";
+  }
+
+  /** A time in the largest unit that it fills twice: {@code 90 s}, {@code 3 h}, {@code 5 d}. */
+  public static String age(Duration duration) {
+    if (duration.toDays() >= 2) {
+      return duration.toDays() + " d";
+    }
+    if (duration.toHours() >= 2) {
+      return duration.toHours() + " h";
+    }
+    return duration.toMinutes() >= 2 ? duration.toMinutes() + " min" : duration.toSeconds() + " s";
+  }
+
+  /** A size in decimal units, which etcdctl uses: {@code 20 kB}, {@code 2.1 GB}. */
+  public static String decimalBytes(long bytes) {
+    if (bytes >= 1e9) {
+      return fixed(bytes / 1e9, 1) + " GB";
+    }
+    return bytes >= 1e6
+        ? fixed(bytes / 1e6, bytes < 1e7 ? 1 : 0) + " MB"
+        : Math.round(bytes / 1e3) + " kB";
+  }
+
+  /** A ratio above 1 as a multiple: {@code 1.025x}, {@code 2.6x}, {@code 13x}. */
+  public static String multiple(double ratio) {
+    int digits = ratio < 1.05 ? 3 : ratio < 9.95 ? 1 : 0;
+    return Double.isFinite(ratio) ? fixed(ratio, digits) + "x" : "";
   }
 
   /** The decimal places for a column of milliseconds, chosen to suit its smallest value. */

@@ -4,6 +4,7 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 import java.util.List;
 import java.util.Locale;
+import org.etcdbench.core.internal.Units;
 
 /**
  * The throttling of processes that exhausted their cgroup's CPU quota.
@@ -26,7 +27,7 @@ public record CpuThrottling(
         "%s reached the %sCPU limit of %s and %s throttled in %.0f%% of scheduler periods (%.1f s, summed over all CPUs)",
         String.join(", ", processes),
         processes.size() > 1 ? "shared " : "",
-        HostProbe.text(limitCpus),
+        Units.threeDigits(limitCpus),
         processes.size() > 1 ? "were" : "was",
         throttledPct,
         throttledNs / NS_PER_S);

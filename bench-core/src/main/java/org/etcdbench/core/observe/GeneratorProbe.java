@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -22,7 +24,6 @@ public final class GeneratorProbe {
   private static final OperatingSystemMXBean PROCESS =
       (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-  private static final double PERCENT = 100;
 
   private final Time time;
   private final Set<Long> relays = relays();

@@ -3,8 +3,6 @@ package org.etcdbench.core.observe;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,11 +49,6 @@ public final class HostProbe {
 
   static OptionalDouble cpuLimit(CpuQuotas machine, int cpus) {
     return machine.ofSelf().stream().mapToDouble(CpuQuota::cpus).filter(l -> l < cpus).findFirst();
-  }
-
-  /** A number of CPUs, with its fraction if it has one. */
-  static String text(double cpus) {
-    return new BigDecimal(cpus, new MathContext(3)).stripTrailingZeros().toPlainString();
   }
 
   /** Physical memory in bytes; 0 if unknown. */

@@ -1,11 +1,14 @@
 package org.etcdbench.core.observe;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MachineUse;
 
 /**
@@ -15,7 +18,6 @@ import org.etcdbench.core.result.MachineUse;
  */
 public final class MachineProbe {
   private static final Path STAT = Path.of("/proc/stat");
-  private static final double PERCENT = 100;
   private static final int IDLE = 3;
   private static final int IO_WAIT = 4;
   private static final int STEAL = 7;
@@ -39,7 +41,7 @@ public final class MachineProbe {
           "CPU usage is unknown because the machine has "
               + cpus
               + " CPUs but this process is limited to "
-              + HostProbe.text(usable));
+              + Units.threeDigits(usable));
     }
   }
 

@@ -1,6 +1,7 @@
 package org.etcdbench.core.observe;
 
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class RunObserver implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RunObserver.class);
   private static final Duration PERIOD = Duration.ofSeconds(1);
-  private static final double PERCENT = 100;
   private static final Path PROCESSES = Path.of("/proc");
 
   /** A member that uses this fraction of its CPU limit counts as having exhausted it. */

@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +16,6 @@ import org.etcdbench.core.cluster.cpu.CpuQuotas;
  */
 final class ThrottlingWatch {
   private static final String GENERATOR = "the generator";
-  private static final double PERCENT = 100;
 
   /** Throttling below this percentage is normal and not reported. */
   private static final double MIN_REPORTED_PCT = 1;

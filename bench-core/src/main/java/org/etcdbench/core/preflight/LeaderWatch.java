@@ -8,6 +8,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.cluster.Leadership;
 import org.etcdbench.core.cluster.Patience;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
@@ -79,7 +80,7 @@ final class LeaderWatch {
 
   private static String seen(Lifetime lifetime) {
     return Math.round(lifetime.value(LifetimeChecks.LEADER_CHANGES).orElseThrow())
-        + lifetime.age().map(age -> " in " + LifetimeChecks.rough(age)).orElse("");
+        + lifetime.age().map(age -> " in " + Units.age(age)).orElse("");
   }
 
   private static boolean oftenChanged(Map<String, Lifetime> lifetimes) {

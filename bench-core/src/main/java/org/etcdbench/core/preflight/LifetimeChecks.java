@@ -2,8 +2,8 @@ package org.etcdbench.core.preflight;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
-import java.time.Duration;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.diagnosis.LatencyMetric;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.preflight.internal.MemberFiles;
@@ -95,23 +95,12 @@ final class LifetimeChecks {
   }
 
   private static String text(double sec) {
-    return SortedTimes.text(Math.round(sec * NS_PER_S));
+    return Units.shortTime(Math.round(sec * NS_PER_S));
   }
 
   /** Formats the uptime as a suffix such as {@code " 3 h ago"}; empty if unknown. */
   static String ago(Lifetime lifetime) {
-    return lifetime.age().map(age -> " " + rough(age) + " ago").orElse("");
-  }
-
-  /** Formats a duration in the largest unit that gives a value of at least 2. */
-  static String rough(Duration duration) {
-    if (duration.toDays() >= 2) {
-      return duration.toDays() + " d";
-    }
-    if (duration.toHours() >= 2) {
-      return duration.toHours() + " h";
-    }
-    return duration.toMinutes() >= 2 ? duration.toMinutes() + " min" : duration.toSeconds() + " s";
+    return lifetime.age().map(age -> " " + Units.age(age) + " ago").orElse("");
   }
 
   static Check walFsync(String member, Lifetime lifetime) {

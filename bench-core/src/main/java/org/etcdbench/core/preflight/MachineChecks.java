@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.internal.FileSystemTypes;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.MachineProbe;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.member.Check;
@@ -58,11 +59,11 @@ public final class MachineChecks {
         directory,
         inMemory || (remote.isPresent() && slow == Verdict.PASS) ? Verdict.WARN : slow,
         "fdatasync p50 "
-            + SortedTimes.text(finding.p50Ns())
+            + Units.shortTime(finding.p50Ns())
             + ", p99 "
-            + SortedTimes.text(finding.p99Ns())
+            + Units.shortTime(finding.p99Ns())
             + ", max "
-            + SortedTimes.text(finding.maxNs())
+            + Units.shortTime(finding.maxNs())
             + " ("
             + finding.writes()
             + " writes of "

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Locale;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
@@ -51,9 +52,9 @@ public final class MemberChecks {
         member,
         finding.p50Ns() <= ROUND_TRIP_LIMIT_NS && !slowToConnect ? Verdict.PASS : Verdict.WARN,
         "p50 "
-            + SortedTimes.text(finding.p50Ns())
+            + Units.shortTime(finding.p50Ns())
             + ", p99 "
-            + SortedTimes.text(finding.p99Ns())
+            + Units.shortTime(finding.p99Ns())
             + " for a minimal read"
             + (slowToConnect
                 ? String.format(

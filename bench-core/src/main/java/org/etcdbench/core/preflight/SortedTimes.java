@@ -1,10 +1,6 @@
 package org.etcdbench.core.preflight;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
-import static org.etcdbench.core.internal.Units.NS_PER_US;
-
 import java.util.Arrays;
-import java.util.Locale;
 
 /** Measured durations, in order. */
 final class SortedTimes {
@@ -28,12 +24,5 @@ final class SortedTimes {
   long percentileNs(double pct) {
     int rank = (int) Math.ceil(pct / 100 * ns.length);
     return ns[Math.max(0, rank - 1)];
-  }
-
-  /** Formats a duration in microseconds or milliseconds. */
-  static String text(long durationNs) {
-    return durationNs < NS_PER_MS
-        ? String.format(Locale.ROOT, "%.0f µs", durationNs / NS_PER_US)
-        : String.format(Locale.ROOT, "%.2f ms", durationNs / NS_PER_MS);
   }
 }

@@ -1,5 +1,7 @@
 package org.etcdbench.core.preflight;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,8 +31,6 @@ import org.etcdbench.core.result.member.MemberHealth;
 record StateChecks(ClusterStatusSample sample) {
   /** The source cited for limits that a run also enforces. */
   static final String REFUSAL = "required by etcd-bench run";
-
-  private static final double PERCENT = 100;
 
   List<Check> all() {
     List<Check> checks = new ArrayList<>(health());
@@ -91,7 +91,7 @@ record StateChecks(ClusterStatusSample sample) {
       String problem = health.healthy() ? String.join("; ", status.errors()) : health.error();
       String found =
           health.healthy() && answered
-              ? "responded in " + SortedTimes.text(health.tookNs())
+              ? "responded in " + Units.shortTime(health.tookNs())
               : problem + (answered ? "" : "; remaining checks of this member skipped");
       checks.add(
           health(

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,8 +27,6 @@ public record ClusterChange(
 
   /** Smaller size differences are ignored, whatever their percentage. */
   private static final long TOLERANCE_BYTES = 4L << 20;
-
-  private static final double PERCENT = 100;
 
   public ClusterChange {
     members = List.copyOf(members);

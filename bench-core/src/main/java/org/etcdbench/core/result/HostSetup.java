@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.SlowMembers;
 
 /**
@@ -65,7 +66,7 @@ public record HostSetup(Order order, List<HostInfo> hosts) {
     return all.getCount() == 0
         ? ""
         : Stream.of(all.getMin(), all.getMax())
-            .map(value -> String.format(Locale.ROOT, "%.2f", value))
+            .map(value -> Units.fixed(value, 2))
             .distinct()
             .collect(Collectors.joining(" to ", label, " ms"));
   }

@@ -5,7 +5,6 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
@@ -144,8 +143,8 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
 
     private static String duration(long ns) {
       return ns < NS_PER_S
-          ? String.format(Locale.ROOT, ns < NS_PER_MS ? "%.3f ms" : "%.0f ms", ns / NS_PER_MS)
-          : String.format(Locale.ROOT, "%.2f s", ns / NS_PER_S);
+          ? Units.fixed(ns / NS_PER_MS, ns < NS_PER_MS ? 3 : 0) + " ms"
+          : Units.fixed(ns / NS_PER_S, 2) + " s";
     }
   }
 }

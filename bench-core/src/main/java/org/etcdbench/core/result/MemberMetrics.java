@@ -1,6 +1,7 @@
 package org.etcdbench.core.result;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +63,6 @@ public record MemberMetrics(
   private static final String CPU_SECONDS = "process_cpu_seconds_total";
   private static final String RESIDENT_BYTES = "process_resident_memory_bytes";
   private static final String IS_LEADER = "etcd_server_is_leader";
-  private static final double PERCENT = 100;
 
   public MemberMetrics {
     if (scrapes < 0 || failedScrapes < 0) {

@@ -1,5 +1,7 @@
 package org.etcdbench.core.result;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.List;
 import org.HdrHistogram.HistogramIterationValue;
 
@@ -16,7 +18,6 @@ import org.HdrHistogram.HistogramIterationValue;
  */
 final class WindowEdges {
   private static final double STANDARD_ERRORS = 3;
-  private static final double PERCENT = 100;
 
   private double windowNs;
   private double maxDeviationNs;

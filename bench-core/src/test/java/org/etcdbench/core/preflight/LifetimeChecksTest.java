@@ -127,10 +127,4 @@ class LifetimeChecksTest {
   private static Gauge gauge(double value) {
     return new Gauge(value, value, value, value, value);
   }
-
-  @ParameterizedTest
-  @CsvSource({"119, 119 s", "120, 2 min", "7199, 119 min", "7200, 2 h", "172800, 2 d"})
-  void roundsAges(long seconds, String expected) {
-    assertThat(LifetimeChecks.rough(Duration.ofSeconds(seconds))).isEqualTo(expected);
-  }
 }

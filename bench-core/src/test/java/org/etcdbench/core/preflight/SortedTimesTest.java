@@ -23,10 +23,4 @@ class SortedTimesTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("durations must be >= 1, got: 0");
   }
-
-  @Test
-  void writesDurationsInTheUnitThatLeavesThemReadable() {
-    assertThat(SortedTimes.text(87_400)).isEqualTo("87 µs");
-    assertThat(SortedTimes.text(12_345_678)).isEqualTo("12.35 ms");
-  }
 }

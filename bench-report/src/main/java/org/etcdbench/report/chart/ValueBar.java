@@ -1,8 +1,9 @@
 package org.etcdbench.report.chart;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 /** A decorative inline bar for an adjacent value. Its width is relative, so it fits any screen. */
 public final class ValueBar {
-  private static final double PERCENT = 100;
 
   private ValueBar() {}
 

@@ -2,7 +2,6 @@ package org.etcdbench.report.digits;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
 import org.etcdbench.core.internal.Units;
@@ -35,11 +34,8 @@ public final class ComparedFigures {
     for (int decimals = Math.max(most, fewest + 1);
         decimals <= most + MAX_EXTRA_DECIMALS && !reproduces(texts, values);
         decimals++) {
-      String format = "%,." + decimals + "f";
-      texts =
-          Arrays.stream(values)
-              .mapToObj(one -> Double.isFinite(one) ? String.format(Locale.ROOT, format, one) : "")
-              .toList();
+      int digits = decimals;
+      texts = Arrays.stream(values).mapToObj(one -> Units.grouped(one, digits)).toList();
     }
     return texts;
   }

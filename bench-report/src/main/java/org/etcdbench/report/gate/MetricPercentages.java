@@ -1,5 +1,7 @@
 package org.etcdbench.report.gate;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,6 @@ import org.etcdbench.report.metric.Metrics;
  * @param byMetric overrides by metric name
  */
 record MetricPercentages(OptionalDouble usual, Map<String, Double> byMetric) {
-  private static final double PERCENT = 100;
   private static final Pattern FORM =
       Pattern.compile("(?:(?<metric>[a-z0-9_.]+)=)?(?<pct>\\d{1,4}(?:\\.\\d{1,6})?)\\s?%");
 

@@ -1,5 +1,7 @@
 package org.etcdbench.report.gate;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.report.metric.Metric;
@@ -19,7 +21,6 @@ public record Tolerances(double usual, Map<String, Double> byMetric, boolean giv
   private static final double DEFAULT_FOR_MEMORY = 0.10;
 
   private static final double MAX = 10;
-  private static final double PERCENT = 100;
 
   public Tolerances {
     byMetric = Map.copyOf(byMetric);

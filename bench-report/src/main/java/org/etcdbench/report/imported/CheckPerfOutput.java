@@ -1,6 +1,7 @@
 package org.etcdbench.report.imported;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -25,7 +26,6 @@ final class CheckPerfOutput {
       Pattern.compile("Slowest request took( too long:)? (\\d{1,9}\\.\\d{1,9})s");
   private static final Pattern STDDEV =
       Pattern.compile("Stddev (?:is|(too high):) (\\d{1,9}\\.\\d{1,9}|NaN)s");
-  private static final double PERCENT = 100;
 
   private final int perSec;
   private final boolean fastEnough;

@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the measurements of one row during parsing. Not thread-safe. */
 final class FiguresDraft {
-  private static final double PERCENT = 100;
 
   private final Map<Integer, Double> quantilesNs = new TreeMap<>();
   private final Map<LatencyKind, BigDecimal> withoutUnit = new HashMap<>();

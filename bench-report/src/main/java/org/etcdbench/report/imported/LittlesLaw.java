@@ -60,7 +60,7 @@ final class LittlesLaw {
   }
 
   private static String factor(double ratio) {
-    return String.format(Locale.ROOT, "%.1fx", ratio < 1 ? 1 / ratio : ratio);
+    return Units.fixed(ratio < 1 ? 1 / ratio : ratio, 1) + "x";
   }
 
   private static String failures(ImportedFigures figures) {
@@ -72,7 +72,7 @@ final class LittlesLaw {
   }
 
   private static String digits(double value) {
-    return String.format(Locale.ROOT, "%." + (value < TWO_DIGITS_BELOW ? 2 : 1) + "f", value);
+    return Units.fixed(value, value < TWO_DIGITS_BELOW ? 2 : 1);
   }
 
   private static String plain(@Nullable Double value) {

@@ -1,5 +1,7 @@
 package org.etcdbench.report.imported;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class RowDraft {
   /** The default error limit of a profile. */
   private static final double MAX_ERROR_PCT = 0.1;
-
-  private static final double PERCENT = 100;
 
   private final String source;
   private final ScenarioDraft scenario = new ScenarioDraft();

@@ -1,6 +1,7 @@
 package org.etcdbench.report.imported;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -13,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * same in 3.0 to 3.7, except that 3.0 and 3.1 lack p99.9. Not thread-safe.
  */
 final class Summary {
-  private static final double PERCENT = 100;
   private static final int DECIMALS = 4;
   private static final BigDecimal TENTHS_OF_PERCENT = BigDecimal.TEN;
   private static final double[] PERCENTILES = {10, 25, 50, 75, 90, 95, 99};

@@ -1,5 +1,7 @@
 package org.etcdbench.report.metric;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,8 +43,6 @@ public record Metric(
     String title,
     Aggregation aggregation,
     @Nullable ToDoubleFunction<ScenarioSummary> summaryValue) {
-
-  private static final double PERCENT = 100;
 
   public Metric {
     Objects.requireNonNull(name, "name is null");

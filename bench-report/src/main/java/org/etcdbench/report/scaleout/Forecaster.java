@@ -306,7 +306,7 @@ public final class Forecaster {
         .mapToObj(
             speed ->
                 "A link of "
-                    + Units.number(speed / LeaderLink.BYTES_PER_MEGABIT)
+                    + Units.number(speed / Units.BYTES_PER_MEGABIT)
                     + " Mbit/s limits writes of "
                     + Units.number(Math.round(bytes))
                     + " bytes to "
@@ -341,7 +341,7 @@ public final class Forecaster {
                 .orElse(0);
         double bytes =
             LeaderLink.bytesPerWrite(largest, models.get(i).typical().keyAndValueBytes());
-        megabits = Math.max(megabits, perSec * bytes / LeaderLink.BYTES_PER_MEGABIT);
+        megabits = Math.max(megabits, perSec * bytes / Units.BYTES_PER_MEGABIT);
       }
     }
     return megabits < NOTABLE_MEGABITS

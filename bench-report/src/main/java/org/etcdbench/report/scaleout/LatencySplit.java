@@ -60,18 +60,13 @@ public record LatencySplit(
   /** The parts as a list, such as {@code member count +1.5, disks +27.0, ... ms}. */
   String parts() {
     return "member count "
-        + signed(memberCountMs)
+        + Units.signed(memberCountMs, 1)
         + ", disks "
-        + signed(disksMs)
+        + Units.signed(disksMs, 1)
         + ", network "
-        + (networkMs.isPresent() ? signed(networkMs.getAsDouble()) : "not measured")
+        + (networkMs.isPresent() ? Units.signed(networkMs.getAsDouble(), 1) : "not measured")
         + ", unexplained "
-        + signed(unexplainedMs)
+        + Units.signed(unexplainedMs, 1)
         + " ms";
-  }
-
-  static String signed(double ms) {
-    String digits = Units.fixed(Math.abs(ms), 1);
-    return digits.equals("0.0") ? digits : (ms < 0 ? "-" : "+") + digits;
   }
 }

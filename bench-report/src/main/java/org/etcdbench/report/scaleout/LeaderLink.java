@@ -2,7 +2,6 @@ package org.etcdbench.report.scaleout;
 
 /** The leader's network link, which carries each write once for every follower. */
 final class LeaderLink {
-  static final double BYTES_PER_MEGABIT = 1e6 / Byte.SIZE;
 
   /** Framing takes 6% of an Ethernet link. */
   static final double USABLE_SHARE = 0.94;

@@ -84,11 +84,11 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
             - countMs;
     double networkMs = model.predictedMs(outcome::of) - model.measuredMs() - countMs - disksMs;
     return "The change comes from the member count ("
-        + LatencySplit.signed(countMs)
+        + Units.signed(countMs, 1)
         + " ms), disks ("
-        + LatencySplit.signed(disksMs)
+        + Units.signed(disksMs, 1)
         + " ms) and the network ("
-        + LatencySplit.signed(networkMs)
+        + Units.signed(networkMs, 1)
         + " ms).";
   }
 

@@ -1,6 +1,7 @@
 package org.etcdbench.report.scaleout;
 
 import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +41,6 @@ record RunModel(
    * times the logarithm of the growth in size. Measured; see docs/design/scale-out.md.
    */
   private static final double BATCHED_FOLLOWER_COST = 0.6;
-
-  private static final double PERCENT = 100;
 
   /** The model without the variation of syncs, which is fast enough to try many clusters. */
   RunModel steady() {

@@ -1,5 +1,7 @@
 package org.etcdbench.report.summary;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +19,6 @@ import org.etcdbench.core.result.CapacityEstimate;
  */
 public record CapacityChange(
     String test, String from, String to, CapacityAnswer base, CapacityAnswer other) {
-  private static final double PERCENT = 100;
 
   public CapacityChange {
     Objects.requireNonNull(test, "test is null");

@@ -287,8 +287,8 @@ record CapacitySentences(CapacityAnswer answer) {
     double seconds = search.heldSeconds(perSec);
     String time =
         seconds >= 2 * SECONDS_PER_MINUTE
-            ? String.format(Locale.ROOT, "%.0f min", seconds / SECONDS_PER_MINUTE)
-            : String.format(Locale.ROOT, "%.0f s", seconds);
+            ? Units.fixed(seconds / SECONDS_PER_MINUTE, 0) + " min"
+            : Units.fixed(seconds, 0) + " s";
     List<Double> p99 =
         search.trialsAt(perSec).stream()
             .filter(trial -> !trial.overloaded() && trial.exclusion().isEmpty())

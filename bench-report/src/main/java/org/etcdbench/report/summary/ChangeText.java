@@ -30,10 +30,10 @@ final class ChangeText {
 
   private static String withDirection(Change change, String what) {
     if (change.ratio() >= MANY_TIMES) {
-      return times(change.ratio())
+      return Units.multiple(change.ratio())
           + " the "
           + what
-          + range(times(change.low()), times(change.high()));
+          + range(Units.multiple(change.low()), Units.multiple(change.high()));
     }
     return change.ratio() < 1
         ? percent(change.ratio())
@@ -48,10 +48,6 @@ final class ChangeText {
 
   private static String range(String from, String to) {
     return " (" + from + " to " + to + ")";
-  }
-
-  static String times(double ratio) {
-    return Units.fixed(ratio, ratio < 1.05 ? 3 : ratio < 9.95 ? 1 : 0) + "x";
   }
 
   private static String percent(double ratio) {

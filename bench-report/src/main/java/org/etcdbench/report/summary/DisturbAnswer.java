@@ -41,7 +41,6 @@ import org.etcdbench.report.summary.internal.disturb.JoinTimes;
  */
 public record DisturbAnswer(
     String title, Standing standing, List<String> sentences, List<DisturbStep> steps) {
-  private static final int SECONDS_PER_MINUTE = 60;
   private static final Set<Finding.Code> LIMITS =
       EnumSet.of(
           Finding.Code.MEMBER_UNOBSERVED, Finding.Code.LEARNER_LEFT_OUT, Finding.Code.LOAD_PAUSED);
@@ -353,8 +352,6 @@ public record DisturbAnswer(
 
   /** Formats the time since the load started, such as {@code 1:05}. */
   public static String clock(double seconds) {
-    long whole = (long) seconds;
-    return String.format(
-        Locale.ROOT, "%d:%02d", whole / SECONDS_PER_MINUTE, whole % SECONDS_PER_MINUTE);
+    return Units.minutesAndSeconds(seconds);
   }
 }

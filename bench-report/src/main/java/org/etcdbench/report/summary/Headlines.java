@@ -195,7 +195,7 @@ final class Headlines {
     double before =
         Metrics.LATENCY_MEAN.of(Measured.of(Objects.requireNonNull(source.base()).result()));
     double after = Metrics.LATENCY_MEAN.of(Measured.of(source.row().result()));
-    return ChangeText.times(after / before) + " the mean latency";
+    return Units.multiple(after / before) + " the mean latency";
   }
 
   private boolean showsContention(KeyFigure figure) {

@@ -1,5 +1,7 @@
 package org.etcdbench.report.summary;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,8 +25,6 @@ import org.etcdbench.report.summary.internal.run.Title;
 final class RunSentences {
   /** Above this number, tests at the same rate are summarized instead of listed. */
   private static final int MAX_LISTED = 2;
-
-  private static final double PERCENT = 100;
 
   private final ComparedKey key;
   private final String members;

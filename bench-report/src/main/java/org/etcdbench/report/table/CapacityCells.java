@@ -2,7 +2,6 @@ package org.etcdbench.report.table;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityTrial;
@@ -68,7 +67,7 @@ public final class CapacityCells {
         trial.p99().map(Units::ms).orElse("-"),
         Units.percent(trial.latePct(), trial.latePct() < 9.95 ? 2 : 0),
         Integer.toString(trial.episodes()),
-        String.format(Locale.ROOT, "%.0f s", trial.seconds()),
+        Units.fixed(trial.seconds(), 0) + " s",
         CapacityWords.verdict(trial),
         CapacityWords.reason(trial.reason()));
   }

@@ -50,7 +50,7 @@ public final class DisturbCells {
   public static List<List<String>> lines(DisturbAnswer answer) {
     List<List<String>> lines = new ArrayList<>();
     for (DisturbStep step : answer.steps()) {
-      String at = run(answer, step) + DisturbAnswer.clock(step.atSeconds());
+      String at = run(answer, step) + Units.minutesAndSeconds(step.atSeconds());
       String what = step.failed().isPresent() ? step.what() + " (failed)" : step.what();
       if (step.impacts().isEmpty()) {
         lines.add(List.of(at, what, "", "", "", "", "", "", "", "", ""));
@@ -90,7 +90,7 @@ public final class DisturbCells {
   /** A recovery time in seconds; an empty one means that latency did not recover. */
   public static String recovery(Optional<Double> seconds) {
     return seconds
-        .map(time -> time < 1 ? "< 1 s" : String.format(Locale.ROOT, "%.0f s", time))
+        .map(time -> time < 1 ? "< 1 s" : Units.fixed(time, 0) + " s")
         .orElse("not recovered");
   }
 
@@ -149,6 +149,6 @@ public final class DisturbCells {
 
   private static String exactly(double seconds) {
     return String.format(
-        Locale.ROOT, "%s.%d", DisturbAnswer.clock(seconds), (long) (seconds * 10) % 10);
+        Locale.ROOT, "%s.%d", Units.minutesAndSeconds(seconds), (long) (seconds * 10) % 10);
   }
 }

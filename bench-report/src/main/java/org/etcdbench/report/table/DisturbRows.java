@@ -9,7 +9,6 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
 
@@ -66,7 +65,7 @@ public final class DisturbRows {
 
   private static List<String> once(DisturbedEvent event) {
     DisturbStep step = event.first();
-    String time = DisturbAnswer.clock(step.atSeconds());
+    String time = Units.minutesAndSeconds(step.atSeconds());
     String name = event.failed() ? step.event() + " failed" : step.what();
     List<RequestImpact> impacts = step.impacts();
     boolean noRequests =

@@ -1,5 +1,6 @@
 package org.etcdbench.report.table;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
 import static org.etcdbench.report.metric.Metrics.SERVICE_P99;
 import static org.etcdbench.report.metric.Metrics.START_DELAY_MAX;
 import static org.etcdbench.report.metric.Metrics.START_DELAY_P999;
@@ -22,7 +23,6 @@ import org.etcdbench.report.metric.Metrics;
 
 /** Columns for the load generator's resource usage and its share of the response time. */
 public final class GeneratorColumns {
-  private static final double PERCENT = 100;
   private static final String LITTLES_LAW =
       "deviation of throughput \u00d7 mean latency from the client count";
 

@@ -1,6 +1,7 @@
 package org.etcdbench.report.table;
 
 import static org.etcdbench.core.internal.Units.BYTES_PER_MB;
+import static org.etcdbench.core.internal.Units.BYTES_PER_MEGABIT;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +28,6 @@ import org.etcdbench.report.internal.Results;
 
 /** The tables about the hosts of members that were started over SSH. */
 public final class HostTables {
-  private static final double BYTES_PER_MEGABIT = 1e6 / Byte.SIZE;
 
   private HostTables() {}
 
@@ -66,8 +66,8 @@ public final class HostTables {
                         Integer.toString(host.cpus()),
                         Units.bytes(host.memoryBytes()),
                         Units.bytes(host.freeBytes()),
-                        ms(host.syncMs()),
-                        ms(host.generatorRoundTripMs())))
+                        Units.fixed(host.syncMs(), 2),
+                        Units.fixed(host.generatorRoundTripMs(), 2)))
             .toList());
   }
 
@@ -85,7 +85,7 @@ public final class HostTables {
                             Stream.of(host.name()),
                             names.stream()
                                 .map(host.roundTripMs()::get)
-                                .map(ms -> ms == null ? "-" : ms(ms)))
+                                .map(ms -> ms == null ? "-" : Units.fixed(ms, 2)))
                         .toList())
             .toList());
   }
@@ -182,9 +182,5 @@ public final class HostTables {
   private static String mean(String format, DoubleStream values) {
     OptionalDouble mean = values.average();
     return mean.isPresent() ? String.format(Locale.ROOT, format, mean.getAsDouble()) : "-";
-  }
-
-  private static String ms(double value) {
-    return String.format(Locale.ROOT, "%.2f", value);
   }
 }

@@ -2,7 +2,6 @@ package org.etcdbench.report.table;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,7 +71,7 @@ public record PhaseLine(String label, Measured measured) {
   private static void addSchedule(List<String> remarks, ScheduleResult schedule) {
     if (schedule.sent() < schedule.due()) {
       double unsentPct = 100 - schedule.sentPct();
-      String share = unsentPct < 0.1 ? "<0.1%" : String.format(Locale.ROOT, "%.1f%%", unsentPct);
+      String share = unsentPct < 0.1 ? "<0.1%" : Units.percent(unsentPct, 1);
       remarks.add(share + " not sent in time");
     }
     if (schedule.waited() > 0) {

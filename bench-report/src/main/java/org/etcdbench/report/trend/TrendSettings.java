@@ -1,5 +1,7 @@
 package org.etcdbench.report.trend;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.List;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
@@ -20,8 +22,6 @@ public record TrendSettings(
 
   /** Histograms have a resolution of 0.1%, so a change of two buckets may be only rounding. */
   public static final double DEFAULT_MIN_CHANGE_PCT = 0.2;
-
-  private static final double PERCENT = 100;
 
   public TrendSettings {
     metrics = List.copyOf(metrics);

@@ -1,9 +1,8 @@
 package org.etcdbench.core.cluster.cpu;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.CpuTopology;
 import org.etcdbench.core.result.MemberCpus.Method;
 import org.etcdbench.core.scenario.CpuDemand;
@@ -138,6 +137,6 @@ record ShareOfMachine(double usable, CpuTopology topology) {
 
   /** The number of CPUs, with a fraction if it has one. */
   String text() {
-    return new BigDecimal(usable, new MathContext(3)).stripTrailingZeros().toPlainString();
+    return Units.threeDigits(usable);
   }
 }

@@ -1,5 +1,7 @@
 package org.etcdbench.core.cluster.ssh;
 
+import static org.etcdbench.core.internal.Units.BYTES_PER_MEGABIT;
+
 import com.google.common.net.InetAddresses;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -17,7 +19,6 @@ import java.util.stream.Stream;
 /** A host's properties, read by the script's {@code facts} function before any write. */
 final class HostFacts {
   private static final long BYTES_PER_KIB = 1024;
-  private static final double BYTES_PER_MEGABIT = 1e6 / 8;
   private static final int HEX = 16;
 
   private final Map<String, List<String>> values = new HashMap<>();

@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster.ssh;
 
 import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +30,6 @@ record HostUsage(
   private static final int IDLE = 3;
   private static final int IO_WAIT = 4;
   private static final int STEAL = 7;
-  private static final double PERCENT = 100;
 
   /** More than the few segments that wait for a delayed acknowledgement. */
   private static final long BACKLOG_BYTES = 8 << 10;

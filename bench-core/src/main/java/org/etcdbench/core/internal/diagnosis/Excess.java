@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoublePredicate;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.internal.Units;
 
 /**
  * The time during which a series was beyond a limit.
@@ -103,7 +104,7 @@ record Excess(Period main, int periods, Duration total, boolean lasting) {
     return history.between(main.from() - 1, main.to())
         + (periods == 1
             ? ""
-            : " (one of %s periods, %s in total)".formatted(periods, History.words(total)));
+            : " (one of %s periods, %s in total)".formatted(periods, Units.period(total)));
   }
 
   Evidence dated(History history, Evidence evidence) {

@@ -100,16 +100,6 @@ public record History(
         .formatted(from, to.regionMatches(0, from, 0, day) ? to.substring(day) : to);
   }
 
-  /** A rounded duration, such as {@code 40 min} or {@code 7 days}. */
-  static String words(Duration time) {
-    long minutes = Math.max(1, Math.round(time.toSeconds() / 60.0));
-    if (minutes < 120) {
-      return minutes + " min";
-    }
-    long hours = Math.round(minutes / 60.0);
-    return hours < 72 ? hours + " h" : Math.round(hours / 24.0) + " days";
-  }
-
   /** The sum over the members; NaN where none has a value. */
   public double[] total(Signal signal) {
     return IntStream.range(0, points)

@@ -108,7 +108,7 @@ public final class HistoryRules {
                         .formatted(
                             member.getKey(),
                             what,
-                            History.words(excess.main().length()),
+                            Units.period(excess.main().length()),
                             excess.when(history));
                 Problem problem =
                     fault.shownBy(Source.PROMETHEUS.on(member.getKey(), signal, 0, sentence));

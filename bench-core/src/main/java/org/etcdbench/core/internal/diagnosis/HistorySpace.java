@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.internal.Units;
 
 /** Judges the databases' sizes over time. */
 record HistorySpace(History history, Conclusions found) {
@@ -64,7 +65,7 @@ record HistorySpace(History history, Conclusions found) {
         "The largest database, on "
             + growth.member()
             + ", has "
-            + SpaceRules.size(growth.dbBytes());
+            + Units.decimalBytes(growth.dbBytes());
     Instant full = growth.quotaReachedAt();
     if (growth.bytesPerDay() == 0) {
       double first =
@@ -76,7 +77,7 @@ record HistorySpace(History history, Conclusions found) {
       found.fact(
           size
               + (grown > 0
-                  ? ". It grew by " + SpaceRules.size(grown) + ", but not steadily."
+                  ? ". It grew by " + Units.decimalBytes(grown) + ", but not steadily."
                   : " and is not growing."));
       return;
     }
@@ -84,8 +85,8 @@ record HistorySpace(History history, Conclusions found) {
         "%s. It has grown at %s per day for %s.%s"
             .formatted(
                 size,
-                SpaceRules.size((long) growth.bytesPerDay()),
-                History.words(growth.observed()),
+                Units.decimalBytes((long) growth.bytesPerDay()),
+                Units.period(growth.observed()),
                 full == null ? "" : " At that rate it reaches its quota " + date(full) + ".");
     if (growth.isDue(history)) {
       found.add(

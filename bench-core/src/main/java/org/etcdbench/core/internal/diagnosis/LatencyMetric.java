@@ -81,7 +81,7 @@ public enum LatencyMetric {
     }
 
     private static String number(double ms) {
-      return ms < 10 ? Units.fixed(ms, 1).replace(".0", "") : Units.number(Math.round(ms));
+      return ms < 10 ? Units.trimmed(ms, 1) : Units.number(Math.round(ms));
     }
   }
 

@@ -35,10 +35,10 @@ final class SpaceRules {
           "%s has %s, which is %s of %s quota of %s."
               .formatted(
                   member,
-                  size(dbBytes),
+                  Units.decimalBytes(dbBytes),
                   Units.percent(100 * share, 0),
                   quotaBytes == null ? "the default" : "its",
-                  size(quota));
+                  Units.decimalBytes(quota));
       boolean critical = quotaBytes != null && share > CRITICAL_SHARE;
       found.add(
           Fault.NEAR_QUOTA
@@ -53,7 +53,9 @@ final class SpaceRules {
                   member,
                   Signal.IN_USE_BYTES,
                   inUseBytes.doubleValue(),
-                  "%s uses %s of its %s.".formatted(member, size(inUseBytes), size(dbBytes)))));
+                  "%s uses %s of its %s."
+                      .formatted(
+                          member, Units.decimalBytes(inUseBytes), Units.decimalBytes(dbBytes)))));
     }
   }
 
@@ -79,24 +81,14 @@ final class SpaceRules {
                   "%s has %s, which is %s times the %s of %s."
                       .formatted(
                           most.getKey(),
-                          size(most.getValue()),
+                          Units.decimalBytes(most.getValue()),
                           Math.round((double) most.getValue() / small),
-                          size(small),
+                          Units.decimalBytes(small),
                           least.getKey()))));
-    } else if (!size(small).equals(size(most.getValue()))) {
+    } else if (!Units.decimalBytes(small).equals(Units.decimalBytes(most.getValue()))) {
       found.fact(
           "The databases have %s to %s. Such differences are normal fragmentation, because each member reuses its own free pages."
-              .formatted(size(small), size(most.getValue())));
+              .formatted(Units.decimalBytes(small), Units.decimalBytes(most.getValue())));
     }
-  }
-
-  /** Formats a size in decimal units, so that it can be found in the output of etcdctl. */
-  static String size(long bytes) {
-    if (bytes >= 1e9) {
-      return Units.fixed(bytes / 1e9, 1) + " GB";
-    }
-    return bytes >= 1e6
-        ? Units.fixed(bytes / 1e6, bytes < 1e7 ? 1 : 0) + " MB"
-        : Math.round(bytes / 1e3) + " kB";
   }
 }

@@ -2,6 +2,7 @@ package org.etcdbench.core.observe.metrics;
 
 import static org.etcdbench.core.internal.Units.MS_PER_S;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
+import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.time.Instant;
 import java.util.EnumMap;
@@ -11,7 +12,6 @@ import org.etcdbench.core.result.SeriesPoint;
 
 /** Computes a time series point from two consecutive scrapes of a member. */
 final class PagePoint {
-  private static final double PERCENT = 100;
 
   private final Page before;
   private final Page page;

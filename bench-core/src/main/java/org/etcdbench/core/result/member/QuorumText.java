@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -12,6 +11,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 
 /**
  * Explains which members determine write latency, now or after a failure.
@@ -187,6 +187,6 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
   }
 
   private static String number(double ms) {
-    return String.format(Locale.ROOT, ms < WHOLE_FROM_MS ? "%.1f" : "%.0f", ms);
+    return Units.fixed(ms, ms < WHOLE_FROM_MS ? 1 : 0);
   }
 }

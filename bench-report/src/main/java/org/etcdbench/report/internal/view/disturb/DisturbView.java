@@ -157,7 +157,7 @@ public final class DisturbView {
                 "The median latency rose to "
                     + Units.time(event.range(Figure.MEDIAN_MS).orElseThrow().median())
                     + " at "
-                    + DisturbAnswer.clock(event.first().atSeconds())
+                    + Units.minutesAndSeconds(event.first().atSeconds())
                     + ".");
   }
 

@@ -1,13 +1,15 @@
 package org.etcdbench.report.internal.view.gate;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
@@ -19,7 +21,6 @@ import org.etcdbench.report.stats.RatioEstimate;
 
 /** Formats the cells of the gate's table. JUnit output includes them, so they must stay stable. */
 public final class GateCells {
-  private static final double PERCENT = 100;
   private static final double MIN_P = 0.001;
   private static final int MIN_DECIMALS = 3;
   private static final int MAX_DECIMALS = 6;
@@ -111,7 +112,7 @@ public final class GateCells {
         figure
             .visible()
             .filter(change -> figure.verdict() == GateVerdict.INCONCLUSIVE)
-            .map(change -> "can detect " + roughPercent(change));
+            .map(change -> "can detect " + Units.share(change));
     Optional<String> hint = figure.runsNeeded().map(GateCells::runsNeeded).or(() -> detectable);
     return figure.verdict().label()
         + ": "
@@ -132,7 +133,7 @@ public final class GateCells {
       return "<0.001";
     }
     boolean looksSmaller = p > alpha && p < alpha + MIN_P / 2;
-    return String.format(Locale.ROOT, looksSmaller ? "%.6f" : "%.3f", p);
+    return Units.fixed(p, looksSmaller ? 6 : 3);
   }
 
   private static String percent(OptionalDouble share) {
@@ -141,12 +142,6 @@ public final class GateCells {
 
   /** Formats a fraction as a percentage with up to four decimals. */
   public static String percent(double share) {
-    String digits = String.format(Locale.ROOT, "%.4f", share * PERCENT);
-    return digits.replaceAll("0+$", "").replaceAll("\\.$", "") + "%";
-  }
-
-  /** Formats an estimate whose precision justifies only about two digits. */
-  public static String roughPercent(double change) {
-    return String.format(Locale.ROOT, change < 0.1 ? "%.1f%%" : "%.0f%%", change * PERCENT);
+    return Units.trimmed(share * PERCENT, 4) + "%";
   }
 }

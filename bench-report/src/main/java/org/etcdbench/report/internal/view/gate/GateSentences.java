@@ -86,8 +86,8 @@ public final class GateSentences {
     if (visible.getCount() < report.figures().size() || visible.getCount() == 0) {
       return report.advice().isPresent() ? "There is too little data to detect a regression." : "";
     }
-    String min = GateCells.roughPercent(visible.getMin());
-    String max = GateCells.roughPercent(visible.getMax());
+    String min = Units.share(visible.getMin());
+    String max = Units.share(visible.getMax());
     return "The smallest detectable regression is "
         + (min.equals(max) ? max : min + " to " + max)
         + ".";

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.HostSetup;
@@ -106,7 +107,7 @@ public final class EnvironmentFacts {
   }
 
   private static String gib(long bytes) {
-    return String.format(Locale.ROOT, "%.1f GiB memory", bytes / BYTES_PER_GIB);
+    return Units.fixed(bytes / BYTES_PER_GIB, 1) + " GiB memory";
   }
 
   private static String profile(BenchResult.ProfileSource profile) {

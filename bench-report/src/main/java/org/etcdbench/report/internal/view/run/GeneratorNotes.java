@@ -1,5 +1,7 @@
 package org.etcdbench.report.internal.view.run;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,8 +24,6 @@ import org.etcdbench.report.compare.RowLabels;
 final class GeneratorNotes {
   /** The tolerated difference between the two request counts, in percent. */
   private static final double AGREEMENT_PCT = 0.5;
-
-  private static final double PERCENT = 100;
 
   private GeneratorNotes() {}
 

@@ -89,7 +89,7 @@ final class PercentileSection {
   private static Table table(ReportContext context, List<Table.Body> bodies) {
     List<Table.Head> heads = new ArrayList<>(List.of(Table.Head.text(context.keyName())));
     for (double percentile : TABLED) {
-      String name = "p" + Units.fixed(percentile, 3).replaceFirst("\\.?0+$", "");
+      String name = "p" + Units.trimmed(percentile, 3);
       heads.add(Table.Head.figures((percentile == 0 ? "min" : name) + " (ms)"));
     }
     return new Table("Response time by percentile", "", heads, bodies);

@@ -150,7 +150,7 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
 
   /** With very few runs, the figure is astronomical. */
   private static String detectable(double change) {
-    return change > 1 ? ">100%" : GateCells.roughPercent(change);
+    return change > 1 ? ">100%" : Units.share(change);
   }
 
   private String legend() {
