@@ -1,12 +1,17 @@
 package org.etcdbench.core;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.ENUMS;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.RECORDS;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -401,13 +406,35 @@ class ArchitectureTest {
 
   @Test
   void hasNoCycles() {
-    // the entry points in run and their implementation in run.internal depend on each other
+    // The entry points in run call run.internal, which needs the released records, enums and
+    // interfaces in run. These cannot move, so only dependencies on them may close a cycle.
     slices()
         .matching(CORE + ".(**)")
         .should()
         .beFreeOfCycles()
-        .ignoreDependency(resideInAPackage(in("run.internal..")), resideInAPackage(in("run")))
+        .ignoreDependency(
+            resideInAPackage(in("run.internal.."))
+                .and(not(resideInAnyPackage(in("run.internal.load"), in("run.internal.prefill")))),
+            resideInAPackage(in("run")).and(RECORDS.or(ENUMS).or(INTERFACES)))
         .check(PRODUCTION);
+  }
+
+  @Test
+  void noClassOfRunIsInACycleWithItsImplementationExceptTheListener() {
+    // the released method RunListener.both must create an implementation of its own interface
+    assertThat(PRODUCTION.that(resideInAPackage(in("run"))))
+        .filteredOn(ArchitectureTest::isReachedFromItsImplementation)
+        .extracting(JavaClass::getSimpleName)
+        .containsExactly("RunListener");
+  }
+
+  private static boolean isReachedFromItsImplementation(JavaClass type) {
+    return type.getDirectDependenciesFromSelf().stream()
+        .map(Dependency::getTargetClass)
+        .filter(resideInAPackage(in("run.internal..")))
+        .distinct()
+        .flatMap(internal -> internal.getTransitiveDependenciesFromSelf().stream())
+        .anyMatch(dependency -> dependency.getTargetClass().equals(type));
   }
 
   @Test

@@ -16,7 +16,6 @@ import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.disturb.When;
 import org.etcdbench.core.run.internal.disturb.AuditedKeys;
 import org.etcdbench.core.run.internal.disturb.LargeList;
-import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.run.internal.prefill.DatabaseTimes;
 import org.etcdbench.core.run.internal.prefill.KeySet;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -33,7 +32,11 @@ import org.etcdbench.core.scenario.SteadyLoads;
  */
 public record DisturbPlan(
     Plan plan, Script script, Map<String, Path> binaries, boolean sizesStorage) {
-  static final Duration CALM = ScriptKind.IMPACT.loadAfterEvents();
+  /** The load after the last event, which shows how the clients recover. */
+  static final Duration CALM = Duration.ofSeconds(20);
+
+  /** For storage costs, only the requests of the last event need to complete. */
+  private static final Duration STORAGE_CALM = Duration.ofSeconds(7);
 
   /** The time for the audit, starting new members, and the warm-up. */
   private static final Duration BETWEEN_RUNS = Duration.ofSeconds(15);
@@ -90,7 +93,7 @@ public record DisturbPlan(
 
   /** How long the load continues after the last event. */
   Duration calm() {
-    return ScriptKind.of(this).loadAfterEvents();
+    return sizesStorage ? STORAGE_CALM : CALM;
   }
 
   /**

@@ -5,15 +5,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.etcdbench.core.quota.ScenarioWrites;
+import org.etcdbench.core.run.internal.prefill.AssumedRate;
 import org.etcdbench.core.run.internal.prefill.DatabaseTimes;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.PrefillPace;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
-import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -33,15 +32,6 @@ public final class Estimate {
 
   /** The typical duration of an adaptive generator warm-up. */
   private static final Duration UNTIL_STEADY = Duration.ofSeconds(4);
-
-  private static final double PUT_MS = 1.0;
-  private static final double PUT_MS_PER_MEMBER = 0.3;
-  private static final double RANGE_MS = 0.6;
-  private static final double MAX_PUTS_PER_SEC = 6_000;
-  private static final double MAX_RANGES_PER_SEC = 12_000;
-
-  /** Listing this many keys costs as much as one single-key range request. */
-  private static final double KEYS_LIKE_A_RANGE = 50;
 
   private Estimate() {}
 
@@ -161,14 +151,7 @@ public final class Estimate {
 
   /** The rate, in requests per second, that is assumed of a scenario. */
   public static double assumedPerSec(Scenario scenario) {
-    boolean put = scenario.writes();
-    double requestMs = put ? PUT_MS + PUT_MS_PER_MEMBER * scenario.members() : RANGE_MS;
-    double mostReads = MAX_RANGES_PER_SEC / (1 + scenario.listed().orElse(0) / KEYS_LIKE_A_RANGE);
-    double most = put ? MAX_PUTS_PER_SEC / Math.sqrt(scenario.members()) : mostReads;
-    // an open load uses a request count only for warm-up, which runs at its initial rate
-    return scenario.load() instanceof ClosedLoad closed
-        ? Math.min(most, closed.clients() * 1000 / requestMs)
-        : ((OpenLoad) scenario.load()).warmupPerSec();
+    return AssumedRate.perSec(scenario);
   }
 
   static Duration of(Scenario scenario, Iterations iterations) {

@@ -1,5 +1,7 @@
 package org.etcdbench.core.run;
 
+import com.google.common.math.IntMath;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +11,6 @@ import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.internal.Require;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
-import org.etcdbench.core.run.internal.order.Replacements;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
@@ -61,6 +62,11 @@ public record Plan(
 
   /** The largest number of runs. */
   public static final int MAX_RUNS = 1000;
+
+  /** With fewer runs, one replacement would add half of the time or more. */
+  static final int MIN_RUNS_TO_REPLACE = 3;
+
+  private static final int RUNS_PER_REPLACEMENT = 5;
 
   /**
    * The maximum run length. Per-second data stays in memory until a run ends, and takes about 30 MB
@@ -411,7 +417,19 @@ public record Plan(
 
   /** How many runs of each test may be measured again because the environment spoiled them. */
   public int maxReplacements() {
-    return Replacements.limit(this, repetitions());
+    return maxReplacements(repetitions());
+  }
+
+  /**
+   * The limit for a test with this many runs. The loopback driver measures the generator itself.
+   */
+  int maxReplacements(int runsPerTest) {
+    if (runsPerTest < MIN_RUNS_TO_REPLACE || drivers().contains(DriverKind.LOOPBACK)) {
+      return 0;
+    }
+    return Math.min(
+        IntMath.divide(runsPerTest, RUNS_PER_REPLACEMENT, RoundingMode.CEILING),
+        MAX_RUNS - runsPerTest);
   }
 
   /** Returns the worst case: a copy with one extra run for each possible replacement. */

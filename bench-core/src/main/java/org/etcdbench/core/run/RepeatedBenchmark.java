@@ -136,7 +136,7 @@ public final class RepeatedBenchmark {
    * The limit grows with the runs that were started, because the expected number may still fall.
    */
   private int replacementLimit(int started, int expected) {
-    return Replacements.limit(first, Math.min(expected, Math.max(Replacements.MIN_RUNS, started)));
+    return first.maxReplacements(Math.min(expected, Math.max(Plan.MIN_RUNS_TO_REPLACE, started)));
   }
 
   /** A benchmark does not apply this guard after its last run, which here is not the last. */

@@ -1,7 +1,6 @@
 package org.etcdbench.core.run.internal.disturb;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,17 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The kinds of experiment that apply events under load, and what differs between them. */
 public enum ScriptKind {
-  /** Measures each event's impact on clients, including their recovery after the last one. */
-  IMPACT("-disturbed", Duration.ofSeconds(20)),
-  /** Measures costs by database size. After the last event, only its requests need to complete. */
-  STORAGE("", Duration.ofSeconds(7));
+  /** Measures each event's impact on clients. */
+  IMPACT("-disturbed"),
+  /** Measures costs by database size. */
+  STORAGE("");
 
   private final String suffix;
-  private final Duration loadAfterEvents;
 
-  ScriptKind(String suffix, Duration loadAfterEvents) {
+  ScriptKind(String suffix) {
     this.suffix = suffix;
-    this.loadAfterEvents = loadAfterEvents;
   }
 
   public static ScriptKind of(DisturbPlan plan) {
@@ -42,10 +39,6 @@ public enum ScriptKind {
 
   public String resultName(Plan plan) {
     return plan.source().name() + suffix;
-  }
-
-  public Duration loadAfterEvents() {
-    return loadAfterEvents;
   }
 
   /** The figures to save for each database; null if this kind has none. */

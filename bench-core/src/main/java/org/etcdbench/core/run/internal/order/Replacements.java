@@ -1,7 +1,5 @@
 package org.etcdbench.core.run.internal.order;
 
-import com.google.common.math.IntMath;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,7 +17,6 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.verdict.Judge;
@@ -29,10 +26,7 @@ import org.etcdbench.core.verdict.Judge;
  * only at evidence about the load generator, because selecting by score would bias the result.
  */
 public final class Replacements {
-  /** With fewer runs, one replacement would add half of the time or more. */
-  public static final int MIN_RUNS = 3;
 
-  private static final int RUNS_PER_REPLACEMENT = 5;
   private static final Set<Code> SPOILING = Set.of(Code.GENERATOR_LIMITED, Code.LITTLES_LAW);
 
   private final ToIntFunction<Scenario> allowed;
@@ -65,17 +59,6 @@ public final class Replacements {
             new Finding(
                 Code.GENERATOR_LIMITED, "delays of the load generator distorted the mean latency"))
         : verdict.findings();
-  }
-
-  /**
-   * The limit for a test with this many runs. The loopback driver measures the generator itself.
-   */
-  public static int limit(Plan plan, int runs) {
-    if (runs < MIN_RUNS || plan.drivers().contains(DriverKind.LOOPBACK)) {
-      return 0;
-    }
-    return Math.min(
-        IntMath.divide(runs, RUNS_PER_REPLACEMENT, RoundingMode.CEILING), Plan.MAX_RUNS - runs);
   }
 
   /** How much of a test's limit these results used. Resuming after a lost host uses none. */

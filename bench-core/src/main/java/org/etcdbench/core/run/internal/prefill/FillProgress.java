@@ -1,18 +1,17 @@
 package org.etcdbench.core.run.internal.prefill;
 
 import java.time.Duration;
-import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.time.Time;
 
 /** Reports prefill progress at most every five seconds. */
 final class FillProgress {
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
-  private final RunListener listener;
+  private final PrefillListener listener;
   private final Time time;
   private long reportedNs;
 
-  FillProgress(RunListener listener, Time time) {
+  FillProgress(PrefillListener listener, Time time) {
     this.listener = listener;
     this.time = time;
     this.reportedNs = time.nanoTime();

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
-import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
@@ -73,7 +72,7 @@ public record InitialData(Optional<Database> database, List<Workload> loads, Lis
   }
 
   /** Writes the data to an empty cluster. */
-  public void writeTo(ControlPlane control, RunListener listener, Time time)
+  public void writeTo(ControlPlane control, PrefillListener listener, Time time)
       throws ClusterException, InterruptedException {
     listener.prefilling(0, bytes());
     FillProgress progress = new FillProgress(listener, time);

@@ -12,7 +12,6 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.cluster.internal.LeaseMarker;
 import org.etcdbench.core.observe.Trouble;
-import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.scenario.Data;
@@ -23,7 +22,7 @@ import org.etcdbench.core.workload.Workload;
 /** Writes the keys that a load needs before it is measured, reusing those of earlier loads. */
 public final class Prefill {
   private final Cluster cluster;
-  private final RunListener listener;
+  private final PrefillListener listener;
 
   /** The key sets already written, by prefix. */
   private final Map<String, Pairs> written = new HashMap<>();
@@ -32,10 +31,10 @@ public final class Prefill {
   private final Set<String> untouched = new HashSet<>();
 
   public Prefill(Cluster cluster) {
-    this(cluster, new RunListener() {});
+    this(cluster, (doneBytes, totalBytes) -> {});
   }
 
-  public Prefill(Cluster cluster, RunListener listener) {
+  public Prefill(Cluster cluster, PrefillListener listener) {
     this.cluster = cluster;
     this.listener = listener;
   }

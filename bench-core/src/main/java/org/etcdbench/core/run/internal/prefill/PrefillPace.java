@@ -1,7 +1,6 @@
 package org.etcdbench.core.run.internal.prefill;
 
 import java.time.Duration;
-import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
@@ -27,9 +26,7 @@ public record PrefillPace(double keysPerSec, double bytesPerSec) {
 
   public static PrefillPace of(Scenario scenario) {
     double perSec =
-        scenario.load() instanceof OpenLoad open
-            ? open.peakPerSec()
-            : Estimate.assumedPerSec(scenario);
+        scenario.load() instanceof OpenLoad open ? open.peakPerSec() : AssumedRate.perSec(scenario);
     double factor = Math.max(1, perSec / LIGHT_LOAD_PER_SEC);
     double keys = scenario.operation().catchesUp() ? HISTORY_KEYS_PER_SEC : KEYS_PER_SEC;
     return new PrefillPace(factor * keys, factor * BYTES_PER_SEC);

@@ -26,7 +26,8 @@ public record HeldCluster(
     Cluster cluster, RunListener listener, Prefill prefill, CustomStates states)
     implements AutoCloseable {
   public static HeldCluster of(Cluster cluster, RunListener listener) {
-    return new HeldCluster(cluster, listener, new Prefill(cluster, listener), new CustomStates());
+    return new HeldCluster(
+        cluster, listener, new Prefill(cluster, listener::prefilling), new CustomStates());
   }
 
   /**
@@ -49,7 +50,8 @@ public record HeldCluster(
       throws ClusterException, InterruptedException {
     ClusterProvider clusters = session.clusters();
     RunListener listener = session.listener();
-    DatabaseImages.Filler filler = control -> data.writeTo(control, listener, session.time());
+    DatabaseImages.Filler filler =
+        control -> data.writeTo(control, listener::prefilling, session.time());
     if (data.large() && session.images().isPresent()) {
       Path database = session.images().get().get(data.describe(), data.bytes(), filler);
       if (clusters.canRestore(database)) {
