@@ -1,5 +1,9 @@
-# Copy this file to .github/workflows/, set runs-on, and create the gh-pages branch as described in
-# docs/guides/nightly.md.
+# Copy this file to .github/workflows/, set runs-on, and create the branch for the charts:
+#
+#   git switch --orphan gh-pages
+#   git commit --allow-empty -m "Create the charts branch"
+#   git push origin gh-pages
+#   git switch -
 name: etcd-bench nightly
 
 on:

@@ -3,6 +3,14 @@
 # code. The first five results only establish the baseline. Example crontab entry:
 #
 #   30 2 * * *  MAIL_TO=team@example.org /opt/etcd-bench/docs/nightly/nightly.sh
+#
+# These variables change the defaults below:
+#
+#   PROFILE                    the profile to run
+#   RESULTS, REPORTS           the directories for the results and for the latest report
+#   RUN_OPTIONS, GATE_OPTIONS  additional options
+#   MAIL_TO                    the recipient of notifications, which need `mail`
+#   BENCH                      the launcher
 set -u
 
 # Service managers may not set HOME.

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 
-/** An example of {@code docs/guides/library.md}. */
+/** Exercises calls that {@code docs/guides/library.md} lists. */
 @SystemTest
 class CapacityExampleIT {
 

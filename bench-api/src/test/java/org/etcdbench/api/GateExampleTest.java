@@ -14,7 +14,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An example of {@code docs/guides/library.md}. */
+/** Exercises calls that {@code docs/guides/library.md} lists. */
 class GateExampleTest {
 
   private final Result result = startedDaysAgo(0);

@@ -9,7 +9,7 @@ import java.util.concurrent.FutureTask;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 
-/** An example of {@code docs/guides/library.md}. */
+/** Exercises calls that {@code docs/guides/library.md} lists. */
 @SystemTest
 class WorkersExampleIT {
 

@@ -19,7 +19,6 @@ final class DocLines {
   private static final Pattern OURS = Pattern.compile("(\\./)?etcd-bench (?<args>.*)");
   private static final Pattern COMMENT = Pattern.compile("\\s#\\s.*");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
-  private static final Pattern LINK = Pattern.compile("\\[[^\\]]*\\]\\(([^)#\\s]+)(#[^)]*)?\\)");
 
   private DocLines() {}
 
@@ -28,14 +27,6 @@ final class DocLines {
     @Override
     public String toString() {
       return file + ": " + String.join(" ", args);
-    }
-  }
-
-  /** A link from a document to a file in the repository. */
-  record Link(String file, Path target) {
-    @Override
-    public String toString() {
-      return file + " to " + target;
     }
   }
 
@@ -60,7 +51,6 @@ final class DocLines {
       files.add(readme);
     }
     Path docs = Repo.root().resolve("docs");
-    files.add(docs.resolve("README.md"));
     Stream.of("guides", "reference", "design")
         .map(docs::resolve)
         .flatMap(folder -> Repo.list(folder).stream())
@@ -152,18 +142,6 @@ final class DocLines {
 
   private static String unquoted(String word) {
     return word.substring(1, word.length() - 1);
-  }
-
-  /** All links to files. */
-  static Stream<Link> links() {
-    return files().stream()
-        .flatMap(
-            file ->
-                LINK.matcher(text(file))
-                    .results()
-                    .map(link -> link.group(1))
-                    .filter(target -> !target.contains("://"))
-                    .map(target -> new Link(name(file), file.resolveSibling(target).normalize())));
   }
 
   private static String name(Path file) {

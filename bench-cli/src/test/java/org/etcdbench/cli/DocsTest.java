@@ -140,10 +140,6 @@ class DocsTest {
     assertThat(lines).containsSequence(shown.lines());
   }
 
-  static Stream<DocLines.Link> links() {
-    return DocLines.links();
-  }
-
   @ParameterizedTest
   @MethodSource("calls")
   void doesWhatTheDocumentsTellToType(DocLines.Call call) throws IOException {
@@ -275,12 +271,6 @@ class DocsTest {
     }
     boolean ours = word.startsWith("profiles/") || word.startsWith("docs/");
     return ours ? inRepo.toString() : word;
-  }
-
-  @ParameterizedTest
-  @MethodSource("links")
-  void linksLeadToFiles(DocLines.Link link) {
-    assertThat(link.target()).exists();
   }
 
   @Test

@@ -1,4 +1,5 @@
 package org.etcdbench.cli;
+import java.util.Optional;
 
 import static java.util.stream.Collectors.joining;
 
@@ -24,12 +25,12 @@ final class OptionReference {
 
       # Options
 
-      This page lists the options of every command. It is generated from the same text as \
-      `etcd-bench COMMAND --help`. Options that several commands accept are listed once, under \
-      [Shared options](#shared-options). For examples and exit codes, see [Commands](commands.md).
+      This page has the same text as `etcd-bench COMMAND --help`. Options that several commands \
+      accept are listed once, under [Shared options](#shared-options), and every command accepts \
+      the [general](#general) ones. For exit codes, see [Commands](commands.md#exit-codes).
       """;
 
-  private static final String TABLE = "\n| Option | Argument | Description |\n|---|---|---|\n";
+  private static final String TABLE = "\n| Option | Description |\n|---|---|\n";
 
   /** Quoted text, flags, paths and variables, which Markdown should show as code. */
   private static final Pattern CODE =
@@ -40,7 +41,7 @@ final class OptionReference {
   /** An option as the page shows it. Options with equal rows count as the same option. */
   private record Row(Heading.Group heading, String names, String argument, String description) {
     String markdown() {
-      return "| " + names + " | " + argument + " | " + description + " |\n";
+      return "| " + (names + " " + argument).strip() + " | " + description + " |\n";
     }
   }
 
@@ -77,37 +78,39 @@ final class OptionReference {
                         one ->
                             new Row(
                                 Heading.Group.COMMON,
-                                "(positional)",
+                                "",
                                 code(one.paramLabel()),
                                 prose(one.description()))),
                 rows(command).stream().filter(row -> !shared(row)))
             .map(Row::markdown)
             .collect(joining());
+    String shared =
+        Stream.of(Heading.Group.values())
+            .filter(group -> group != Heading.Group.GENERAL)
+            .flatMap(group -> reference(command, group).stream())
+            .collect(joining("; "));
     return "\n## "
         + name(command)
         + "\n\n"
+        + code(usage)
+        + "\n\n"
         + prose(command.usageMessage().description())
-        + "\n\n```text\n"
-        + usage
-        + "\n```\n"
+        + "\n"
         + (own.isEmpty() ? "" : TABLE + own)
-        + "\nShared options:\n\n"
-        + Stream.of(Heading.Group.values())
-            .map(group -> reference(command, group))
-            .collect(joining());
+        + (shared.isEmpty() ? "" : "\nShared options: " + shared + ".\n");
   }
 
   /** Links to a group, and lists the options if the command accepts only part of the group. */
-  private String reference(CommandSpec command, Heading.Group group) {
+  private Optional<String> reference(CommandSpec command, Heading.Group group) {
     List<Row> all = sharedRows(group);
     List<Row> accepted = all.stream().filter(rows(command)::contains).toList();
     if (accepted.isEmpty()) {
-      return "";
-    }
+ return Optional.empty();
+ }
     String anchor = title(group).toLowerCase(Locale.ROOT).replace(' ', '-');
     String which =
-        accepted.equals(all) ? "all" : accepted.stream().map(Row::names).collect(joining(", "));
-    return "- [" + title(group) + "](#" + anchor + "): " + which + "\n";
+        accepted.equals(all) ? "" : accepted.stream().map(Row::names).collect(joining(", ", " (", ")"));
+    return Optional.of("[" + title(group) + "](#" + anchor + ")" + which);
   }
 
   private String sharedSection(Heading.Group group) {
@@ -115,19 +118,16 @@ final class OptionReference {
     if (rows.isEmpty()) {
       return "";
     }
-    return "\n### "
-        + title(group)
-        + "\n\n| Option | Argument | Description | Commands |\n|---|---|---|---|\n"
-        + rows.stream()
-            .map(row -> row.markdown().stripTrailing() + " " + usersOf(row) + " |\n")
-            .collect(joining());
+    return "\n### " + title(group) + "\n" + TABLE + rows.stream().map(this::sharedRow).collect(joining());
   }
 
-  private String usersOf(Row row) {
-    List<CommandSpec> accepting = users.getOrDefault(row, List.of());
-    return accepting.size() == commands.size()
-        ? "all"
-        : accepting.stream().map(OptionReference::name).collect(joining(", "));
+  /** Names the commands only if another row of the group describes an option of the same name. */
+  private String sharedRow(Row row) {
+    if (sharedRows(row.heading()).stream().filter(other -> other.names().equals(row.names())).count() == 1) {
+      return row.markdown();
+    }
+    String accepting = users.getOrDefault(row, List.of()).stream().map(OptionReference::name).collect(joining(", "));
+    return new Row(row.heading(), row.names(), row.argument(), "For " + accepting + ": " + row.description()).markdown();
   }
 
   private List<Row> sharedRows(Heading.Group group) {
@@ -153,7 +153,7 @@ final class OptionReference {
         Stream.of(option.names())
             .sorted(Comparator.comparingInt(String::length))
             .map(OptionReference::code)
-            .collect(joining(" / ")),
+            .collect(joining("/")),
         option.arity().max() == 0 ? "" : code(option.paramLabel() + list),
         prose(option.description()));
   }

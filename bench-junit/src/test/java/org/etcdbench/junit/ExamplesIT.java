@@ -112,7 +112,7 @@ class ExamplesIT {
                     Files.readString(Path.of("../docs/guides/library.md"))
                         + Files.readString(Path.of("../README.md")))
                 .results())
-        .hasSize(12)
+        .hasSize(6)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
   }
 }

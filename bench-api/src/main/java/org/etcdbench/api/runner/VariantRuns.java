@@ -14,7 +14,7 @@ import org.etcdbench.core.scenario.Durations;
 
 /**
  * Decides how many runs the variants of a comparison get: those of the profile, or as many as fit
- * its time limit.
+ * its time limit. The number never depends on the measured ratios, so it does not bias their test.
  *
  * @param first the plan of the first variant, whose time limit applies to all of them together
  */

@@ -25,7 +25,13 @@ import org.etcdbench.core.workload.WorkerShare;
 import org.etcdbench.core.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
-/** Creates a run's load loops, which share one request sequence so that none is repeated. */
+/**
+ * Creates a run's load loops, which share one request sequence so that none is repeated.
+ *
+ * <p>Loops share no lock, buffer or histogram. They share a counter only where requests need a
+ * global order: fixed request counts, watchers, leases, creating and deleting keys, the key order
+ * {@code latest}, capacity searches and disturbances.
+ */
 public final class Loops {
 
   private final Time time;

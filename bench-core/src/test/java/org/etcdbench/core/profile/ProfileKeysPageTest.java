@@ -92,12 +92,12 @@ class ProfileKeysPageTest {
 
       ### `etcd`
 
-      See also [the etcd binary](etcd-binary.md).
+      See also [the etcd binary](../guides/install.md#the-etcd-binary).
 
       %s
       ### `access`
 
-      See also the [security guide](../guides/security.md).
+      See also [TLS](../guides/existing-cluster.md#tls).
 
       %s
       ### `observe`
@@ -108,7 +108,7 @@ class ProfileKeysPageTest {
       %s
       ### `warmup`
 
-      See also [how etcd-bench measures](method.md).
+      See also [Method](method.md#warm-up).
 
       %s
       ### `measurement`

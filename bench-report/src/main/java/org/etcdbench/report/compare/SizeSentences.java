@@ -111,7 +111,7 @@ public final class SizeSentences {
             estimate ->
                 "the CPU shares explain "
                     + new RatioText(shares).ratio()
-                    + " (for the rest, see docs/reference/reference-results.md)");
+                    + " (for the rest, see docs/reference/validation.md)");
   }
 
   private String figures(Comparison.Row base, Comparison.Row other) {

@@ -13,7 +13,7 @@ import org.etcdbench.report.metric.Metrics;
 
 /**
  * Selects the metrics and tolerances for each test of a result, according to how it was measured.
- * The tolerances are derived in {@code docs/design/regression.md}.
+ * The tolerances are derived in {@code docs/reference/method.md}.
  */
 record Checks(GateRules rules, BenchResult result) {
 

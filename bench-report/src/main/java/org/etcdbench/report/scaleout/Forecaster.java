@@ -34,7 +34,7 @@ public final class Forecaster {
   /** Outcomes with fast and with slow new members are shown as one if they are this close. */
   private static final double SAME_OUTCOME_MS = 1;
 
-  /** More steal time than this visibly raises the p99; see docs/design/scale-out.md. */
+  /** More steal time than this visibly raises the p99; see docs/reference/validation.md. */
   private static final double NOTABLE_STEAL_PCT = 5;
 
   private final BenchResult result;

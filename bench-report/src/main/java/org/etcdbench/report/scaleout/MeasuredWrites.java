@@ -23,7 +23,7 @@ import org.etcdbench.core.scenario.Target;
 public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembers slow) {
   /**
    * The leader's CPU time for each follower, as a share of that follower's own for the same write,
-   * under a light load. Measured; see docs/design/scale-out.md.
+   * under a light load. Measurements gave 0.18 to 0.55.
    */
   static final double LEADER_SHARE_PER_FOLLOWER = 0.25;
 

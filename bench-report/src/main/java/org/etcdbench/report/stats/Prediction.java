@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares a metric of a new result with the prediction from earlier results. Each result is one
  * observation. The expected variation is that between results, but at least that implied by their
- * runs. See {@code docs/design/statistics.md}.
+ * runs. See {@code docs/reference/method.md}.
  *
  * @param baseSize the number of earlier results, at least 1
  * @param change the logarithm of new ÷ baseline

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #ofFigures} adds a Student t interval to the quotient of two printed figures. The other
  * factories use ranks: the Hodges-Lehmann estimate on logarithms (1963) with its exact interval
  * (Moses; Bauer 1972) and the exact p of the rank test, or the normal approximation above 100
- * scores. See docs/design/statistics.md.
+ * scores. See docs/reference/method.md.
  *
  * @param baseSize the number of base scores, at least 1
  * @param size the number of scores in the other group, at least 1

@@ -16,7 +16,7 @@ import org.etcdbench.report.stats.StartSpread;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates the nightly gate's error rates, as quoted in {@code docs/design/statistics.md}. Each
+ * Simulates the nightly gate's error rates, as quoted in {@code docs/reference/validation.md}. Each
  * result has 5 runs that vary by 3%, and restarts vary by 6%, as measured on loopback.
  */
 class NightsTest {

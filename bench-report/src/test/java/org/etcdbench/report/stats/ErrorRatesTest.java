@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Simulates the error rates that docs/design/statistics.md states for comparisons. */
+/** Simulates the error rates that docs/reference/validation.md states for comparisons. */
 class ErrorRatesTest {
   private static final double RUN_CV = 0.05;
   private static final int TESTS = 7;

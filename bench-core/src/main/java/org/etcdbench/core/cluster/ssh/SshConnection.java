@@ -37,7 +37,10 @@ final class SshConnection {
   /** The exit code for a failure of ssh itself. */
   static final int SSH_FAILED = 255;
 
-  /** Every login shell, including csh and fish, reads these two commands alike. */
+  /**
+   * Every login shell, including csh and fish, reads these two commands alike. They are constant,
+   * and their input arrives on standard input, so no path can change them.
+   */
   private static final String RUN_SCRIPT = "sh -s";
 
   private static final String RECEIVE_FILE = "sh -c 'IFS= read -r file && cat >\"$file\"'";

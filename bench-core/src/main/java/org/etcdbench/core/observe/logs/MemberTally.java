@@ -35,7 +35,10 @@ final class MemberTally implements LeaderLines.Receiver {
   private static final long UNTIMED_STEP_NS = Duration.ofMinutes(1).toNanos();
 
   private static final long TRACE_NS = Duration.ofSeconds(1).toNanos();
+
+  /** Bounds memory: only this many unexplained requests are compared with the leader's stalls. */
   private static final int MAX_DELAYS = 5000;
+
   private static final int MIN_STORM_LOGINS = 5;
 
   /** The cluster-wide totals that all members contribute to. */

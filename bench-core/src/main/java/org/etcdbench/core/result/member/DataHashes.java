@@ -7,7 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data hashes of several members at one revision.
+ * The data hashes of several members at one revision. Equal raft indexes do not show equal data;
+ * only hashes do.
  *
  * @param revision a revision that all responding members had reached; null if none responded
  */

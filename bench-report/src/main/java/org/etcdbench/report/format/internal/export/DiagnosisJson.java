@@ -19,7 +19,7 @@ import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
 import org.etcdbench.report.text.JsonText;
 
-/** A diagnosis as JSON. The fields are listed in {@code docs/reference/diagnosis.md}. */
+/** A diagnosis as JSON. The fields are listed in {@code docs/reference/result-format.md}. */
 public final class DiagnosisJson {
   private DiagnosisJson() {}
 

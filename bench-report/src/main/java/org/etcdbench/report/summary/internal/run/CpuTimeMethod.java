@@ -6,7 +6,7 @@ import org.etcdbench.core.scenario.Scenario;
 
 /**
  * A way to estimate the ratio of throughputs on separate machines from CPU time. Its errors are
- * measured in docs/design/statistics.md.
+ * measured in docs/reference/validation.md.
  */
 public enum CpuTimeMethod {
   /** Extra runs with all sizes on one CPU at the same time. */
