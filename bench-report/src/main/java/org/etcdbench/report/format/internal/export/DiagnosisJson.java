@@ -26,7 +26,7 @@ public final class DiagnosisJson {
   public static String of(ClusterDiagnosis diagnosis) throws IOException {
     DiagnosisView view = new DiagnosisView(diagnosis);
     ObjectNode root = JsonNodeFactory.instance.objectNode();
-    root.put("status", view.status().toLowerCase(Locale.ROOT).replace(' ', '-'));
+    root.put("status", view.status().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     root.put("headline", view.headline());
     JsonFields.array(root, "problems", view.problems(), DiagnosisJson::problem);
     JsonFields.array(

@@ -46,12 +46,21 @@ public final class DiagnosisView {
     return problems;
   }
 
-  /** The status word. Missing evidence and unrecognized warnings prevent an all-clear. */
-  public String status() {
-    Severity worst = problems.isEmpty() ? Severity.NOTE : problems.get(0).severity();
-    return worst != Severity.NOTE
-        ? worst.name()
-        : diagnosis.gaps().isEmpty() && warnings().isEmpty() ? "NO PROBLEM" : "INCOMPLETE";
+  /** The overall answer. The names are part of the JSON format. */
+  public enum Status {
+    CRITICAL,
+    WARNING,
+    INCOMPLETE,
+    NO_PROBLEM
+  }
+
+  /** Missing evidence and unrecognized warnings prevent an all-clear. */
+  public Status status() {
+    return switch (problems.isEmpty() ? Severity.NOTE : problems.get(0).severity()) {
+      case CRITICAL -> Status.CRITICAL;
+      case WARNING -> Status.WARNING;
+      case NOTE -> diagnosis.gaps().isEmpty() && warnings().isEmpty() ? Status.NO_PROBLEM : Status.INCOMPLETE;
+    };
   }
 
   public String headline() {
@@ -72,7 +81,7 @@ public final class DiagnosisView {
 
   public Document document() {
     Tone tone = problems.isEmpty() ? Tone.NEUTRAL : tone(problems.get(0));
-    Block answer = Block.Answer.of(tone, status(), List.of(headline()), "");
+    Block answer = Block.Answer.of(tone, status().name().replace('_', ' '), List.of(headline()), "");
     // each further variant gives the details of one problem fewer
     Block body =
         new Block.Fitted(
