@@ -1,18 +1,20 @@
 package org.etcdbench.cli;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
-import java.util.Locale;
-import java.util.List;
-import java.util.ArrayList;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the links between pages of the manual, and the paths by which the product names them. */
 class DocLinksTest {
@@ -60,12 +62,18 @@ class DocLinksTest {
   void everyPageThatSourcesAndProfilesNameExists() throws IOException {
     List<Path> files = new ArrayList<>(Repo.list(Repo.root().resolve("profiles")));
     for (String module : List.of("core", "report", "api", "cli", "junit")) {
-      try (Stream<Path> sources = Files.walk(Repo.root().resolve("bench-" + module + "/src/main/java"))) {
+      try (Stream<Path> sources =
+          Files.walk(Repo.root().resolve("bench-" + module + "/src/main/java"))) {
         sources.filter(Files::isRegularFile).forEach(files::add);
       }
     }
 
-    assertThat(files.stream().map(DocLines::text).flatMap(text -> PAGE_PATH.matcher(text).results()).map(MatchResult::group).distinct())
+    assertThat(
+            files.stream()
+                .map(DocLines::text)
+                .flatMap(text -> PAGE_PATH.matcher(text).results())
+                .map(MatchResult::group)
+                .distinct())
         .isNotEmpty()
         .allSatisfy(page -> assertThat(Repo.root().resolve(page)).exists());
   }

@@ -1,5 +1,4 @@
 package org.etcdbench.cli;
-import java.util.Optional;
 
 import static java.util.stream.Collectors.joining;
 
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.cli.options.Heading;
@@ -105,11 +105,13 @@ final class OptionReference {
     List<Row> all = sharedRows(group);
     List<Row> accepted = all.stream().filter(rows(command)::contains).toList();
     if (accepted.isEmpty()) {
- return Optional.empty();
- }
+      return Optional.empty();
+    }
     String anchor = title(group).toLowerCase(Locale.ROOT).replace(' ', '-');
     String which =
-        accepted.equals(all) ? "" : accepted.stream().map(Row::names).collect(joining(", ", " (", ")"));
+        accepted.equals(all)
+            ? ""
+            : accepted.stream().map(Row::names).collect(joining(", ", " (", ")"));
     return Optional.of("[" + title(group) + "](#" + anchor + ")" + which);
   }
 
@@ -118,16 +120,31 @@ final class OptionReference {
     if (rows.isEmpty()) {
       return "";
     }
-    return "\n### " + title(group) + "\n" + TABLE + rows.stream().map(this::sharedRow).collect(joining());
+    return "\n### "
+        + title(group)
+        + "\n"
+        + TABLE
+        + rows.stream().map(this::sharedRow).collect(joining());
   }
 
   /** Names the commands only if another row of the group describes an option of the same name. */
   private String sharedRow(Row row) {
-    if (sharedRows(row.heading()).stream().filter(other -> other.names().equals(row.names())).count() == 1) {
+    if (sharedRows(row.heading()).stream()
+            .filter(other -> other.names().equals(row.names()))
+            .count()
+        == 1) {
       return row.markdown();
     }
-    String accepting = users.getOrDefault(row, List.of()).stream().map(OptionReference::name).collect(joining(", "));
-    return new Row(row.heading(), row.names(), row.argument(), "For " + accepting + ": " + row.description()).markdown();
+    String accepting =
+        users.getOrDefault(row, List.of()).stream()
+            .map(OptionReference::name)
+            .collect(joining(", "));
+    return new Row(
+            row.heading(),
+            row.names(),
+            row.argument(),
+            "For " + accepting + ": " + row.description())
+        .markdown();
   }
 
   private List<Row> sharedRows(Heading.Group group) {

@@ -25,7 +25,9 @@ import org.etcdbench.report.internal.view.logs.LogProblems;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.text.JsonText;
 
-/** An analysis of logs as JSON. The fields are listed in {@code docs/reference/result-format.md}. */
+/**
+ * An analysis of logs as JSON. The fields are listed in {@code docs/reference/result-format.md}.
+ */
 public final class LogJson {
   private LogJson() {}
 

@@ -15,8 +15,8 @@ import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates the gate's error rates, as quoted in {@code docs/reference/validation.md}, with 5 runs per
- * side, 4% variation between runs and a 5% tolerance.
+ * Simulates the gate's error rates, as quoted in {@code docs/reference/validation.md}, with 5 runs
+ * per side, 4% variation between runs and a 5% tolerance.
  */
 @QuickSystemTest
 class OperatingPointsTest {

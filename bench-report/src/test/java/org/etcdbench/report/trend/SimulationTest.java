@@ -39,7 +39,9 @@ class SimulationTest {
     assertThat(100.0 * wrong / SERIES).isLessThanOrEqualTo(2.5);
   }
 
-  /** Checks the detection rates in docs/reference/validation.md, with a margin for sampling error. */
+  /**
+   * Checks the detection rates in docs/reference/validation.md, with a margin for sampling error.
+   */
   @ParameterizedTest
   @CsvSource({"2, 10, 3, 90", "3, 10, 4, 90", "5, 10, 7, 70", "3, 5, 7, 55"})
   void findsAChangeAfterSomeNights(

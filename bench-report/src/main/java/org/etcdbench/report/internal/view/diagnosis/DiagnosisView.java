@@ -59,7 +59,10 @@ public final class DiagnosisView {
     return switch (problems.isEmpty() ? Severity.NOTE : problems.get(0).severity()) {
       case CRITICAL -> Status.CRITICAL;
       case WARNING -> Status.WARNING;
-      case NOTE -> diagnosis.gaps().isEmpty() && warnings().isEmpty() ? Status.NO_PROBLEM : Status.INCOMPLETE;
+      case NOTE ->
+          diagnosis.gaps().isEmpty() && warnings().isEmpty()
+              ? Status.NO_PROBLEM
+              : Status.INCOMPLETE;
     };
   }
 
@@ -81,7 +84,8 @@ public final class DiagnosisView {
 
   public Document document() {
     Tone tone = problems.isEmpty() ? Tone.NEUTRAL : tone(problems.get(0));
-    Block answer = Block.Answer.of(tone, status().name().replace('_', ' '), List.of(headline()), "");
+    Block answer =
+        Block.Answer.of(tone, status().name().replace('_', ' '), List.of(headline()), "");
     // each further variant gives the details of one problem fewer
     Block body =
         new Block.Fitted(
