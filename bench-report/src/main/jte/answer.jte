@@ -2,13 +2,18 @@
 @param Block.Answer answer
 <p class="badge ${answer.tone().cssClass()}"><strong>${answer.word()}</strong> ${answer.reason()}@if(!answer.command().isEmpty()) <code>${answer.command()}</code>@endif</p>
 @if(!answer.text().isEmpty())
-<p class="answer${answer.figures().isEmpty() ? "" : " heading"}">${answer.text()}</p>
+<p class="answer${answer.figures().isEmpty() && answer.evidence().isEmpty() ? "" : " heading"}">${answer.text()}</p>
 @endif
-@if(!answer.figures().isEmpty() || !answer.remarks().isEmpty())
+@if(!answer.figures().isEmpty())
 <div class="headline">
 @for(Block.KeyLine line : answer.figures())
 <span>${line.label()}</span> <b class="${line.tone().cssClass()}">${line.text()}</b>
 @endfor
+</div>
+@endif
+@template.blocks(blocks = answer.evidence())
+@if(!answer.remarks().isEmpty())
+<div class="headline">
 @for(String remark : answer.remarks())
 <p>${remark}</p>
 @endfor

@@ -27,6 +27,8 @@ import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.summary.HeadlineChange;
+import org.etcdbench.report.summary.Summary;
 
 /** The result of a benchmark. */
 public final class Result {
@@ -77,6 +79,17 @@ public final class Result {
               + rows());
     }
     return found.get(0);
+  }
+
+  /**
+   * Returns the changes that the summary opens with, such as the cost of 7 members for each
+   * operation. A change can be an estimate for separate machines, whereas {@link Row#against}
+   * always compares what was measured.
+   *
+   * @return empty if the result compares nothing, or is a capacity search or a disturbance
+   */
+  public List<HeadlineChange> headline() {
+    return Views.headline(details, Summary.of(details));
   }
 
   /** Returns whether all rows are valid and no acknowledged write was lost. */

@@ -163,7 +163,8 @@ public final class Row {
   }
 
   /**
-   * Returns the ratios of this row to a baseline row.
+   * Returns the measured ratios of this row to a baseline row. {@link Result#headline} has the
+   * estimate for separate machines, if there is one.
    *
    * @throws IllegalArgumentException if the baseline row belongs to another result. Separate
    *     results vary more than the runs within one result, so compare them with {@code gate}, which

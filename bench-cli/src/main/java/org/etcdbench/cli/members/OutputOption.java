@@ -18,9 +18,13 @@ final class OutputOption {
       description = "Output format: table, json or simple. Default: ${DEFAULT-VALUE}.")
   private String format = "table";
 
+  @Option(names = "--json", description = "Same as -o json.")
+  private boolean json;
+
   OperatorFormat format() {
     try {
-      return OperatorFormat.parse(format);
+      OperatorFormat named = OperatorFormat.parse(format);
+      return json ? OperatorFormat.JSON : named;
     } catch (IllegalArgumentException e) {
       throw new UsageException("-w " + e.getMessage());
     }

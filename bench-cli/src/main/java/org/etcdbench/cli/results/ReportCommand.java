@@ -63,6 +63,10 @@ public final class ReportCommand implements Callable<Integer> {
           "Output formats: summary, text (same as --full), md, html, jmh-table (JMH's table), jmh (JMH's JSON), json, csv, junit, perfdash, otava or benchmark-action. Several formats are printed one after another. Default: summary.")
   private List<String> formats = new ArrayList<>();
 
+  @Heading(Heading.Group.OUTPUT)
+  @Option(names = "--json", description = "Same as -o json.")
+  private boolean json;
+
   @Option(names = SloOption.NAME, paramLabel = SloOption.LABEL, description = SloOption.DESCRIPTION)
   private List<String> slo = new ArrayList<>();
 
@@ -88,9 +92,14 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (json) {
+      formats.add("json");
+    }
     if (detail.full() && !formats.isEmpty()) {
       throw new UsageException(
-          "--full and --format are mutually exclusive; --full is the same as --format text");
+          "--full and "
+              + (json ? "--json" : "--format")
+              + " are mutually exclusive; --full is the same as --format text");
     }
     List<Slo> slos = SloOption.parse(slo);
     Path directory = out;

@@ -76,7 +76,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
     double left = Math.min(labels, MAX_LABEL) + 16;
     double words = Svg.WIDE - SIGN - widest(row -> row.call().word());
-    double right = words - 2 * GAP - widest(Row::figures);
+    double right = words - 3 * GAP - widest(Row::figures);
     boolean twoLines = labels > MAX_LABEL;
     double height = twoLines ? ROW_OF_TWO_LINES : ROW;
     double bottom = TOP + Math.max(1, rows.size()) * height;

@@ -8,8 +8,10 @@ import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.format.internal.export.AnswerJson;
 import org.etcdbench.report.format.internal.export.JsonFormat;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.summary.Summary;
 
 /** Writes a comparison as JSON, with the same row fields as {@code comparison.json}. */
 public final class ComparisonJson {
@@ -30,6 +32,8 @@ public final class ComparisonJson {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", JsonFormat.VERSION);
     results.stream().map(BenchResult::id).forEach(object.putArray("results")::add);
+    Summary summary = Summary.of(results.size() > 1 ? comparison.shared() : comparison, results);
+    AnswerJson.putHeadline(object, summary.headline().changes());
     for (PredictionCheck check : checks) {
       ForecastJson.put(
           object
@@ -56,6 +60,7 @@ public final class ComparisonJson {
     object.put("profile", result.profile().name());
     object.put("tool_version", result.environment().toolVersion());
     object.put("etcd_version", result.environment().etcdVersion());
+    AnswerJson.put(object, result, Summary.of(result, comparison, result.profile().objectives()));
     StorageJson.put(object, result);
     JsonFormat.write(object, comparison, out);
   }

@@ -12,6 +12,8 @@ import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.format.internal.export.AnswerJson;
+import org.etcdbench.report.internal.scaleout.ForecastHeadline;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
@@ -30,7 +32,9 @@ public final class ForecastJson {
 
   /** Also writes whether each prediction meets these targets. */
   public static void write(Forecast forecast, List<Slo> slos, Appendable out) throws IOException {
-    JsonText.write(tree(forecast, slos), out);
+    ObjectNode root = tree(forecast, slos);
+    AnswerJson.putHeadline(root, ForecastHeadline.of(forecast));
+    JsonText.write(root, out);
   }
 
   static ObjectNode tree(Forecast forecast, List<Slo> slos) {

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.format.internal.export.AnswerJson;
+import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.text.JsonText;
 
-/** Writes the status and directory of a saved result as JSON, without its figures. */
+/** Writes the status, directory, headline and targets of a saved result as JSON. */
 public final class KeptResultJson {
   /** Incremented on incompatible format changes. */
   private static final int VERSION = 1;
@@ -17,7 +19,9 @@ public final class KeptResultJson {
   /** Writes the status of a result that is saved in {@code directory}. */
   public static void write(BenchResult result, String directory, Appendable out)
       throws IOException {
-    JsonText.write(object(result, directory), out);
+    ObjectNode object = object(result, directory);
+    AnswerJson.put(object, result, Summary.of(result));
+    JsonText.write(object, out);
   }
 
   static ObjectNode object(BenchResult result, String directory) {

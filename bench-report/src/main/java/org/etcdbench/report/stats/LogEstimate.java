@@ -95,15 +95,19 @@ public record LogEstimate(double meanLog, double standardError, double degreesOf
   }
 
   /**
-   * The 95% interval, extended if necessary to contain the reported value. A percentile of all runs
-   * together can lie outside the interval of the runs' own percentiles.
+   * The 95% interval. A percentile of all runs together can lie outside the interval of the runs'
+   * own percentiles. The interval then also covers the same margin around that reported value,
+   * which is no more certain than the runs' mean.
    */
   public Interval interval95(double reported) {
     double halfWidth =
         distribution().inverseCumulativeProbability((1 + Sample.CONFIDENCE) / 2) * standardError;
-    return new Interval(
-        Math.min(reported, Math.exp(meanLog - halfWidth)),
-        Math.max(reported, Math.exp(meanLog + halfWidth)));
+    Interval ofRuns = new Interval(Math.exp(meanLog - halfWidth), Math.exp(meanLog + halfWidth));
+    return ofRuns.contains(reported)
+        ? ofRuns
+        : new Interval(
+            Math.min(ofRuns.low(), reported * Math.exp(-halfWidth)),
+            Math.max(ofRuns.high(), reported * Math.exp(halfWidth)));
   }
 
   /**

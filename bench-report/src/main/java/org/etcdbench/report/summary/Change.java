@@ -1,6 +1,7 @@
 package org.etcdbench.report.summary;
 
 import java.util.Objects;
+import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
@@ -97,6 +98,12 @@ public record Change(Kind kind, double ratio, double low, double high) {
       case UNCLEAR -> unconfirmed() ? "maybe " + Units.change(ratio) : "unclear";
       case UNKNOWN -> "";
     };
+  }
+
+  Optional<Interval> interval95() {
+    return Double.isFinite(low) && Double.isFinite(high)
+        ? Optional.of(new Interval(low, high))
+        : Optional.empty();
   }
 
   /** Formats the interval, such as {@code -55% to -48%}; empty if it is unknown. */

@@ -12,14 +12,22 @@ import java.util.stream.Stream;
  * @param heading such as {@code 7 members compared with 3 (100 clients, equal CPU per member)}
  * @param lines empty if nothing is compared
  * @param remarks sentences that follow the lines, such as the fault tolerance
+ * @param changes the values behind the lines, including those for which the lines had no room
  */
-public record Headline(String heading, List<Line> lines, List<String> remarks) {
-  static final Headline NONE = new Headline("", List.of(), List.of());
+public record Headline(
+    String heading, List<Line> lines, List<String> remarks, List<HeadlineChange> changes) {
+  static final Headline NONE = new Headline("", List.of(), List.of(), List.of());
 
   public Headline {
     Objects.requireNonNull(heading, "heading is null");
     lines = List.copyOf(lines);
     remarks = List.copyOf(remarks);
+    changes = List.copyOf(changes);
+  }
+
+  /** Creates a headline that has only its text. */
+  public Headline(String heading, List<Line> lines, List<String> remarks) {
+    this(heading, lines, remarks, List.of());
   }
 
   /**
@@ -29,7 +37,13 @@ public record Headline(String heading, List<Line> lines, List<String> remarks) {
    * @param value the value of the compared key; empty if only one is compared with the baseline
    * @param text such as {@code 15% lower throughput (11% to 19%)}
    */
-  public record Line(String operation, String value, String text, Change change) {
+  public record Line(
+      String operation, String value, String text, Change change, HeadlineChange.Basis basis) {
+    /** Creates a line for a measured change. */
+    public Line(String operation, String value, String text, Change change) {
+      this(operation, value, text, change, HeadlineChange.Basis.MEASURED);
+    }
+
     /** The operation, and the value if there is one: {@code Writes (5)}. */
     public String label() {
       return value.isEmpty() ? operation : operation + " (" + value + ")";

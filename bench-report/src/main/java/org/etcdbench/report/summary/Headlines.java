@@ -2,7 +2,6 @@ package org.etcdbench.report.summary;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -11,15 +10,10 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Texts;
-import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.stats.BenjaminiHochberg;
-import org.etcdbench.report.stats.Interval;
-import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Builds the {@link Headline} of a comparison from its key figures. */
@@ -32,7 +26,7 @@ final class Headlines {
 
   private final Comparison comparison;
   private final MachineEffects effects;
-  private final Differences differences;
+  private final HeadlineChanges values;
   private final List<KeyFigure> figures;
   private final Function<KeyFigure, TestRow> tests;
 
@@ -49,8 +43,8 @@ final class Headlines {
       Function<KeyFigure, TestRow> tests) {
     this.comparison = comparison;
     this.effects = effects;
-    this.differences = differences;
     this.figures = figures.stream().filter(one -> one.source().base() != null).toList();
+    this.values = new HeadlineChanges(effects, differences, this.figures);
     this.tests = tests;
   }
 
@@ -63,14 +57,21 @@ final class Headlines {
     if (figures.isEmpty()) {
       return Headline.NONE;
     }
-    List<Headline.Line> all = figures.stream().map(this::line).toList();
+    List<HeadlineChange> changes = figures.stream().map(this::value).toList();
+    List<Headline.Line> all =
+        IntStream.range(0, figures.size())
+            .mapToObj(i -> line(figures.get(i), changes.get(i)))
+            .toList();
+    // no other part of a report has the estimates, so none is omitted
+    long estimates = figures.stream().filter(one -> one.source().modeled()).count();
     List<Headline.Line> shown =
         IntStream.range(0, all.size())
             .boxed()
             .sorted(
-                Comparator.comparing((Integer i) -> !isCostOfSize(figures.get(i)))
+                Comparator.comparing((Integer i) -> !figures.get(i).source().modeled())
+                    .thenComparing(i -> !isCostOfSize(figures.get(i)))
                     .thenComparing(i -> !all.get(i).change().significant()))
-            .limit(effects.comparesSizes() ? MAX_LINES_BY_SIZE : MAX_LINES)
+            .limit(estimates + (effects.comparesSizes() ? MAX_LINES_BY_SIZE : MAX_LINES))
             .sorted()
             .map(all::get)
             .toList();
@@ -80,7 +81,8 @@ final class Headlines {
     return new Headline(
         heading(),
         shown,
-        Stream.concat(Stream.of(rest), more.stream()).filter(text -> !text.isEmpty()).toList());
+        Stream.concat(Stream.of(rest), more.stream()).filter(text -> !text.isEmpty()).toList(),
+        changes);
   }
 
   private boolean isCostOfSize(KeyFigure figure) {
@@ -91,10 +93,12 @@ final class Headlines {
     return figure.source().row().result().scenario();
   }
 
-  /** The confidence level and the test conditions, as a sentence; may be empty. */
+  /** The confidence level of measured changes and their conditions, as a sentence; may be empty. */
   String certainty() {
     boolean intervals =
-        figures.stream().anyMatch(one -> one.interval95().isPresent() && !showsContention(one));
+        figures.stream()
+            .filter(one -> !one.source().modeled() && !showsContention(one))
+            .anyMatch(one -> one.interval95().isPresent());
     boolean allMembers =
         common(TestRow::target).equals("all") && figures.stream().anyMatch(this::hasOtherTargets);
     String text =
@@ -129,10 +133,9 @@ final class Headlines {
   }
 
   private String cpus() {
-    if (allModeled()) {
-      return "estimated from CPU time";
-    }
-    boolean equal = figures.stream().allMatch(one -> effects.hadShare(one.source().row()));
+    boolean equal =
+        figures.stream()
+            .allMatch(one -> !one.source().modeled() && effects.hadShare(one.source().row()));
     return effects.comparesSizes() && equal ? "equal CPU per member" : "";
   }
 
@@ -156,46 +159,40 @@ final class Headlines {
                     && !other.target().equals(own.target()));
   }
 
-  private Headline.Line line(KeyFigure figure) {
-    KeyFigure.Source source = figure.source();
+  private HeadlineChange value(KeyFigure figure) {
     TestRow test = tests.apply(figure);
     // reads are on all members unless the line names another target
     boolean implied =
         common(TestRow::target).equals("all")
             || (test.target().equals("all") && !scenario(figure).writes());
-    String operation =
+    String name =
         Texts.join(
             ", ",
             hasOtherTargets(figure) && !implied ? test.name() : test.operation(),
             common(TestRow::load).isEmpty() ? test.load() : "",
             test.details());
-    boolean throughput = source.metric().equals(Metrics.QPS);
-    String what = source.metric().title();
-    Change change = showsContention(figure) ? Change.NONE : change(figure);
-    String text =
-        showsContention(figure) ? measurements(source, what) : ChangeText.of(change, what);
-    boolean slowMembers =
-        effects.comparesSizes()
-            && MachineEffects.showsSlowMembers(source.row())
-            && !Metrics.LATENCY_MEAN.withheldBy(source.row().result().verdict());
-    return new Headline.Line(
-        operation,
-        comparison.values().size() > 2 ? source.row().value() : "",
-        slowMembers && !change.significant()
-            ? slowdown(source)
-            : (text + " " + label(figure, test, throughput)).strip(),
-        change);
+    return values.of(figure, name, test.load());
   }
 
-  /**
-   * Such as {@code 17x the mean latency}. The members' sync times prove the cause, so "not
-   * significant" would mislead, even if there are too few runs for a useful interval.
-   */
-  private static String slowdown(KeyFigure.Source source) {
-    double before =
-        Metrics.LATENCY_MEAN.of(Measured.of(Objects.requireNonNull(source.base()).result()));
-    double after = Metrics.LATENCY_MEAN.of(Measured.of(source.row().result()));
-    return Units.multiple(after / before) + " the mean latency";
+  private Headline.Line line(KeyFigure figure, HeadlineChange value) {
+    return new Headline.Line(
+        value.test(),
+        comparison.values().size() > 2 ? value.other().value() : "",
+        text(figure, value),
+        value.decision() == Change.Kind.UNKNOWN ? Change.NONE : value.change(),
+        value.basis());
+  }
+
+  private String text(KeyFigure figure, HeadlineChange value) {
+    if (values.showsSlowMembers(figure) && !value.change().significant()) {
+      // the members' sync times prove the cause, so "not significant" would mislead
+      return Units.multiple(value.ratio()) + " the " + value.metric().title();
+    }
+    String change =
+        value.decision() == Change.Kind.UNKNOWN
+            ? measurements(value)
+            : ChangeText.of(value.change(), value.metric().title());
+    return Texts.join(" ", change, label(figure, value.metric().equals(Metrics.QPS)));
   }
 
   private boolean showsContention(KeyFigure figure) {
@@ -203,52 +200,26 @@ final class Headlines {
   }
 
   /** Such as {@code 578/s with 3, 256/s with 7}. */
-  private static String measurements(KeyFigure.Source source, String what) {
-    boolean throughput = source.metric().equals(Metrics.QPS);
-    return Stream.of(Objects.requireNonNull(source.base()), source.row())
+  private static String measurements(HeadlineChange value) {
+    boolean throughput = value.metric().equals(Metrics.QPS);
+    return Stream.of(value.base(), value.other())
         .map(
-            row -> {
-              double value = source.metric().of(Measured.of(row.result()));
-              return (throughput ? Units.number(value) + "/s" : Units.time(value / Units.NS_PER_MS))
-                  + " with "
-                  + row.value();
-            })
-        .collect(Collectors.joining(", ", throughput ? "" : what + " ", ""));
+            side ->
+                (throughput ? Units.number(side.figure()) + "/s" : Units.time(side.figure()))
+                    + " with "
+                    + side.value())
+        .collect(Collectors.joining(", ", throughput ? "" : value.metric().title() + " ", ""));
   }
 
-  private String label(KeyFigure figure, TestRow test, boolean throughput) {
+  private String label(KeyFigure figure, boolean throughput) {
     if (figure.source().modeled()) {
       return allModeled() ? "" : "(estimate)";
     }
     // throughput tests are throttled on purpose, so their throughput needs no mark
     boolean saturates = scenario(figure).saturates();
     return Mark.symbols(
-        test.marks().stream()
+        tests.apply(figure).marks().stream()
             .filter(mark -> mark != Mark.THROTTLED || !(throughput && saturates))
             .collect(Collectors.toSet()));
-  }
-
-  /** Measured figures use the same significance test as the tables. */
-  private Change change(KeyFigure figure) {
-    KeyFigure.Source source = figure.source();
-    Interval interval = figure.interval95().orElse(null);
-    if (interval == null) {
-      return new Change(Change.Kind.PRELIMINARY, figure.estimate(), Double.NaN, Double.NaN);
-    }
-    boolean significant =
-        source.modeled()
-            ? !interval.contains(1) && adjustedP(figure) <= 1 - Sample.CONFIDENCE
-            : differences.of(source.row(), source.metric()).orElseThrow().shown()
-                == Difference.Shown.DIFFERENT;
-    return Change.of(source.metric(), figure.estimate(), interval, significant);
-  }
-
-  /** Adjusts among the headline's figures only, as {@link Differences} does for measured ones. */
-  private double adjustedP(KeyFigure figure) {
-    double[] p =
-        figures.stream()
-            .mapToDouble(one -> one.spread().map(spread -> spread.pBeyond(1)).orElse(1.0))
-            .toArray();
-    return BenjaminiHochberg.adjusted(p)[figures.indexOf(figure)];
   }
 }

@@ -6,6 +6,7 @@ import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
@@ -28,7 +29,7 @@ public final class KeyFigure {
    *
    * @param operation names the test among the key figures, such as {@code Writes}
    * @param base the row that {@code row} is divided by; null if nothing is compared
-   * @param method how it is estimated from CPU time; null if it is measured
+   * @param fromCpuTime null if the figure is measured
    */
   record Source(
       String operation,
@@ -36,10 +37,14 @@ public final class KeyFigure {
       Comparison.Row row,
       Comparison.@Nullable Row base,
       Metric metric,
-      @Nullable CpuTimeMethod method) {
+      SizeEstimates.@Nullable Estimate fromCpuTime) {
 
     boolean modeled() {
-      return method != null;
+      return fromCpuTime != null;
+    }
+
+    @Nullable CpuTimeMethod method() {
+      return fromCpuTime == null ? null : fromCpuTime.method();
     }
   }
 
@@ -89,7 +94,20 @@ public final class KeyFigure {
    * between runs as a root sum of squares.
    */
   public double modelErrorPct() {
-    return 100 * Math.sinh(Z_95 * methodLogError());
+    double factor = Math.exp(Z_95 * methodLogError());
+    Interval relative = withBias(new Interval(1 / factor, factor));
+    return 100 * (relative.high() - relative.low()) / 2;
+  }
+
+  /** Extends an interval to the side on which the method's bias would put the true ratio. */
+  private Interval withBias(Interval interval) {
+    CpuTimeMethod method = source.method();
+    Comparison.Row base = source.base();
+    if (method == null || base == null) {
+      return interval;
+    }
+    double bias = method.bias(base.result().scenario(), source.row().result().scenario());
+    return new Interval(interval.low() / Math.max(bias, 1), interval.high() / Math.min(bias, 1));
   }
 
   private double methodLogError() {
@@ -102,6 +120,10 @@ public final class KeyFigure {
    * #modelErrorPct}; empty with one run.
    */
   public OptionalDouble halfWidthPct() {
+    if (spread != null && source.base() == null && source.metric().equals(Metrics.QPS)) {
+      // tables and exports show this margin for the same figure
+      return OptionalDouble.of(Metrics.QPS.errorPct95(source.row().result()));
+    }
     return interval95().stream()
         .mapToDouble(interval -> 100 * (interval.high() - interval.low()) / 2 / estimate)
         .findFirst();
@@ -115,14 +137,14 @@ public final class KeyFigure {
             source.row(),
             source.base(),
             source.metric(),
-            source.method()),
+            source.fromCpuTime()),
         runs,
         estimate,
         spread);
   }
 
   Optional<Interval> interval95() {
-    return spread().map(known -> known.interval95(estimate));
+    return spread().map(known -> withBias(known.interval95(estimate)));
   }
 
   /** The uncertainty from the runs and from the method together. */

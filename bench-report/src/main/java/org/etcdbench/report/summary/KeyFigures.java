@@ -240,13 +240,28 @@ final class KeyFigures {
             RunPairs.ratio(base, before, row, after).orElse(null)));
   }
 
-  /** Estimates for separate machines a figure that was measured on shared CPUs. */
-  Optional<KeyFigure> modeled(KeyFigure measured) {
-    KeyFigure.Source source = measured.source();
+  /**
+   * Adds an estimate for separate machines to each figure that was measured on shared CPUs. It
+   * replaces the figure if that mostly shows that members queued for those CPUs.
+   */
+  List<KeyFigure> withEstimates(List<KeyFigure> figures) {
+    return figures.stream().flatMap(this::withEstimate).toList();
+  }
+
+  private Stream<KeyFigure> withEstimate(KeyFigure figure) {
+    KeyFigure.Source source = figure.source();
     Comparison.Row base = source.base();
-    return base != null && !effects.hadShare(source.row())
-        ? modeled(source.group(), base, source.row())
-        : Optional.empty();
+    if (base == null || source.modeled() || !effects.sharedAllCpus(source.row())) {
+      return Stream.of(figure);
+    }
+    return modeled(source.group(), base, source.row())
+        .map(estimate -> estimate.named(source.operation()))
+        .map(
+            estimate ->
+                effects.showsContention(source.group())
+                    ? Stream.of(estimate)
+                    : Stream.of(figure, estimate))
+        .orElseGet(() -> Stream.of(figure));
   }
 
   /** The ratio of throughputs that CPU time per request predicts for separate machines. */
@@ -257,8 +272,7 @@ final class KeyFigures {
         .map(
             estimate ->
                 new KeyFigure(
-                    new KeyFigure.Source(
-                        name(row), group, row, base, Metrics.QPS, estimate.method()),
+                    new KeyFigure.Source(name(row), group, row, base, Metrics.QPS, estimate),
                     estimate.runs(),
                     estimate.ratio(),
                     estimate.spread()));

@@ -22,6 +22,7 @@ import org.etcdbench.report.metric.Metrics;
  */
 record LargestChanges(
     Comparison comparison,
+    MachineEffects effects,
     RowWords words,
     Metric latency,
     Function<Comparison.Group, TestRow> tests) {
@@ -32,7 +33,7 @@ record LargestChanges(
   /** Members' costs are precise enough that smaller changes are often significant, but harmless. */
   private static final double MIN_COST_FACTOR = 1.05;
 
-  private record Found(Comparison.Row row, Metric metric, Change change, String marks) {
+  private record Found(Comparison.Group group, Comparison.Row row, Metric metric, Change change) {
     double factor() {
       return LargestChanges.factor(change);
     }
@@ -47,23 +48,31 @@ record LargestChanges(
       return headline;
     }
     List<Headline.Line> lines = new ArrayList<>(headline.lines());
+    List<HeadlineChange> changes = new ArrayList<>(headline.changes());
     double shown =
         lines.stream()
             .mapToDouble(line -> factor(line.change()))
             .filter(Double::isFinite)
             .max()
             .orElse(1);
-    largest(wholeTests().flatMap(this::speeds), shown)
-        .ifPresent(found -> lines.add(line("Largest change", found)));
+    List<Found> added = new ArrayList<>();
+    Stream<Comparison.Group> undistorted =
+        wholeTests().filter(group -> !effects.showsContention(group));
+    largest(undistorted.flatMap(this::speeds), shown).ifPresent(added::add);
     // costs are expected to differ between sizes or loads
     if (comparison.key().ofScenario().isEmpty()) {
       Differences costs = Differences.ofCosts(comparison);
       for (Metric cost : List.of(Metrics.CPU, Metrics.MEMORY_RESIDENT)) {
         largest(wholeTests().flatMap(group -> costs(group, costs, cost)), MIN_COST_FACTOR)
-            .ifPresent(found -> lines.add(line("Members", found)));
+            .ifPresent(added::add);
       }
     }
-    return new Headline(headline.heading(), lines, headline.remarks());
+    for (Found found : added) {
+      HeadlineChange change = value(found);
+      changes.add(change);
+      lines.add(line(change, found));
+    }
+    return new Headline(headline.heading(), lines, headline.remarks(), changes);
   }
 
   private static Optional<Found> largest(Stream<Found> all, double aboveFactor) {
@@ -87,10 +96,7 @@ record LargestChanges(
         .flatMap(
             row ->
                 test.of(row.value()).stream()
-                    .map(
-                        figures ->
-                            new Found(
-                                row, metric, test.telling(figures), Mark.symbols(test.marks()))));
+                    .map(figures -> new Found(group, row, metric, test.telling(figures))));
   }
 
   private static Stream<Found> costs(Comparison.Group group, Differences costs, Metric cost) {
@@ -100,16 +106,26 @@ record LargestChanges(
         .flatMap(
             row ->
                 costs.of(row, cost).stream()
-                    .map(difference -> new Found(row, cost, Change.of(difference), "")));
+                    .map(difference -> new Found(group, row, cost, Change.of(difference))));
   }
 
-  private Headline.Line line(String label, Found found) {
-    String what = Texts.join(" ", found.metric().title(), found.metric().unit().basis());
+  private HeadlineChange value(Found found) {
+    TestRow test = tests.apply(found.group());
+    return new MeasuredChange(
+            found.group().rows().get(0), found.row(), found.metric(), found.change())
+        .named(test.label(), test.load());
+  }
+
+  private Headline.Line line(HeadlineChange change, Found found) {
+    boolean cost = change.metric().cost().isPresent();
+    String what = Texts.join(" ", change.metric().title(), change.metric().unit().basis());
     String test = comparison.groups().size() > 1 ? "in " + words.of(found.row().result()) : "";
+    String marks = cost ? "" : Mark.symbols(tests.apply(found.group()).marks());
     return new Headline.Line(
-        label,
-        comparison.values().size() > 2 ? found.row().value() : "",
-        Texts.join(" ", ChangeText.of(found.change(), what), test, found.marks()),
-        found.change());
+        cost ? "Members" : "Largest change",
+        comparison.values().size() > 2 ? change.other().value() : "",
+        Texts.join(" ", ChangeText.of(change.change(), what), test, marks),
+        change.change(),
+        change.basis());
   }
 }

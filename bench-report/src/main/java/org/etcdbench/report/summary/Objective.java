@@ -50,18 +50,41 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
    * @param value the compared value, such as {@code 7}
    * @param worst the worst figure, in the unit of the target's limit; NaN if unknown
    * @param test the label of the test with the worst figure; empty if there is none
-   * @param skipped the number of tests excluded because the default CPU quota throttled them
+   * @param skipped the number of tests that are excluded, because they did not meet the target
+   *     while the default CPU quota throttled them
+   * @param skippedTests the labels of those tests
    */
-  public record Outcome(String value, Verdict verdict, double worst, String test, int skipped) {
+  public record Outcome(
+      String value,
+      Verdict verdict,
+      double worst,
+      String test,
+      int skipped,
+      List<String> skippedTests) {
     public Outcome {
       Objects.requireNonNull(value, "value is null");
       Objects.requireNonNull(verdict, "verdict is null");
       Objects.requireNonNull(test, "test is null");
+      skippedTests = List.copyOf(skippedTests);
+    }
+
+    /** Creates an outcome that does not name its skipped tests. */
+    public Outcome(String value, Verdict verdict, double worst, String test, int skipped) {
+      this(value, verdict, worst, test, skipped, List.of());
     }
 
     /** Creates an outcome with no skipped tests. */
     public Outcome(String value, Verdict verdict, double worst, String test) {
-      this(value, verdict, worst, test, 0);
+      this(value, verdict, worst, test, 0, List.of());
+    }
+
+    /** An outcome with no skipped tests. */
+    static Outcome of(String value, Verdict verdict, double worst, String test) {
+      return new Outcome(value, verdict, worst, test, 0, List.of());
+    }
+
+    Outcome skipping(List<String> tests) {
+      return new Outcome(value, verdict, worst, test, tests.size(), tests);
     }
   }
 }

@@ -33,7 +33,7 @@ final class Objectives {
       return new Objective(
           slo,
           comparison.values().stream()
-              .map(value -> new Outcome(value, Verdict.UNKNOWN, Double.NaN, "", 0))
+              .map(value -> Outcome.of(value, Verdict.UNKNOWN, Double.NaN, ""))
               .toList(),
           true);
     }
@@ -48,19 +48,35 @@ final class Objectives {
               .filter(row -> row.value().equals(value))
               .filter(row -> slo.appliesTo(row.result().scenario()))
               .toList();
-      List<ScenarioResult> deciding =
-          rows.stream()
-              .filter(
-                  row ->
-                      !(isLatency(slo)
-                          && DefaultQuota.throttled(results.get(row.source()), row.result())))
-              .map(Comparison.Row::result)
-              .toList();
-      Outcome of = outcome(slo, value, deciding, words);
-      outcomes.add(
-          new Outcome(value, of.verdict(), of.worst(), of.test(), rows.size() - deciding.size()));
+      outcomes.add(withoutQuota(slo, value, rows, results, words));
     }
     return new Objective(slo, outcomes, false);
+  }
+
+  /**
+   * The default quota only makes a test slower. Such a test can therefore meet a target for latency
+   * or throughput, but a miss would say nothing about etcd, so the test is then skipped.
+   */
+  private static Outcome withoutQuota(
+      Slo slo, String value, List<Comparison.Row> rows, List<BenchResult> results, RowWords words) {
+    List<ScenarioResult> deciding = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
+    boolean canMiss = false;
+    for (Comparison.Row row : rows) {
+      ScenarioResult test = row.result();
+      boolean throttled =
+          slo.figure() != Slo.Figure.ERRORS
+              && DefaultQuota.throttled(results.get(row.source()), test);
+      canMiss |= !throttled;
+      if (throttled && outcome(slo, value, List.of(test), words).verdict() != Verdict.MET) {
+        skipped.add(words.of(test));
+      } else {
+        deciding.add(test);
+      }
+    }
+    // a pass that skips tests needs another test that could have failed
+    return outcome(slo, value, canMiss || skipped.isEmpty() ? deciding : List.of(), words)
+        .skipping(skipped);
   }
 
   static boolean isLatency(Slo slo) {
@@ -68,7 +84,7 @@ final class Objectives {
   }
 
   private static Outcome outcome(Slo slo, String value, List<ScenarioResult> rows, RowWords words) {
-    Outcome worst = new Outcome(value, Verdict.UNKNOWN, Double.NaN, "", 0);
+    Outcome worst = Outcome.of(value, Verdict.UNKNOWN, Double.NaN, "");
     Optional<Outcome> undecided = Optional.empty();
     boolean allKnown = !rows.isEmpty();
     for (ScenarioResult row : rows) {
@@ -82,11 +98,11 @@ final class Objectives {
         figure = Metrics.byName(slo.figure().metric()).of(Measured.of(row)) / Units.NS_PER_MS;
         test = RowWords.capitalized(words.of(row)) + ", including load generator delays";
         if (!slo.isMetBy(figure) && !missedWithoutDelays(slo, row, figure)) {
-          undecided = Optional.of(new Outcome(value, Verdict.UNKNOWN, figure, test, 0));
+          undecided = Optional.of(Outcome.of(value, Verdict.UNKNOWN, figure, test));
           continue;
         }
       }
-      if (isLatency(slo) && row.throttled()) {
+      if (slo.figure() != Slo.Figure.ERRORS && row.throttled()) {
         test += ", throttled";
       }
       // an invalid row can miss a target, but cannot show that it is met
@@ -94,15 +110,14 @@ final class Objectives {
       if (!Double.isNaN(figure)
           && (Double.isNaN(worst.worst())
               || (slo.figure().atMost() ? figure > worst.worst() : figure < worst.worst()))) {
-        worst =
-            new Outcome(value, slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED, figure, test, 0);
+        worst = Outcome.of(value, slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED, figure, test);
       }
     }
     if (worst.verdict() == Verdict.MISSED) {
       return worst;
     }
     return undecided.orElse(
-        allKnown ? worst : new Outcome(value, Verdict.UNKNOWN, worst.worst(), worst.test(), 0));
+        allKnown ? worst : Outcome.of(value, Verdict.UNKNOWN, worst.worst(), worst.test()));
   }
 
   /** Whether a withheld latency misses its target even after subtracting the longest delay. */

@@ -1,8 +1,8 @@
 package org.etcdbench.report.summary;
 
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
@@ -26,9 +26,16 @@ final class SizeEstimates {
   /**
    * An estimated ratio of throughputs.
    *
+   * @param baseRate the geometric mean of the baseline's {@link CpuBoundRate}
+   * @param rate the same for the other size
    * @param spread the variation between runs; null with one run
    */
-  record Estimate(CpuTimeMethod method, int runs, double ratio, @Nullable LogEstimate spread) {}
+  record Estimate(
+      CpuTimeMethod method, int runs, double baseRate, double rate, @Nullable LogEstimate spread) {
+    double ratio() {
+      return rate / baseRate;
+    }
+  }
 
   /**
    * Whether the headline prefers an estimate to the measured throughput. Under a quota, it does so
@@ -66,7 +73,8 @@ final class SizeEstimates {
         new Estimate(
             method,
             Math.min(before.length, after.length),
-            Math.exp(meanLog(after) - meanLog(before)),
+            StatUtils.geometricMean(before),
+            StatUtils.geometricMean(after),
             RunPairs.ratio(from, before, to, after).orElse(null)));
   }
 
@@ -107,9 +115,5 @@ final class SizeEstimates {
     return method == CpuTimeMethod.ONE_CPU && extra != null
         ? new Comparison.Row(row.value(), extra, row.source())
         : row;
-  }
-
-  private static double meanLog(double[] scores) {
-    return Arrays.stream(scores).map(Math::log).average().orElseThrow();
   }
 }

@@ -82,14 +82,13 @@ final class StorageTargets {
                     .stream()
                     .map(
                         range ->
-                            new Objective.Outcome(
+                            Objective.Outcome.of(
                                 size.label(),
                                 verdict(slo, range.median(), complete),
                                 range.median(),
-                                test.getKey(),
-                                0)))
+                                test.getKey())))
         .max(slo.figure().atMost() ? byValue : byValue.reversed())
-        .orElse(new Objective.Outcome(size.label(), Objective.Verdict.UNKNOWN, Double.NaN, "", 0));
+        .orElse(Objective.Outcome.of(size.label(), Objective.Verdict.UNKNOWN, Double.NaN, ""));
   }
 
   private static Objective.Verdict verdict(Slo slo, double value, boolean complete) {

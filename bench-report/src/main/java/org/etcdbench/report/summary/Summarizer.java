@@ -81,7 +81,8 @@ final class Summarizer {
     List<TestRow> wholes = tests.stream().filter(one -> !one.part()).toList();
     List<TestRow> headlineTests = headlineGroups().map(test).toList();
     Function<KeyFigure, TestRow> testOf = figure -> test.apply(figure.source().group());
-    Headlines headlines = new Headlines(comparison, effects, differences, figures, testOf);
+    Headlines headlines =
+        new Headlines(comparison, effects, differences, keyFigures.withEstimates(figures), testOf);
     String tolerance =
         effects.comparesSizes() ? FaultTolerance.change(comparison.values(), rows().toList()) : "";
     Explanation explanation = Explanation.of(comparison);
@@ -89,7 +90,9 @@ final class Summarizer {
         results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
     Headline key = headlines.headline(List.of(sufficient, uncompared(headlineTests), tolerance));
     Headline headline =
-        results.size() > 1 ? new LargestChanges(comparison, words, latency, test).addTo(key) : key;
+        results.size() > 1
+            ? new LargestChanges(comparison, effects, words, latency, test).addTo(key)
+            : key;
     RunSentences answer =
         new RunSentences(
             comparison.key(),
@@ -116,7 +119,7 @@ final class Summarizer {
         slos.stream().map(slo -> Objectives.of(slo, results, comparison, words)).toList(),
         FaultTolerance.of(rows().toList()),
         effects.limitedByOwnQuota() ? "" : bottleneck(wholes),
-        Caveats.of(results, comparison, SeparateMachines.estimate(keyFigures, figures)),
+        Caveats.of(results, comparison, SeparateMachines.withheld(keyFigures, figures)),
         notes(),
         headline,
         remarks);
@@ -125,17 +128,6 @@ final class Summarizer {
   /** The fewest runs behind the headline of a comparison of sizes; empty for other summaries. */
   private OptionalInt headlineRuns() {
     return figures.stream().filter(one -> effects.comparesSizes()).mapToInt(KeyFigure::runs).min();
-  }
-
-  /** The table omits a change that the headline estimates, so that the two cannot disagree. */
-  private boolean isEstimated(Comparison.Row row) {
-    return figures.stream()
-        .map(KeyFigure::source)
-        .anyMatch(
-            source ->
-                source.modeled()
-                    && source.row().source() == row.source()
-                    && source.row().result().scenario().equals(row.result().scenario()));
   }
 
   private Stream<Comparison.Group> headlineGroups() {
@@ -240,11 +232,7 @@ final class Summarizer {
 
   private Figures figures(Comparison.Row row, Comparison.Group group) {
     ScenarioResult result = row.result();
-    boolean comparable =
-        result.verdict().valid()
-            && group.rows().get(0).result().verdict().valid()
-            && !effects.showsContention(group)
-            && !isEstimated(row);
+    boolean comparable = result.verdict().valid() && group.rows().get(0).result().verdict().valid();
     Measured measured = Measured.of(result);
     List<Finding.Code> codes = invalidatedBy(result);
     return new Figures(

@@ -3,11 +3,13 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Metric;
 
 /**
@@ -210,14 +212,23 @@ public record Summary(
     return sizes && !headline.isEmpty() ? "" : faultTolerance;
   }
 
-  /** Why latency targets skipped some tests, and what to do about it; empty if none did. */
+  /**
+   * Names the tests that targets skipped, and says what to do about it; empty if there are none.
+   */
   public Optional<String> skippedTests() {
-    return objectives.stream()
-            .flatMap(one -> one.outcomes().stream())
-            .anyMatch(one -> one.skipped() > 0)
-        ? Optional.of(
-            "Latency targets skip tests that the CPU quota throttled. To include them, use -p member-cpus=shared or a number of CPUs.")
-        : Optional.empty();
+    List<Objective.Outcome> outcomes =
+        objectives.stream().flatMap(one -> one.outcomes().stream()).toList();
+    if (outcomes.stream().allMatch(one -> one.skipped() == 0)) {
+      return Optional.empty();
+    }
+    String tests =
+        outcomes.stream()
+            .flatMap(one -> one.skippedTests().stream())
+            .distinct()
+            .collect(Collectors.joining("; "));
+    return Optional.of(
+        Texts.join(": ", "Throttled by the CPU quota", tests)
+            + ". To check them, use -p member-cpus=shared or a number of CPUs.");
   }
 
   /** Whether a target was missed. */

@@ -1,6 +1,7 @@
 package org.etcdbench.report.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 import org.junit.jupiter.api.Test;
@@ -37,12 +39,23 @@ class SummaryLayoutTest {
         .allMatch(line -> line.length() <= 80);
     assertThat(summary.tests()).hasSize(5);
     for (TestRow test : summary.tests()) {
-      String pairs =
-          Stream.concat(
-                  test.figures().stream().map(test::rateText),
-                  test.figures().stream().map(test::latencyText))
-              .collect(Collectors.joining(" .* ", ".* ", "( .*)?"));
-      assertThat(lines).anyMatch(line -> line.matches(pairs));
+      String rates =
+          test.figures().stream().map(test::rateText).collect(Collectors.joining(" +", " ", " "));
+      assertThat(lines)
+          .filteredOn(Pattern.compile(rates).asPredicate())
+          .singleElement()
+          .satisfies(
+              line -> {
+                String[] cells = line.split(" +", -1);
+                assertThat(
+                        Stream.of(cells)
+                            .skip(cells.length - 2L)
+                            .mapToDouble(Double::valueOf)
+                            .toArray())
+                    .containsExactly(
+                        test.figures().stream().mapToDouble(Figures::latencyMs).toArray(),
+                        within(0.05));
+              });
     }
   }
 

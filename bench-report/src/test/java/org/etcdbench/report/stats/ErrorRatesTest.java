@@ -41,14 +41,15 @@ class ErrorRatesTest {
   }
 
   @Test
-  void theIntervalContainsAReportedRatioThatOneRunDominates() {
+  void theIntervalExtendsBeyondAReportedRatioThatOneRunDominates() {
     double[] base = {10, 10, 10, 10, 10, 10, 10, 10, 10, 10};
     double[] other = {10, 10, 10, 10, 10, 10, 10, 10, 10, 100};
 
     Interval interval =
         RatioEstimate.ofFigures(Design.PAIRED, 9, base, other).interval95().orElseThrow();
 
-    assertThat(interval.high()).isEqualTo(9);
+    // the logarithms have a standard error of ln(10) / 10, and t is 2.262 for ten pairs
+    assertThat(interval.high()).isCloseTo(9 * Math.pow(10, 0.2262), within(0.01));
     assertThat(interval.low()).isLessThan(1);
   }
 

@@ -96,11 +96,12 @@ class SizeAnswerTest {
   }
 
   @Test
-  void membersThatQueueForCpusHaveLatenciesButNoChange() {
+  void membersThatQueueForCpusHaveAMarkedChange() {
     Figures seven = Summary.of(UNDER_QUOTA).tests().get(0).of("7").orElseThrow();
 
     assertThat(seven.meanMs()).isCloseTo(4, within(0.1));
-    assertThat(List.of(seven.throughput(), seven.latency())).containsOnly(Change.NONE);
+    assertThat(seven.latency().ratio()).isCloseTo(2, within(0.05));
+    assertThat(Summary.of(UNDER_QUOTA).tests().get(0).marks()).containsExactly(Mark.SHARED_CPUS);
   }
 
   @Test
@@ -139,11 +140,13 @@ class SizeAnswerTest {
   }
 
   @Test
-  void onlyUnthrottledTestsDecideALatencyTarget() throws IOException {
+  void aThrottledTestCanMeetATargetButNotMissIt() throws IOException {
     Summary summary =
         Summary.of(
             UNDER_QUOTA,
-            Stream.of("put.mean<10ms", "put.mean<3ms", "put.qps>100000").map(Slo::parse).toList());
+            Stream.of("put.mean<10ms", "put.mean<3ms", "put.qps>100000", "put.mean<1s")
+                .map(Slo::parse)
+                .toList());
 
     assertThat(summary.objectives())
         .extracting(target -> target.outcomes().get(1))
@@ -151,7 +154,11 @@ class SizeAnswerTest {
         .containsExactly(
             tuple(Objective.Verdict.MET, 2),
             tuple(Objective.Verdict.MISSED, 2),
-            tuple(Objective.Verdict.MISSED, 0));
+            tuple(Objective.Verdict.MISSED, 2),
+            tuple(Objective.Verdict.MET, 0));
+    assertThat(summary.objectives().get(0).outcomes().get(1).skippedTests())
+        .containsExactly(
+            "writes to the leader at 100 clients", "writes over all members at 100 clients");
     assertThat(terminal(summary)).contains("member-cpus=shared");
   }
 
@@ -164,6 +171,14 @@ class SizeAnswerTest {
         .isEqualTo(Objective.Verdict.UNKNOWN);
     assertThat(verdict(SizeSamples.of(requested, 2), "put.mean<10ms"))
         .isEqualTo(Objective.Verdict.MISSED);
+  }
+
+  @Test
+  void aThroughputThatOnlyTheQuotaMissesIsUnknown() {
+    BenchResult allThrottled = SizeSamples.of(WITHOUT_METHOD, 2);
+
+    assertThat(verdict(allThrottled, "put.qps>100000")).isEqualTo(Objective.Verdict.UNKNOWN);
+    assertThat(verdict(allThrottled, "put.qps>100")).isEqualTo(Objective.Verdict.MET);
   }
 
   @Test
@@ -188,7 +203,8 @@ class SizeAnswerTest {
         .isBetween(writes.modelErrorPct(), writes.modelErrorPct() + 2);
     assertThat(summary.headline().heading()).contains("estimate");
     assertThat(summary.headline().lines().get(1).change().ratio()).isEqualTo(writes.estimate());
-    assertThat(summary.tests().get(2).of("7").orElseThrow().throughput()).isEqualTo(Change.NONE);
+    assertThat(summary.tests().get(2).of("7").orElseThrow().throughput().ratio())
+        .isCloseTo(0.8, within(0.03));
     assertThat(summary.tests().get(2).marks()).containsExactly(Mark.SHARED_CPUS);
   }
 
@@ -201,15 +217,13 @@ class SizeAnswerTest {
   }
 
   @Test
-  void cpusThatAreSharedOnRequestKeepTheMeasuredHeadlineWithItsMark() {
+  void cpusThatAreSharedOnRequestAlsoGetAnEstimateAboveTheMeasurements() throws IOException {
     Summary summary = Summary.of(SizeSamples.of(MemberCpus.SHARED_ON_REQUEST, 5));
 
-    assertThat(summary.headline().lines().get(0).text())
-        .contains("5,004/s", "3,086/s")
-        .doesNotContain("%")
-        .endsWith("(s)");
-    assertThat(summary.caveats())
-        .anyMatch(text -> text.startsWith("Estimated change on separate machines"));
+    assertThat(summary.headline().changes())
+        .hasSize(4)
+        .allMatch(change -> change.basis() == HeadlineChange.Basis.ESTIMATED);
+    Resources.assertIsGolden(terminal(summary), "estimate-summary.txt");
   }
 
   @Test

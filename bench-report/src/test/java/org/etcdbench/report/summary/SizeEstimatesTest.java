@@ -27,7 +27,9 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,7 @@ class SizeEstimatesTest {
   private List<Finding> findings = List.of(ResultSamples.SHARED_HOST);
   private IntFunction<Scenario> tests = SizeEstimatesTest::put;
   private double proposals = REQUESTS;
+  private double largerCpuUs = 250;
 
   private static Cause cause(Cause.Kind kind, double syncMs) {
     return new Cause(kind, List.of(), "evidence", "", Map.of(Indicator.DISK_SYNC_MEAN_MS, syncMs));
@@ -143,7 +146,7 @@ class SizeEstimatesTest {
                         runs(test, runs, test.members() == 3 ? 200 : 400),
                         new ScenarioResult(
                             test,
-                            runs(test, extraRuns, test.members() == 3 ? 200 : 250),
+                            runs(test, extraRuns, test.members() == 3 ? 200 : largerCpuUs),
                             new Verdict(findingsOnOneCpu))))
             .toList());
   }
@@ -180,8 +183,31 @@ class SizeEstimatesTest {
     double halfWidth = 1.96 * 0.04;
 
     assertThat(figure.interval95().orElseThrow().low())
-        .isCloseTo(0.8 * Math.exp(-halfWidth), within(1e-4));
+        .isCloseTo(0.8 * Math.exp(-halfWidth) / 1.11, within(1e-4));
+    assertThat(figure.interval95().orElseThrow().high())
+        .isCloseTo(0.8 * Math.exp(halfWidth), within(1e-4));
     assertThat(figure.halfWidthPct()).hasValueCloseTo(figure.modelErrorPct(), within(1e-2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"170, UNCLEAR", "160, BETTER", "220, WORSE"})
+  void aGainWithinTheBiasOfOneCpuIsNotClaimed(double cpuUs, Change.Kind decision) {
+    largerCpuUs = cpuUs;
+
+    assertThat(Summary.of(withoutLimits(5)).headline().changes().get(0).decision())
+        .isEqualTo(decision);
+  }
+
+  @Test
+  void theLargerClusterAsBaselineGivesTheInverseInterval() {
+    BenchResult result = withoutLimits(5);
+    Comparison shrinking = Comparison.by(ScenarioKey.MEMBERS, result).withBase("7");
+
+    Change growth = Summary.of(result).headline().changes().get(0).change();
+    Change inverse = Summary.of(shrinking, List.of(result)).headline().changes().get(0).change();
+
+    assertThat(inverse.low()).isCloseTo(1 / growth.high(), within(1e-9));
+    assertThat(inverse.high()).isCloseTo(1 / growth.low(), within(1e-9));
   }
 
   @Test
@@ -271,14 +297,20 @@ class SizeEstimatesTest {
     proposals = committed;
 
     assertThat(figure(withoutLimits(5)).interval95().orElseThrow().low())
-        .isCloseTo(0.8 * Math.exp(-1.96 * logError), within(1e-4));
+        .isCloseTo(0.8 * Math.exp(-1.96 * logError) / 1.22, within(1e-4));
   }
 
   @Test
-  void theTableOmitsAChangeThatTheHeadlineEstimates() {
+  void theHeadlineHasTheCpuTimesAndTheTableItsOwnChange() {
     Summary summary = Summary.of(result(SizeSamples.QUOTA, 2, 5));
+    HeadlineChange estimate = summary.headline().changes().get(0);
 
-    assertThat(summary.tests().get(0).of("7").orElseThrow().throughput()).isEqualTo(Change.NONE);
+    assertThat(estimate.basis()).isEqualTo(HeadlineChange.Basis.ESTIMATED);
+    assertThat(estimate.quantity()).isEqualTo(HeadlineChange.Quantity.BUSIEST_MEMBER_CPU_US);
+    assertThat(new double[] {estimate.base().figure(), estimate.other().figure()})
+        .containsExactly(new double[] {200, 250}, within(1e-9));
+    assertThat(summary.tests().get(0).of("7").orElseThrow().throughput().ratio())
+        .isCloseTo(0.5, within(0.02));
   }
 
   @ParameterizedTest

@@ -23,6 +23,7 @@ public sealed interface Block
   /**
    * A status word and the answer that it qualifies. All other parts may be empty.
    *
+   * @param evidence a table or chart that belongs to the answer, and precedes its remarks
    * @param reason why this status applies; a terminal keeps its line breaks
    * @param command what to run next
    */
@@ -31,6 +32,7 @@ public sealed interface Block
       String word,
       String text,
       List<KeyLine> figures,
+      List<Block> evidence,
       List<String> remarks,
       String reason,
       String command)
@@ -42,13 +44,14 @@ public sealed interface Block
           word,
           sentences.get(0),
           List.of(),
+          List.of(),
           sentences.subList(1, sentences.size()),
           reason,
           "");
     }
 
-    Answer withoutCommand() {
-      return new Answer(tone, word, text, figures, remarks, reason, "");
+    public Answer withoutCommand() {
+      return new Answer(tone, word, text, figures, evidence, remarks, reason, "");
     }
   }
 

@@ -14,6 +14,7 @@ import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.view.run.RunView;
 import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.StorageAnswer;
 import org.etcdbench.report.summary.Summary;
 
@@ -43,6 +44,11 @@ public final class Views {
         .orElseGet(() -> SummaryView.of(context.summary(), result))
         .withContext(SummaryView.context(result))
         .plus(() -> RunView.forPage(result, context, notes, series, files));
+  }
+
+  /** The changes that the result's first screen shows; empty for a {@link #specialized} view. */
+  public static List<HeadlineChange> headline(BenchResult result, Summary summary) {
+    return specialized(result).isEmpty() ? summary.headline().changes() : List.of();
   }
 
   /** The view of a capacity, storage or disturb result; empty for an ordinary run. */

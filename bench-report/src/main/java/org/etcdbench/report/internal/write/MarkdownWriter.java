@@ -71,11 +71,12 @@ public final class MarkdownWriter {
     return block instanceof Block.Fitted fitted ? blocks(fitted.full()) : "";
   }
 
-  private static String answer(Block.Answer answer) {
+  private static String answer(Block.Answer answer) throws IOException {
     return join(
         List.of(
             labelled(answer.word() + ".", answer.text()),
             list(answer.figures(), figure -> labelled(figure.label() + ":", figure.text())),
+            blocks(answer.evidence()),
             line(String.join(" ", answer.remarks()) + " " + answer.reason()),
             code(answer.command())));
   }

@@ -111,11 +111,9 @@ public record TerminalWriter(int width, boolean colors) {
   private List<String> block(Block block, boolean brief) {
     List<String> lines = new ArrayList<>();
     if (block instanceof Block.Answer answer) {
-      lines.addAll(answer(answer));
+      lines.addAll(answer(answer, brief));
     } else if (block instanceof Table table) {
-      lines.addAll(heading(table.caption()));
-      new TerminalTable(table, width, colors).parts(brief).forEach(part -> append(lines, part));
-      append(lines, paragraph("", 0, table.legend()));
+      lines.addAll(table(table, brief));
     } else if (block instanceof Block.Prose prose) {
       lines.addAll(paragraph("", 0, prose.text()));
     } else if (block instanceof Block.Items list) {
@@ -138,7 +136,20 @@ public record TerminalWriter(int width, boolean colors) {
     return lines;
   }
 
-  private List<String> answer(Block.Answer answer) {
+  private List<String> table(Table table, boolean brief) {
+    List<String> grid = new ArrayList<>();
+    new TerminalTable(table, width, colors).parts(brief).forEach(part -> append(grid, part));
+    List<String> lines = heading(table.caption());
+    // in a summary, the line of shared headings is enough to set the caption apart
+    if (brief && table.heads().stream().anyMatch(head -> !head.group().isEmpty())) {
+      lines.addAll(grid);
+    } else {
+      append(lines, grid);
+    }
+    return append(lines, paragraph("", 0, table.legend()));
+  }
+
+  private List<String> answer(Block.Answer answer, boolean brief) {
     boolean answered = !answer.text().isEmpty();
     List<String> lines =
         new ArrayList<>(
@@ -157,11 +168,19 @@ public record TerminalWriter(int width, boolean colors) {
               ? paragraph(" ".repeat(STATUS_WIDTH) + Tint.plain(line.label()), indent, line.text())
               : paragraph("", STATUS_WIDTH, line.label() + ": " + line.text()));
     }
-    answer.remarks().forEach(remark -> lines.addAll(paragraph("", STATUS_WIDTH, remark)));
-    if (answered) {
-      answer.reason().lines().forEach(line -> lines.addAll(paragraph("", STATUS_WIDTH, line)));
+    List<String> evidence = blocks(answer.evidence(), brief);
+    if (answer.figures().isEmpty()) {
+      lines.addAll(evidence);
+    } else {
+      append(lines, evidence);
     }
-    lines.addAll(verbatim(STATUS_WIDTH, Tint.plain(answer.command())));
+    // a table needs the whole width, and the text below it is aligned with it
+    int margin = evidence.isEmpty() ? STATUS_WIDTH : 0;
+    answer.remarks().forEach(remark -> lines.addAll(paragraph("", margin, remark)));
+    if (answered) {
+      answer.reason().lines().forEach(line -> lines.addAll(paragraph("", margin, line)));
+    }
+    lines.addAll(verbatim(margin, Tint.plain(answer.command())));
     return lines;
   }
 

@@ -33,6 +33,7 @@ class WritersTest {
                 text,
                 text,
                 List.of(new Block.KeyLine(text, text, Tone.GOOD)),
+                List.of(),
                 List.of(text),
                 text,
                 ""),

@@ -1,5 +1,7 @@
 package org.etcdbench.report.internal.view.forecast;
 
+import static org.etcdbench.report.internal.scaleout.ForecastHeadline.concurrent;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -17,10 +19,6 @@ import org.etcdbench.report.scaleout.Forecast.Range;
  */
 final class ForecastTables {
   private ForecastTables() {}
-
-  static boolean concurrent(ScenarioResult row) {
-    return row.clients().orElse(1) > 1;
-  }
 
   /** A table whose lines come from {@link #measured} and {@link #predicted}. */
   static Table table(String caption, ScenarioResult row, List<Table.Line> lines) {

@@ -12,9 +12,9 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.scaleout.ForecastHeadline;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
-import org.etcdbench.report.scaleout.Forecast.Range;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 
 /** The measured and predicted write figures for each outcome of a plan. */
@@ -68,13 +68,11 @@ public final class ForecastView {
   private List<String> answer() {
     List<String> lines = new ArrayList<>();
     for (Forecast.Test test : forecast.tests()) {
-      boolean concurrent = ForecastTables.concurrent(test.row());
+      boolean concurrent = ForecastHeadline.concurrent(test.row());
       List<String> changes = new ArrayList<>();
       for (Forecast.Size size : test.sizes()) {
-        size.latencyMs()
-            .map(Range::value)
-            .map(ms -> concurrent ? test.measuredMs() / ms : ms / test.measuredMs())
-            .ifPresent(ratio -> changes.add(Units.change(ratio) + " " + name(size)));
+        ForecastHeadline.of(forecast, test, size)
+            .ifPresent(change -> changes.add(Units.change(change.ratio()) + " " + name(size)));
       }
       if (!changes.isEmpty()) {
         String figure = concurrent ? "Write throughput" : "Write latency";
@@ -158,7 +156,7 @@ public final class ForecastView {
     if (size.p99Ms().isPresent()) {
       return Optional.empty();
     }
-    if (ForecastTables.concurrent(test.row())) {
+    if (ForecastHeadline.concurrent(test.row())) {
       return Optional.of("the model covers only one client or a fixed rate.")
           .filter(any -> slos.stream().anyMatch(slo -> slo.figure() == Slo.Figure.P99));
     }

@@ -10,6 +10,7 @@ import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
@@ -64,6 +65,14 @@ public final class GateCells {
 
   String ratio(double ratio) {
     return digits(ratio) + "x";
+  }
+
+  /** Whether the printed ratio equals the quotient of the figure's two values. */
+  boolean isQuotient(GatedFigure figure) {
+    Difference difference = figure.candidate().difference();
+    double quotient = difference.other() / difference.base();
+    return Double.isFinite(quotient)
+        && digits(quotient).equals(digits(figure.candidate().estimate().ratio()));
   }
 
   /** Whether the figure is a latency that was measured under a CPU quota. */

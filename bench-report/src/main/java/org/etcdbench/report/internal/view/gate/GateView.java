@@ -38,7 +38,15 @@ public final class GateView {
   private static final List<Integer> FAILURE_COLUMNS = List.of(0, 1, 2, 3, 4, 7);
   private static final List<Integer> SUMMARY_COLUMNS = List.of(0, 1, 2, 3, 7);
 
-  private record Check(GateVerdict verdict, List<String> cells) {
+  private static final String ROBUST_RATIO =
+      "Each ratio is a robust estimate from the individual runs, not now / baseline.";
+
+  /**
+   * One line of the table.
+   *
+   * @param notQuotient whether dividing its two figures does not give its ratio
+   */
+  private record Check(GateVerdict verdict, List<String> cells, boolean notQuotient) {
     boolean failed() {
       return verdict == GateVerdict.REGRESSION;
     }
@@ -123,8 +131,10 @@ public final class GateView {
       Stream<Check> metrics =
           report.figures().stream()
               .filter(figure -> figure.candidate().row().equals(errors.row()))
-              .map(figure -> new Check(figure.verdict(), cells.row(figure)));
-      Check errorRate = new Check(errors.verdict(), GateCells.errorRow(errors));
+              .map(
+                  figure ->
+                      new Check(figure.verdict(), cells.row(figure), !cells.isQuotient(figure)));
+      Check errorRate = new Check(errors.verdict(), GateCells.errorRow(errors), false);
       List<Check> checks = Stream.concat(metrics, Stream.of(errorRate)).filter(shown).toList();
       if (!checks.isEmpty()) {
         tests.add(new Test(errors.row().label(), checks));
@@ -139,7 +149,10 @@ public final class GateView {
       List<Table.Line> lines = test.checks().stream().map(check -> line(check, columns)).toList();
       bodies.add(new Table.Body(test.label(), lines));
     }
-    return new Table("", "", columns.stream().map(HEADS::get).toList(), bodies);
+    boolean robust =
+        tests.stream().flatMap(test -> test.checks().stream()).anyMatch(Check::notQuotient);
+    return new Table(
+        "", robust ? ROBUST_RATIO : "", columns.stream().map(HEADS::get).toList(), bodies);
   }
 
   private static Table.Line line(Check check, List<Integer> columns) {

@@ -8,6 +8,7 @@ import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
@@ -20,6 +21,11 @@ final class ComparisonNotes {
 
   static String of(ReportContext context) {
     List<String> notes = new ArrayList<>();
+    if (context.summary().headline().changes().stream()
+        .anyMatch(change -> change.basis() == HeadlineChange.Basis.ESTIMATED)) {
+      notes.add(
+          "These figures were measured on this machine, so their changes differ from the estimate for separate machines.");
+    }
     addChanges(
         context.pairs().filter(Pair::valid).flatMap(ComparisonNotes::shown).toList(),
         QUOTIENT,

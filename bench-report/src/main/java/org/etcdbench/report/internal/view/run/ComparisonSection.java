@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.function.Function;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
-import org.etcdbench.report.chart.Call;
-import org.etcdbench.report.chart.Interval;
 import org.etcdbench.report.chart.IntervalChart;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Differences;
@@ -19,6 +17,8 @@ import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.view.summary.HeadlineChart;
+import org.etcdbench.report.internal.view.summary.SummaryLabels;
 import org.etcdbench.report.internal.view.summary.ValueLabels;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -104,12 +104,17 @@ final class ComparisonSection {
 
   /** Formats a figure with enough digits for a reader to recompute its group's changes. */
   private static String checkable(ReportContext context, Row row, FigureColumn column) {
+    // the summary of sizes prints every change in throughput, and a figure has one spelling
+    boolean inSummary =
+        column.equals(FigureColumn.QPS)
+            && !row.open()
+            && SummaryLabels.comparesSizes(context.summary());
     for (ReportContext.Group group : context.groups()) {
       List<Measured> rows = group.rows().stream().map(Row::measured).toList();
       if (rows.contains(row.measured())
           && Differences.COMPARED.contains(column.metric())
           && group.pairs().stream()
-              .anyMatch(pair -> pair.change(column.metric()).printedAsNumber())) {
+              .anyMatch(pair -> inSummary || pair.change(column.metric()).printedAsNumber())) {
         double[] values = rows.stream().mapToDouble(column::value).toArray();
         List<String> texts =
             column.isLatency() ? ComparedFigures.ms(values) : ComparedFigures.rates(values);
@@ -180,22 +185,7 @@ final class ComparisonSection {
     if (pair.valid() && Double.isFinite(change.low())) {
       charts
           .computeIfAbsent(title, t -> new ArrayList<>())
-          .add(
-              new IntervalChart.Row(
-                  group.name(),
-                  change.ratio(),
-                  new Interval(change.low(), change.high()),
-                  call(change)));
+          .add(HeadlineChart.row(group.name(), change));
     }
-  }
-
-  private static Call call(Change change) {
-    return switch (change.kind()) {
-      case BETTER -> Call.BETTER;
-      case WORSE -> Call.WORSE;
-      case SAME -> Call.SAME;
-      case UNCLEAR -> Call.UNSURE;
-      case PRELIMINARY, UNKNOWN -> Call.TOO_FEW_RUNS;
-    };
   }
 }

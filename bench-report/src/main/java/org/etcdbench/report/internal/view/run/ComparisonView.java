@@ -11,6 +11,7 @@ import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.view.summary.AnswerView;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.table.Row;
 
@@ -28,6 +29,8 @@ public final class ComparisonView {
                 .flatMap(
                     result -> FindingNotes.partial(result, several ? result.id() : "").stream())
                 .toList()));
+    Summary summary = Summary.of(shown, results);
+    opening.addAll(AnswerView.ofEstimate(summary));
     opening.addAll(Groups.map(SizeSentences.of(shown), SizeSentence::step, ComparisonView::step));
     if (shown.groups().isEmpty()) {
       opening.add(new Block.Prose("There is nothing to compare."));
@@ -35,7 +38,7 @@ public final class ComparisonView {
     if (several) {
       opening.add(unmatched(comparison));
     }
-    return Document.of("", opening).plus(() -> sections(shown, results));
+    return Document.of("", opening).plus(() -> sections(ReportContext.of(shown, summary), results));
   }
 
   private static Block step(String title, List<SizeSentence> sentences) {
@@ -53,8 +56,7 @@ public final class ComparisonView {
         "Not compared (present in only one result):", List.of(new Block.Items(tests)));
   }
 
-  private static List<Section> sections(Comparison comparison, List<BenchResult> results) {
-    ReportContext context = ReportContext.of(comparison, Summary.of(comparison, results));
+  private static List<Section> sections(ReportContext context, List<BenchResult> results) {
     List<Section> sections = new ArrayList<>();
     if (!context.groups().isEmpty()) {
       sections.add(ComparisonSection.of(context));

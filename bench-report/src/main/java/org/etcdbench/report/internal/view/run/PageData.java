@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.format.internal.export.AnswerJson;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -24,6 +25,7 @@ public final class PageData {
     root.put("id", result.id());
     root.put("status", result.status().name());
     root.put("comparedBy", context.key().label());
+    AnswerJson.put(root, result, context.summary());
     ArrayNode rows = root.putArray("rows");
     ArrayNode ratios = root.putArray("ratios");
     for (ReportContext.Group group : context.groups()) {

@@ -36,10 +36,15 @@ record SummaryBars(Summary summary) {
     if (omitted > 0) {
       notes.add(Units.count(omitted, "more test") + " in the Comparison section.");
     }
+    List<TestRow> shown = summary.tests().stream().limit(maxTests).toList();
+    notes.add(
+        SummaryLabels.uncertainLegend(
+            summary, shown.stream().flatMap(test -> test.figures().stream().map(test::telling))));
     summary.marks().forEach(mark -> notes.add(mark.footnote()));
-    return List.of(
-        new Block.Bars(charts(summary.tests().stream().limit(maxTests).toList())),
-        new Block.Prose(String.join(" ", notes)));
+    List<Block> blocks =
+        List.of(new Block.Bars(charts(shown)), new Block.Prose(String.join(" ", notes).strip()));
+    String title = SummaryLabels.measuredTitle(summary);
+    return title.isEmpty() ? blocks : List.of(new Block.Group(title, blocks));
   }
 
   /** Each mix has a separate chart, together with its request kinds. */
@@ -150,7 +155,8 @@ record SummaryBars(Summary summary) {
 
   private Line line(TestRow test, Figures figures, boolean timed, double greatest) {
     double value = timed ? figures.latencyMs() : figures.perSec();
-    String ms = test.latencyText(figures);
+    String ms =
+        timed ? SummaryLabels.latencyText(summary, test, figures) : test.latencyText(figures);
     boolean throttled = !ms.isEmpty() && test.marks().contains(Mark.THROTTLED);
     String latency =
         (ms.equals(Units.ms(figures.latencyMs())) ? Units.time(figures.latencyMs()) : ms + " ms")
@@ -163,7 +169,7 @@ record SummaryBars(Summary summary) {
                 Math.max(0, summary.values().indexOf(figures.value())),
                 LONGEST_BAR * value / greatest)
             : "",
-        timed ? latency : test.rateText(figures),
+        timed ? latency : SummaryLabels.rateText(summary, test, figures),
         change(test, figures, timed ? figures.latency() : figures.throughput()),
         timed ? rate(figures) : latency);
   }
@@ -180,6 +186,6 @@ record SummaryBars(Summary summary) {
       return new Table.Cell("invalid", "", Tone.BAD);
     }
     boolean comparable = test.of(summary.values().get(0)).filter(Figures::usable).isPresent();
-    return comparable ? SummaryLabels.changeCell(change) : Table.Cell.EMPTY;
+    return comparable ? SummaryLabels.changeCell(summary, test, change) : Table.Cell.EMPTY;
   }
 }

@@ -1,19 +1,30 @@
 package org.etcdbench.report.internal.view.summary;
 
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.digits.ComparedFigures;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.Figures;
+import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 import org.etcdbench.report.summary.TrendAnswer;
 
 /** Labels and cells that the summary's tables and bars share. */
-final class SummaryLabels {
+public final class SummaryLabels {
   private static final int MAX_HEADING_WIDTH = 8;
+
+  /** Follows a change that is not statistically significant. */
+  private static final String UNCERTAIN = "?";
 
   private SummaryLabels() {}
 
@@ -89,8 +100,82 @@ final class SummaryLabels {
         .orElse(figure(""));
   }
 
-  static Cell latencyCell(TestRow test, String value) {
-    return figure(test.of(value).filter(Figures::usable).map(test::latencyText).orElse(""));
+  /** Whether cluster sizes are compared. Their tables print every change as a number. */
+  public static boolean comparesSizes(Summary summary) {
+    return summary.compares()
+        && summary.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
+  }
+
+  /** The title that tells measurements from an estimate; empty if there is no estimate. */
+  static String measuredTitle(Summary summary) {
+    if (EstimateTable.of(summary).isEmpty()) {
+      return "";
+    }
+    IntSummaryStatistics runs =
+        summary.tests().stream()
+            .flatMap(test -> test.figures().stream())
+            .mapToInt(Figures::runs)
+            .filter(count -> count > 0)
+            .summaryStatistics();
+    return "Measured on this machine ("
+        + (runs.getMin() < runs.getMax() ? runs.getMin() + " to " : "")
+        + Units.count(runs.getMax(), "run")
+        + "; "
+        + UNCERTAIN
+        + " marks a change that may be noise)";
+  }
+
+  /** Explains {@link #UNCERTAIN}; empty if these changes lack it, or the title explains it. */
+  static String uncertainLegend(Summary summary, Stream<Change> changes) {
+    return comparesSizes(summary)
+            && EstimateTable.of(summary).isEmpty()
+            && changes.anyMatch(one -> one.kind() != Change.Kind.UNKNOWN && !one.significant())
+        ? "A change marked " + UNCERTAIN + " may be noise."
+        : "";
+  }
+
+  /** Requests per second, with enough digits to check a printed change. */
+  static String rateText(Summary summary, TestRow test, Figures of) {
+    return comparesSizes(summary) && !test.open()
+        ? checkable(test, of, Figures::perSec, ComparedFigures::rates).orElse(test.rateText(of))
+        : test.rateText(of);
+  }
+
+  /** The latency in milliseconds, with enough digits to check a printed change. */
+  static String latencyText(Summary summary, TestRow test, Figures of) {
+    return comparesSizes(summary)
+        ? checkable(test, of, Figures::latencyMs, ComparedFigures::ms).orElse(test.latencyText(of))
+        : test.latencyText(of);
+  }
+
+  /** Empty for a phase, and without two valid figures, because these have no change. */
+  private static Optional<String> checkable(
+      TestRow test,
+      Figures of,
+      ToDoubleFunction<Figures> figure,
+      Function<double[], List<String>> format) {
+    return Optional.of(test.figures().indexOf(of))
+        .filter(index -> index >= 0 && test.figures().stream().filter(Figures::usable).count() > 1)
+        .map(format.apply(test.figures().stream().mapToDouble(figure).toArray())::get);
+  }
+
+  static Cell latencyCell(Summary summary, TestRow test, String value) {
+    return figure(
+        test.of(value)
+            .filter(Figures::usable)
+            .map(one -> latencyText(summary, test, one))
+            .orElse(""));
+  }
+
+  /** The change of a test. One that shared CPUs distort is not colored as good or bad. */
+  static Cell changeCell(Summary summary, TestRow test, Change change) {
+    if (!comparesSizes(summary) || change.kind() == Change.Kind.UNKNOWN) {
+      return changeCell(change);
+    }
+    return new Cell(
+        Units.change(change.ratio()) + (change.significant() ? "" : UNCERTAIN),
+        "",
+        test.marks().contains(Mark.SHARED_CPUS) ? Tone.NEUTRAL : Tone.of(change));
   }
 
   static Cell changeCell(Change change) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.internal.view.summary.SummaryRows.Row;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
@@ -37,6 +39,7 @@ final class SummaryTable {
   private final List<Row> shown;
   private final List<Head> heads = new ArrayList<>();
   private final List<Function<Row, Cell>> columns = new ArrayList<>();
+  private final List<Change> changes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
   SummaryTable(Summary summary, SummaryRows rows, int variant) {
@@ -51,6 +54,7 @@ final class SummaryTable {
     }
     add(Head.text(""), row -> Cell.of(Mark.symbols(marks(row.test()))));
 
+    notes.add(SummaryLabels.uncertainLegend(summary, changes.stream()));
     int omitted = rows.all().size() - shown.size();
     if (omitted > 0) {
       notes.add(Block.Fitted.omitted(omitted, "row"));
@@ -60,16 +64,21 @@ final class SummaryTable {
 
   /** The table and its notes. */
   List<Block> blocks() {
+    // the tests that an estimate is about come directly after it
+    String estimated = EstimateTable.of(summary).map(EstimateTable::load).orElse("");
     Map<String, List<Row>> groups =
         shown.stream()
-            .sorted(Comparator.comparing(row -> row.test().quota().isEmpty()))
+            .sorted(
+                Comparator.comparing((Row row) -> row.test().quota().isEmpty())
+                    .thenComparing(
+                        row -> !estimated.isEmpty() && !row.test().load().equals(estimated)))
             .collect(
                 Collectors.groupingBy(
                     row -> groupLabel(row.test()), LinkedHashMap::new, Collectors.toList()));
     List<Table.Body> bodies = new ArrayList<>();
     groups.forEach((label, group) -> bodies.add(new Table.Body(label, lines(group))));
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Table("", "", heads, bodies));
+    blocks.add(new Table(SummaryLabels.measuredTitle(summary), "", heads, bodies));
     blocks.add(new Block.Prose(String.join(" ", notes)));
     summary.marks().stream()
         .filter(mark -> any(test -> marks(test).contains(mark)))
@@ -137,18 +146,25 @@ final class SummaryTable {
               SummaryLabels.validFigure(
                   row.test(),
                   value,
-                  one -> means ? Units.ms(one.meanMs()) : row.test().rateText(one)));
+                  one ->
+                      means
+                          ? Units.ms(one.meanMs())
+                          : SummaryLabels.rateText(summary, row.test(), one)));
       if (!any(TestRow::open)) {
-        addChange(value, first);
+        addChange(value, Head.figures("change").under(first), TestRow::telling);
       }
     }
     String second = SummaryLabels.latency(summary) + " (ms)";
     for (String value : summary.values()) {
       add(
           Head.figures(SummaryLabels.heading(summary, value)).under(second),
-          row -> SummaryLabels.latencyCell(row.test(), value));
+          row -> SummaryLabels.latencyCell(summary, row.test(), value));
       if (any(TestRow::open)) {
-        addChange(value, allOpen || summary.values().size() > 2 ? second : "");
+        String group = allOpen || summary.values().size() > 2 ? second : "";
+        addChange(value, Head.figures("change").under(group), TestRow::telling);
+      } else if (SummaryLabels.comparesSizes(summary)) {
+        addChange(
+            value, Head.figures("change").under(second).asOptional(), (test, one) -> one.latency());
       }
     }
     if (shown.stream()
@@ -161,13 +177,15 @@ final class SummaryTable {
   }
 
   /** With more than two values, the column is optional, because the headline has the changes. */
-  private void addChange(String value, String group) {
-    Head head = Head.figures("change").under(group);
-    add(
+  private void addChange(String value, Head head, BiFunction<TestRow, Figures, Change> change) {
+    addChange(
         summary.values().size() > 2 ? head.asOptional() : head,
-        row ->
-            SummaryLabels.changeCell(
-                row.test().of(value).map(row.test()::telling).orElse(Change.NONE)));
+        row -> row.test().of(value).map(one -> change.apply(row.test(), one)).orElse(Change.NONE));
+  }
+
+  private void addChange(Head head, Function<Row, Change> change) {
+    shown.stream().map(change).forEach(changes::add);
+    add(head, row -> SummaryLabels.changeCell(summary, row.test(), change.apply(row)));
   }
 
   private void addFigures() {
@@ -178,7 +196,7 @@ final class SummaryTable {
     }
     add(
         Head.figures("requests/s"),
-        row -> SummaryLabels.figure(row.test().rateText(row.figures())));
+        row -> SummaryLabels.figure(SummaryLabels.rateText(summary, row.test(), row.figures())));
     add(
         Head.figures("\u00b1").asOptional(),
         row -> Cell.of(Units.error(row.figures().perSecErrorPct())));
@@ -189,14 +207,14 @@ final class SummaryTable {
     if (shown.stream().anyMatch(row -> Double.isFinite(row.figures().medianMs()))) {
       addLatency("median", row -> Units.ms(row.figures().medianMs()));
     }
-    addLatency(SummaryLabels.latency(summary), row -> row.test().latencyText(row.figures()));
+    addLatency(
+        SummaryLabels.latency(summary),
+        row -> SummaryLabels.latencyText(summary, row.test(), row.figures()));
     if (shown.stream().anyMatch(Row::rare)) {
       addLatency("max", row -> Units.ms(row.figures().longestMs()));
     }
     if (rows.hasChanges()) {
-      add(
-          Head.figures("change"),
-          row -> SummaryLabels.changeCell(row.test().telling(row.figures())));
+      addChange(Head.figures("change"), row -> row.test().telling(row.figures()));
     }
     add(Head.text(""), row -> problem(row.figures().problem()));
   }
@@ -221,8 +239,8 @@ final class SummaryTable {
   private String groupLabel(TestRow test) {
     String quota =
         test.quota().isEmpty()
-            ? "without a CPU quota"
-            : "with a quota of " + test.quota() + " (latency includes its pauses)";
+            ? "without that quota, so these rates can be higher"
+            : "slowed by a quota of " + test.quota() + " (latency includes pauses)";
     String label =
         Texts.join(", ", groupsByLoad() ? test.load() : "", groupsByQuota() ? quota : "");
     return label.isEmpty() ? "" : RowWords.capitalized(label) + ":";

@@ -5,14 +5,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Tone;
-import org.etcdbench.report.summary.Headline;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
@@ -77,10 +75,18 @@ public final class SummaryView {
     return parts.stream().filter(part -> !part.isBlank()).toList();
   }
 
-  /** Bars on the page, and a table in the terminal. Full text reports have their own tables. */
+  /**
+   * Bars on the page, and a table in the terminal. Full text reports have their own tables, and
+   * need this one only to contrast it with an estimate.
+   */
   private static Block figures(Summary summary) {
-    Block bars = new Block.Graphic(new SummaryBars(summary)::blocks, List.of());
     SummaryRows rows = new SummaryRows(summary);
+    Block bars =
+        new Block.Graphic(
+            new SummaryBars(summary)::blocks,
+            EstimateTable.of(summary).isPresent()
+                ? new SummaryTable(summary, rows, 0).blocks()
+                : List.of());
     return summary.tests().isEmpty()
         ? bars
         : new Block.Fitted(
@@ -90,42 +96,21 @@ public final class SummaryView {
   }
 
   private Document document(Block figures, boolean suggestNextStep) {
-    List<Block.Note> targets =
-        summary.objectives().stream()
-            .flatMap(target -> target.outcomes().stream().map(outcome -> note(target, outcome)))
-            .toList();
+    List<Block.Note> targets = new ArrayList<>();
+    for (Objective target : summary.objectives()) {
+      target.outcomes().forEach(outcome -> targets.add(note(target, outcome)));
+    }
+    summary
+        .skippedTests()
+        .ifPresent(text -> targets.add(new Block.Note(Tone.WARN, "SKIPPED", "", text, "")));
     return Document.of(
         summary.title(),
         List.of(
-            answer(),
+            AnswerView.of(summary),
             new Block.Notes(targets),
+            AnswerView.contrast(summary),
             figures,
             new Block.Graphic(() -> facts(suggestNextStep), remarks())));
-  }
-
-  private Block answer() {
-    Standing standing = summary.standing();
-    Headline headline = summary.headline();
-    Tone tone = tone(standing);
-    String separator = headline.isEmpty() || tone == Tone.GOOD ? " " : "\n";
-    return new Block.Answer(
-        tone,
-        standing.badge().name(),
-        headline.isEmpty() ? summary.answer() : headline.heading(),
-        headline.lines().stream()
-            .map(line -> new Block.KeyLine(line.label(), line.text(), Tone.of(line.change())))
-            .toList(),
-        Stream.concat(headline.remarks().stream(), summary.explanation().stream()).toList(),
-        (standing.reason() + separator + summary.certainty()).strip(),
-        standing.command());
-  }
-
-  static Tone tone(Standing standing) {
-    return switch (standing.badge()) {
-      case RESULT -> Tone.GOOD;
-      case PRELIMINARY, PARTIAL -> Tone.WARN;
-      case INVALID -> Tone.BAD;
-    };
   }
 
   private Block.Note note(Objective target, Objective.Outcome outcome) {
@@ -135,7 +120,10 @@ public final class SummaryView {
                 ? ""
                 : " with " + SummaryLabels.value(summary, outcome.value()))
             + ": "
-            + worstValue(target, outcome);
+            + worstValue(target, outcome)
+            + (outcome.skipped() > 0
+                ? ", " + Units.count(outcome.skipped(), "test") + " skipped"
+                : "");
     return switch (outcome.verdict()) {
       case MET -> new Block.Note(Tone.GOOD, "PASS", "", text, outcome.test());
       case MISSED -> new Block.Note(Tone.BAD, "FAIL", "", text, outcome.test());
@@ -148,7 +136,7 @@ public final class SummaryView {
       return "not checked without --saturate";
     }
     if (Double.isNaN(outcome.worst())) {
-      return outcome.skipped() > 0 ? "no unthrottled test measured it" : "no test measured it";
+      return outcome.skipped() > 0 ? "not checked" : "no test measured it";
     }
     return switch (target.slo().figure()) {
       case QPS -> Units.number(outcome.worst()) + "/s";
@@ -160,7 +148,6 @@ public final class SummaryView {
   private List<Block> facts(boolean suggestNextStep) {
     List<Block.Fact> facts = new ArrayList<>();
     facts.add(new Block.Fact("Fault tolerance", summary.separateFaultTolerance()));
-    facts.add(new Block.Fact("Targets", summary.skippedTests().orElse("")));
     facts.add(new Block.Fact("Bottleneck", summary.bottleneck()));
     facts.add(new Block.Fact("Machine", String.join(" ", summary.caveats())));
     facts.removeIf(fact -> fact.value().isBlank());
@@ -174,7 +161,6 @@ public final class SummaryView {
     String bottleneck =
         summary.bottleneck().isEmpty() ? "" : "Bottleneck: " + summary.bottleneck() + ". ";
     return List.of(
-        new Block.Prose(summary.skippedTests().orElse("")),
         new Block.Prose(summary.separateFaultTolerance()),
         new Block.Prose(bottleneck + String.join(" ", summary.caveats())));
   }

@@ -102,9 +102,10 @@ public record TuningView(
             .toList();
     Standing standing = summary.standing();
     return new Block.Answer(
-        SummaryView.tone(standing),
+        AnswerView.tone(standing),
         standing.badge().name(),
         "Compared with " + (numbered() ? label(0) : assignments(0)) + ", " + outcome(kinds),
+        List.of(),
         List.of(),
         List.of(),
         standing.reason(),

@@ -56,7 +56,7 @@ final class VariantTable {
     summary
         .values()
         .forEach(value -> cells.add(SummaryLabels.validFigure(test, value, test::rateText)));
-    summary.values().forEach(value -> cells.add(SummaryLabels.latencyCell(test, value)));
+    summary.values().forEach(value -> cells.add(SummaryLabels.latencyCell(summary, test, value)));
     Change change = test.of(summary.values().get(1)).map(test::telling).orElse(Change.NONE);
     cells.add(
         change.significant()

@@ -16,7 +16,7 @@ import org.etcdbench.core.scenario.Scenario;
  * The requests that a cluster serves per CPU second of its busiest member. With a machine for each
  * member, that member limits the throughput, so the ratio of two such rates estimates the ratio of
  * throughputs on separate machines. The rates themselves depend on how the CPUs were shared, so
- * they are never printed.
+ * they are shown only as CPU time per request, which no reader takes for a capacity.
  */
 public final class CpuBoundRate {
 
@@ -24,13 +24,18 @@ public final class CpuBoundRate {
 
   /** One rate for each measured run; empty unless every run has one. */
   public static Optional<double[]> overRuns(ScenarioResult row, CpuTimeMethod method) {
-    boolean countMembers = method == CpuTimeMethod.IN_TURN && isLocal(row.scenario());
+    boolean countMembers = countsMembers(row.scenario(), method);
     double[] rates =
         row.measuredRuns().stream()
             .flatMapToDouble(run -> (countMembers ? servingMembers(run) : of(run)).stream())
             .toArray();
     return Optional.of(rates)
         .filter(all -> all.length > 0 && all.length == row.measuredRuns().size());
+  }
+
+  /** Whether {@link #overRuns} gives the number of serving members instead of a rate. */
+  public static boolean countsMembers(Scenario test, CpuTimeMethod method) {
+    return method == CpuTimeMethod.IN_TURN && isLocal(test);
   }
 
   /** Whether one member answers each request alone. */

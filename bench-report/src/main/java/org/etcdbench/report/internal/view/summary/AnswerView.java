@@ -1,0 +1,86 @@
+package org.etcdbench.report.internal.view.summary;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.summary.Headline;
+import org.etcdbench.report.summary.HeadlineChange.Basis;
+import org.etcdbench.report.summary.Standing;
+import org.etcdbench.report.summary.Summary;
+
+/** The opening of a summary: its status, and its headline or answer. */
+public final class AnswerView {
+  private AnswerView() {}
+
+  /** The answer, and why the measurements differ from it; empty unless it has an estimate. */
+  public static List<Block> ofEstimate(Summary summary) {
+    return EstimateTable.of(summary).isEmpty()
+        ? List.of()
+        : List.of(of(summary).withoutCommand(), contrast(summary));
+  }
+
+  /** Measured changes are lines of text. Estimates are a table, because they need their figures. */
+  static Block.Answer of(Summary summary) {
+    Headline headline = summary.headline();
+    List<Block.KeyLine> lines =
+        headline.lines().stream()
+            .filter(line -> line.basis() != Basis.ESTIMATED)
+            .map(line -> new Block.KeyLine(line.label(), line.text(), Tone.of(line.change())))
+            .toList();
+    Optional<EstimateTable> estimates = EstimateTable.of(summary);
+    Optional<EstimateTable> alone = estimates.filter(any -> lines.isEmpty());
+
+    List<Block> evidence = new ArrayList<>();
+    if (!headline.isEmpty()) {
+      evidence.add(new Block.Graphic(() -> HeadlineChart.of(summary), List.of()));
+    }
+    estimates.ifPresent(table -> evidence.add(table.table(alone.isPresent() ? "" : table.title())));
+
+    return new Block.Answer(
+        tone(summary.standing()),
+        summary.standing().badge().name(),
+        alone
+            .map(EstimateTable::title)
+            .orElse(headline.isEmpty() ? summary.answer() : headline.heading()),
+        lines,
+        evidence,
+        Stream.of(
+                estimates.map(EstimateTable::calculations).orElse(List.of()),
+                headline.remarks(),
+                summary.explanation())
+            .flatMap(List::stream)
+            .toList(),
+        reason(summary, alone.isPresent()),
+        summary.standing().command());
+  }
+
+  private static String reason(Summary summary, boolean titlesCountRuns) {
+    Standing standing = summary.standing();
+    boolean reliable = standing.badge() == Standing.Badge.RESULT;
+    String reason = reliable && titlesCountRuns ? "" : standing.reason();
+    return (reason + (summary.headline().isEmpty() || reliable ? " " : "\n") + summary.certainty())
+        .strip();
+  }
+
+  /** Says why the measured changes differ from the estimates; empty if there are none. */
+  static Block contrast(Summary summary) {
+    boolean quota = summary.tests().stream().anyMatch(test -> !test.quota().isEmpty());
+    String cause =
+        quota
+            ? "they come from other runs, under a CPU quota."
+            : "here more members must share the same CPUs.";
+    return new Block.Prose(
+        EstimateTable.of(summary).isEmpty() ? "" : "The changes below differ because " + cause);
+  }
+
+  static Tone tone(Standing standing) {
+    return switch (standing.badge()) {
+      case RESULT -> Tone.GOOD;
+      case PRELIMINARY, PARTIAL -> Tone.WARN;
+      case INVALID -> Tone.BAD;
+    };
+  }
+}

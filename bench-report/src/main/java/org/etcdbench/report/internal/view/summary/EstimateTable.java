@@ -1,0 +1,143 @@
+package org.etcdbench.report.internal.view.summary;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.digits.ComparedFigures;
+import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Cell;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.summary.HeadlineChange;
+import org.etcdbench.report.summary.HeadlineChange.Basis;
+import org.etcdbench.report.summary.HeadlineChange.Quantity;
+import org.etcdbench.report.summary.Summary;
+
+/**
+ * The changes that are expected on separate machines, each beside the two figures that give it.
+ *
+ * @param estimates at least one
+ */
+record EstimateTable(List<HeadlineChange> estimates) {
+
+  /** Empty if the headline has no estimate. */
+  static Optional<EstimateTable> of(Summary summary) {
+    List<HeadlineChange> estimates =
+        summary.headline().changes().stream()
+            .filter(change -> change.basis() == Basis.ESTIMATED)
+            .toList();
+    return estimates.isEmpty() ? Optional.empty() : Optional.of(new EstimateTable(estimates));
+  }
+
+  String title() {
+    int runs = estimates.stream().mapToInt(HeadlineChange::runs).min().orElseThrow();
+    return "Expected with one machine for each member (estimate from "
+        + Units.count(runs, "run")
+        + ")";
+  }
+
+  /** The load that all estimates share; empty if they differ. */
+  String load() {
+    return Texts.common(estimates.stream().map(HeadlineChange::load));
+  }
+
+  Table table(String caption) {
+    boolean cpuTime = has(Quantity.BUSIEST_MEMBER_CPU_US);
+    String figures = cpuTime ? "CPU \u00b5s per request" : "serving";
+    List<Head> heads =
+        List.of(
+            Head.text(Texts.join(", ", load(), valueSize())),
+            Head.figures(estimates.get(0).base().value()).under(figures),
+            Head.figures(String.join(" or ", sizes())).under(figures),
+            Head.figures("change").under("throughput"),
+            Head.figures("95% interval").under("throughput"),
+            Head.text(""));
+    return Table.plain(caption, "", heads, estimates.stream().map(this::line).toList());
+  }
+
+  /** For each kind of figure, shows with its first row how two figures give a change. */
+  List<String> calculations() {
+    List<String> sentences = new ArrayList<>();
+    first(Quantity.BUSIEST_MEMBER_CPU_US)
+        .map(change -> "Throughput follows the busiest member's CPU time: " + quotient(change))
+        .ifPresent(sentences::add);
+    first(Quantity.SERVING_MEMBERS)
+        .map(change -> "Serializable reads scale with the serving members: " + quotient(change))
+        .ifPresent(sentences::add);
+    return sentences;
+  }
+
+  private static String quotient(HeadlineChange change) {
+    List<String> figures = figures(change);
+    boolean inverse = change.quantity() == Quantity.BUSIEST_MEMBER_CPU_US;
+    return figures.get(inverse ? 0 : 1)
+        + " / "
+        + figures.get(inverse ? 1 : 0)
+        + " = "
+        + Units.fixed(change.ratio(), 2)
+        + ".";
+  }
+
+  private Table.Line line(HeadlineChange estimate) {
+    Change change = estimate.change();
+    List<Cell> cells = new ArrayList<>();
+    cells.add(
+        Cell.of(
+            estimate.test() + (sizes().size() > 1 ? " (" + estimate.other().value() + ")" : "")));
+    for (String figure : figures(estimate)) {
+      boolean members = estimate.quantity() == Quantity.SERVING_MEMBERS;
+      cells.add(Cell.of(members ? figure + (figure.equals("1") ? " member" : " members") : figure));
+    }
+    cells.add(new Cell(Units.change(change.ratio()), "", Tone.of(change)));
+    cells.add(Cell.of(change.interval()));
+    cells.add(new Cell(decision(change), "", Tone.of(change)));
+    return new Table.Line(false, cells);
+  }
+
+  /** An interval can exclude zero by chance, because the headline has several. */
+  private static String decision(Change change) {
+    boolean unconfirmed = change.kind() == Change.Kind.UNCLEAR && change.printedAsNumber();
+    return unconfirmed ? "maybe" : HeadlineChart.call(change).word();
+  }
+
+  /** The baseline's figure and the other one, with enough digits to reproduce the change. */
+  private static List<String> figures(HeadlineChange change) {
+    double base = change.base().figure();
+    double other = change.other().figure();
+    return change.quantity() == Quantity.SERVING_MEMBERS
+        ? ComparedFigures.rates(base, other)
+        : Lists.reverse(ComparedFigures.ms(other, base));
+  }
+
+  private List<String> sizes() {
+    return estimates.stream().map(change -> change.other().value()).distinct().toList();
+  }
+
+  /** Value size affects the cost of more members, because the leader sends each value to all. */
+  private String valueSize() {
+    String bytes =
+        Texts.common(
+            estimates.stream()
+                .map(HeadlineChange::scenario)
+                .filter(test -> test.writes())
+                .map(
+                    test ->
+                        test.mixed().isPresent()
+                            ? ""
+                            : ScenarioKey.VALUE_SIZE.of(test).orElse("")));
+    return bytes.isEmpty() ? "" : bytes + " bytes";
+  }
+
+  private boolean has(Quantity quantity) {
+    return first(quantity).isPresent();
+  }
+
+  private Optional<HeadlineChange> first(Quantity quantity) {
+    return estimates.stream().filter(change -> change.quantity() == quantity).findFirst();
+  }
+}
