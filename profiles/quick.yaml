@@ -11,7 +11,7 @@
 # `-p key=value` on the command line overrides a key everywhere.
 
 members: [3, 7]          # cluster sizes; every scenario runs at each size
-size-runs: { headline: 5, others: 2 }   # runs of the tests with 100 clients, and of the others
+size-runs: { headline: 5, others: 2 }   # runs behind the headline, and of the other measurements
 runs: 3                  # applies instead with a single size; `--runs N` applies to every test
 fresh-members: repetition  # scenarios of the same size share a cluster to save startup time
 

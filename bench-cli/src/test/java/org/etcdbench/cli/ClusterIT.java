@@ -86,7 +86,7 @@ class ClusterIT {
     try (RawEtcd raw = new RawEtcd(Endpoint.of(URI.create(first)))) {
       raw.awaitClusterVersion();
     }
-    CliRun defrag = cluster("defrag", "-w", "json").endsWith(ExitCode.OK);
+    CliRun defrag = cluster("defrag", "--json").endsWith(ExitCode.OK);
     assertThat(defrag.out()).contains("\"complete\": true");
     assertThat(defrag.err()).contains(" (leader)\n").endsWith(" is done\n");
 

@@ -39,6 +39,18 @@ class PredictCommandTest {
     assertThat(saturated.at("/predicted_qps/value").asDouble()).isCloseTo(648, withinPercentage(5));
     assertThat(saturated.at("/predicted_bottleneck").asText()).isEqualTo("leader CPU");
     assertThat(directory.resolve("out.md")).content().contains("PREDICTED");
+    JsonNode change =
+        new ObjectMapper()
+            .readTree(run.out())
+            .get("headline")
+            .valueStream()
+            .filter(one -> one.get("metric").asText().equals("qps"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(change.get("basis").asText()).isEqualTo("predicted");
+    assertThat(change.get("ratio").asDouble())
+        .isCloseTo(648.0 / 790, withinPercentage(5))
+        .isStrictlyBetween(change.get("low").asDouble(), change.get("high").asDouble());
   }
 
   @ParameterizedTest

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
   "e668f1c/watch, 100 writes/s, 2.8 ms",
   "e668f1c/workers, 200 writes/s, 2 workers",
   "8f97aa79/kubernetes, 149 ms, 352.9 MiB",
-  "8f97aa79/ssh, '1,714 760', 0.58 1.3",
+  "8f97aa79/ssh, '1,714 760', 0.584 1.316",
   "8f97aa79/storage, 135.5 MiB, 76 / 60"
 })
 class ReleasedResultCommandsTest {
@@ -33,7 +33,7 @@ class ReleasedResultCommandsTest {
   @Parameter(0)
   String kind;
 
-  /** Two figures that the release printed in its summary. */
+  /** Two figures that the release printed in its summary, apart from rounding. */
   @Parameter(1)
   String figure;
 

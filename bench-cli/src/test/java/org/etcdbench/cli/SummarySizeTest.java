@@ -23,6 +23,9 @@ class SummarySizeTest {
   private static final int MAX_COLUMNS = 80;
   private static final int MAX_LINES = 30;
 
+  /** A summary with an estimate has two tables. */
+  private static final int MAX_LINES_WITH_ESTIMATE = 33;
+
   /** A blank line and the locations of the HTML report and the full report. */
   private static final int LOCATION_LINES = 3;
 
@@ -99,7 +102,9 @@ class SummarySizeTest {
   @ParameterizedTest
   @MethodSource("savedResults")
   void savedResultFits(Path result) {
-    assertFits(CliRun.runBare("report", result.toString()).out(), MAX_LINES);
+    String summary = CliRun.runBare("report", result.toString()).out();
+
+    assertFits(summary, summary.contains("(estimate") ? MAX_LINES_WITH_ESTIMATE : MAX_LINES);
   }
 
   private static String assertFits(BenchResult result) throws IOException {

@@ -6,7 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.format.internal.export.AnswerJson;
 import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.summary.HeadlineChange;
+import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.text.JsonText;
 
 /** Writes the results and gate decisions of an interleaved comparison as JSON. */
@@ -37,6 +43,21 @@ public final class TurnsJson {
     }
     ArrayNode decided = object.putArray("decisions");
     decisions.forEach(decision -> decided.add(GateJson.object(decision)));
+    AnswerJson.putHeadline(object, decisions.isEmpty() ? List.of() : headline(results));
     JsonText.write(object, out);
+  }
+
+  /** Variants that ran side by side competed for CPUs, so only their decisions count. */
+  private static List<HeadlineChange> headline(List<BenchResult> results) {
+    BenchResult base = results.get(0);
+    if (base.environment().sharesOfMembers().filter(MemberCpus::sideBySide).isPresent()) {
+      return List.of();
+    }
+    return results.stream()
+        .skip(1)
+        .map(other -> List.of(base, other))
+        .map(pair -> Summary.of(Comparison.by(new ComparedKey.OfResult(), pair), pair))
+        .flatMap(summary -> summary.headline().changes().stream())
+        .toList();
   }
 }

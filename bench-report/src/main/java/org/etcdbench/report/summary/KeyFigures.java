@@ -241,27 +241,18 @@ final class KeyFigures {
   }
 
   /**
-   * Adds an estimate for separate machines to each figure that was measured on shared CPUs. It
-   * replaces the figure if that mostly shows that members queued for those CPUs.
+   * Replaces a figure that mostly shows members queueing for shared CPUs with its estimate for
+   * separate machines, if there is one.
    */
-  List<KeyFigure> withEstimates(List<KeyFigure> figures) {
-    return figures.stream().flatMap(this::withEstimate).toList();
-  }
-
-  private Stream<KeyFigure> withEstimate(KeyFigure figure) {
+  KeyFigure orEstimate(KeyFigure figure) {
     KeyFigure.Source source = figure.source();
     Comparison.Row base = source.base();
-    if (base == null || source.modeled() || !effects.sharedAllCpus(source.row())) {
-      return Stream.of(figure);
+    if (base == null || source.modeled() || !effects.showsContention(source.group())) {
+      return figure;
     }
     return modeled(source.group(), base, source.row())
         .map(estimate -> estimate.named(source.operation()))
-        .map(
-            estimate ->
-                effects.showsContention(source.group())
-                    ? Stream.of(estimate)
-                    : Stream.of(figure, estimate))
-        .orElseGet(() -> Stream.of(figure));
+        .orElse(figure);
   }
 
   /** The ratio of throughputs that CPU time per request predicts for separate machines. */

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
-import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Consistency;
@@ -84,12 +83,6 @@ final class MachineEffects {
         .sharesOfMembers()
         .filter(cpus -> !cpus.sideBySide() && cpus.appliesTo(row.result().scenario()))
         .isPresent();
-  }
-
-  /** Whether the row's members shared one machine's CPUs without any limit. */
-  boolean sharedAllCpus(Comparison.Row row) {
-    return !hadShare(row)
-        && Results.findings(row.result()).anyMatch(one -> one.code() == Finding.Code.SHARED_HOST);
   }
 
   /** Whether the row's members ran on hosts or were made unequal, which CPU time does not show. */

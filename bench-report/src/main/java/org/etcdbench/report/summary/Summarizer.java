@@ -82,7 +82,12 @@ final class Summarizer {
     List<TestRow> headlineTests = headlineGroups().map(test).toList();
     Function<KeyFigure, TestRow> testOf = figure -> test.apply(figure.source().group());
     Headlines headlines =
-        new Headlines(comparison, effects, differences, keyFigures.withEstimates(figures), testOf);
+        new Headlines(
+            comparison,
+            effects,
+            differences,
+            figures.stream().map(keyFigures::orEstimate).toList(),
+            testOf);
     String tolerance =
         effects.comparesSizes() ? FaultTolerance.change(comparison.values(), rows().toList()) : "";
     Explanation explanation = Explanation.of(comparison);

@@ -178,6 +178,9 @@ final class SummaryTable {
 
   /** With more than two values, the column is optional, because the headline has the changes. */
   private void addChange(String value, Head head, BiFunction<TestRow, Figures, Change> change) {
+    if (value.equals(summary.values().get(0))) {
+      return;
+    }
     addChange(
         summary.values().size() > 2 ? head.asOptional() : head,
         row -> row.test().of(value).map(one -> change.apply(row.test(), one)).orElse(Change.NONE));
