@@ -11,7 +11,7 @@
 @elseif(block instanceof Block.Fitted fitted)
 @template.blocks(blocks = fitted.full())
 @elseif(block instanceof Block.Bars bars && !bars.tables().isEmpty())
-<div id="figures">
+<div id="figures">@if(!bars.title().isEmpty())<h2>${bars.title()}</h2>@endif
 @for(var picture : bars.tables())
 @template.picture(picture = picture)
 @endfor

@@ -15,6 +15,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.etcdbench.api.EtcdBench;
+import org.etcdbench.cli.Repo;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.tier.SystemTest;
@@ -249,14 +251,37 @@ class HtmlReportIT {
     browser.prefer(preferred);
     browser.open(file.toUri().toString());
     openAll();
+
+    assertThat(violations("document")).isEmpty();
+  }
+
+  @Test
+  void anEstimateIsChartedOnTheFirstScreenPrintedOnOnePageAndCopied() throws Exception {
+    String page =
+        EtcdBench.load(Repo.root().resolve("results/reference/20261230T235017Z-quick")).as("html");
+    browser.resize(1366, 768);
+    browser.open(Files.writeString(directory.resolve("quick.html"), page).toUri().toString());
+    browser.evaluate(
+        "document.addEventListener('copy', () => window.copied = getSelection().toString()); 0");
+
+    browser.click("copy-figures");
+
+    String chart = "document.querySelector('.chart')";
+    assertThat(browser.evaluate(chart + ".textContent").asText()).contains("-16% (-31% to -8%)");
+    assertThat(browser.evaluate(chart + ".getBoundingClientRect().bottom").asInt()).isLessThan(768);
+    assertThat(browser.evaluate("copied").asText()).containsSubsequence("123", "147", "10,196");
+    assertThat(violations("'#sheet'")).isEmpty();
+    assertThat(printedPages()).isOne();
+  }
+
+  /** The accessibility rules that a part of the page violates. */
+  private static JsonNode violations(String context) throws Exception {
     browser.evaluate(axe() + ";0");
-
-    JsonNode found =
-        browser.evaluate(
-            "axe.run().then(result => result.violations.map("
-                + "each => each.id + ': ' + each.nodes.map(node => node.html).join('; ')))");
-
-    assertThat(found).isEmpty();
+    return browser.evaluate(
+        "axe.run("
+            + context
+            + ").then(result => result.violations.map("
+            + "each => each.id + ': ' + each.nodes.map(node => node.html).join('; ')))");
   }
 
   private static String axe() throws IOException {

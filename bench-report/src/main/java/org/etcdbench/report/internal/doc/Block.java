@@ -79,8 +79,8 @@ public sealed interface Block
   /** Charts side by side. Text formats omit them. */
   record Plots(List<Figure> figures) implements Block {}
 
-  /** The bar charts of the page's first screen. Text formats omit them. */
-  record Bars(List<BarTable> tables) implements Block {}
+  /** The bar charts of the page's first screen. Text formats omit them. The title may be empty. */
+  record Bars(String title, List<BarTable> tables) implements Block {}
 
   /** Blocks that are built only for the HTML page, and what text formats show instead. */
   record Graphic(Supplier<List<Block>> page, List<Block> text) implements Block {}

@@ -20,6 +20,10 @@
     offer("copy-figures", function (done) {
       var selection = window.getSelection();
       selection.selectAllChildren(figures);
+      // without the estimate above them, the measurements would mislead
+      if (sheet.querySelector(".answer ~ .scroll")) {
+        selection.getRangeAt(0).setStartBefore(sheet.querySelector(".answer"));
+      }
       done(document.execCommand("copy") ? "Copied" : "Press Ctrl+C");
       selection.removeAllRanges();
     });

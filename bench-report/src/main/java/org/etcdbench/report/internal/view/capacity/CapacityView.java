@@ -168,7 +168,7 @@ public final class CapacityView {
     boolean found = answers.stream().anyMatch(answer -> answer.capacityPerSec().isPresent());
     return List.of(
         Block.Answer.of(tone(standing), standing.name(), List.of(text), reason(standing)),
-        new Block.Bars(found ? List.of(CapacityCharts.bars(answers)) : List.of()),
+        new Block.Bars("", found ? List.of(CapacityCharts.bars(answers)) : List.of()),
         new Block.Facts(answers.stream().map(this::fact).toList()));
   }
 

@@ -56,7 +56,7 @@ record EstimateTable(List<HeadlineChange> estimates) {
             Head.figures(String.join(" or ", sizes())).under(figures),
             Head.figures("change").under("throughput"),
             Head.figures("95% interval").under("throughput"),
-            Head.text(""));
+            Head.text("verdict"));
     return Table.plain(caption, "", heads, estimates.stream().map(this::line).toList());
   }
 

@@ -41,10 +41,9 @@ record SummaryBars(Summary summary) {
         SummaryLabels.uncertainLegend(
             summary, shown.stream().flatMap(test -> test.figures().stream().map(test::telling))));
     summary.marks().forEach(mark -> notes.add(mark.footnote()));
-    List<Block> blocks =
-        List.of(new Block.Bars(charts(shown)), new Block.Prose(String.join(" ", notes).strip()));
-    String title = SummaryLabels.measuredTitle(summary);
-    return title.isEmpty() ? blocks : List.of(new Block.Group(title, blocks));
+    return List.of(
+        new Block.Bars(SummaryLabels.measuredTitle(summary), charts(shown)),
+        new Block.Prose(String.join(" ", notes).strip()));
   }
 
   /** Each mix has a separate chart, together with its request kinds. */

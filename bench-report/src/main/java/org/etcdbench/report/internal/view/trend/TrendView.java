@@ -194,7 +194,7 @@ public final class TrendView {
         shown.stream().filter(row -> row.throughput().or(row::latency).isPresent()).toList();
     blocks.add(
         new Block.Bars(
-            Groups.map(timed, row -> severalBeds ? row.bed().label() : "", TrendView::bars)));
+            "", Groups.map(timed, row -> severalBeds ? row.bed().label() : "", TrendView::bars)));
     blocks.addAll(costs(shown));
     int omitted = answer.rows().size() - shown.size();
     if (omitted > 0) {
