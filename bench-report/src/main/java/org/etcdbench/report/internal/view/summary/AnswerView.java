@@ -72,8 +72,10 @@ public final class AnswerView {
         quota
             ? "they come from other runs, under a CPU quota."
             : "here more members must share the same CPUs.";
+    // a table of more than two sizes may have no room for changes
+    String subject = summary.values().size() > 2 ? "The figures" : "The changes";
     return new Block.Prose(
-        EstimateTable.of(summary).isEmpty() ? "" : "The changes below differ because " + cause);
+        EstimateTable.of(summary).isEmpty() ? "" : subject + " below differ because " + cause);
   }
 
   static Tone tone(Standing standing) {

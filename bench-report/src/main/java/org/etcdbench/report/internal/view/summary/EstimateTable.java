@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.digits.ComparedFigures;
 import org.etcdbench.report.internal.Texts;
@@ -47,7 +48,7 @@ record EstimateTable(List<HeadlineChange> estimates) {
   }
 
   Table table(String caption) {
-    boolean cpuTime = has(Quantity.BUSIEST_MEMBER_CPU_US);
+    boolean cpuTime = first(Quantity.BUSIEST_MEMBER_CPU_US).isPresent();
     String figures = cpuTime ? "CPU \u00b5s per request" : "serving";
     List<Head> heads =
         List.of(
@@ -57,7 +58,12 @@ record EstimateTable(List<HeadlineChange> estimates) {
             Head.figures("change").under("throughput"),
             Head.figures("95% interval").under("throughput"),
             Head.text("verdict"));
-    return Table.plain(caption, "", heads, estimates.stream().map(this::line).toList());
+    return new Table(caption, "", heads, Table.bodies(estimates, this::size, EstimateTable::line));
+  }
+
+  /** Labels the rows of one size, if there are several. */
+  private String size(HeadlineChange change) {
+    return sizes().size() > 1 ? Units.count(change.scenario().members(), "member") + ":" : "";
   }
 
   /** For each kind of figure, shows with its first row how two figures give a change. */
@@ -83,12 +89,10 @@ record EstimateTable(List<HeadlineChange> estimates) {
         + ".";
   }
 
-  private Table.Line line(HeadlineChange estimate) {
+  private static Table.Line line(HeadlineChange estimate) {
     Change change = estimate.change();
     List<Cell> cells = new ArrayList<>();
-    cells.add(
-        Cell.of(
-            estimate.test() + (sizes().size() > 1 ? " (" + estimate.other().value() + ")" : "")));
+    cells.add(Cell.of(estimate.test()));
     for (String figure : figures(estimate)) {
       boolean members = estimate.quantity() == Quantity.SERVING_MEMBERS;
       cells.add(Cell.of(members ? figure + (figure.equals("1") ? " member" : " members") : figure));
@@ -124,17 +128,13 @@ record EstimateTable(List<HeadlineChange> estimates) {
         Texts.common(
             estimates.stream()
                 .map(HeadlineChange::scenario)
-                .filter(test -> test.writes())
+                .filter(Scenario::writes)
                 .map(
                     test ->
                         test.mixed().isPresent()
                             ? ""
                             : ScenarioKey.VALUE_SIZE.of(test).orElse("")));
     return bytes.isEmpty() ? "" : bytes + " bytes";
-  }
-
-  private boolean has(Quantity quantity) {
-    return first(quantity).isPresent();
   }
 
   private Optional<HeadlineChange> first(Quantity quantity) {
