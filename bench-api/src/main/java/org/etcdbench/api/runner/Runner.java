@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.etcdbench.api.internal.ToolBuild;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.DatabaseImages;
@@ -121,10 +122,9 @@ public final class Runner {
         planned.body());
   }
 
-  /** The version of etcd-bench that results record. */
+  /** The version of etcd-bench. Results record it with the commit of the build. */
   public static String version() {
-    return Objects.requireNonNullElse(
-        Runner.class.getPackage().getImplementationVersion(), "development");
+    return ToolBuild.version();
   }
 
   public RunPreview preview() {
@@ -278,7 +278,7 @@ public final class Runner {
     return new Session(
         to.id(),
         provider,
-        version(),
+        ToolBuild.versionWithCommit(),
         options.time(),
         new RunListener() {},
         test -> options.ownTests().orElseThrow().driver(test),

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.etcdbench.api.internal.ToolBuild;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
@@ -106,7 +107,12 @@ public final class ImportCommand implements Callable<Integer> {
     try (ResultStore store = ResultStore.create(folder.path(), surroundings.time().now(), name())) {
       return keep(
           ImportedResult.of(
-                  store.id(), surroundings.time().now(), Version.text(), imported, settings, given)
+                  store.id(),
+                  surroundings.time().now(),
+                  ToolBuild.versionWithCommit(),
+                  imported,
+                  settings,
+                  given)
               .withInvocation(Invocations.of(spec)),
           store);
     } catch (IOException e) {
