@@ -1,3 +1,6 @@
+# The runner needs Maven 3.8 or newer, which setup-java does not install. It keeps the results in
+# ~/etcd-bench/results, so back that directory up.
+#
 # Copy this file to .github/workflows/, set runs-on, and create the branch for the charts:
 #
 #   git switch --orphan gh-pages
@@ -23,19 +26,12 @@ jobs:
     runs-on: [self-hosted, bench]
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
 
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
-
-      # Restore earlier results.
-      - uses: actions/cache/restore@v4
-        with:
-          path: results
-          key: etcd-bench-${{ github.run_id }}
-          restore-keys: etcd-bench-
 
       - name: Measure
         run: |
@@ -43,22 +39,30 @@ jobs:
           ./etcd-bench run cluster-size --runs 7 --out tonight
 
       # Save invalid and interrupted results too, because their reports explain what happened.
+      # The workspace is wiped and caches are evicted, so the history is kept outside both.
       - name: Save the result
         if: always()
         run: |
+          results=$HOME/etcd-bench/results
           result=$(readlink tonight/latest)
-          mkdir -p results
-          mv "tonight/$result" results/
-          echo "RESULT=results/$result" >>"$GITHUB_ENV"
+          mkdir -p "$results"
+          cp -R "tonight/$result" "$results/"
+          echo "RESULTS=$results" >>"$GITHUB_ENV"
+          echo "RESULT=tonight/$result" >>"$GITHUB_ENV"
 
       - name: Decide
         run: |
           # The first five results establish the baseline.
-          if [ "$(find results -mindepth 2 -maxdepth 2 -name run.json | wc -l)" -gt 5 ]; then
-            ./etcd-bench gate --baseline results --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" --benchmark-action action "$RESULT"
+          nights=$(find -H "$RESULTS" -mindepth 2 -maxdepth 2 -name run.json | wc -l)
+          if [ "$nights" -gt 5 ]; then
+            ./etcd-bench gate --baseline "$RESULTS" --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" --benchmark-action action "$RESULT"
+          else
+            message="Not checked: $RESULTS has $nights of 5 baseline results. If it had more, restore them."
+            echo "::warning::$message"
+            echo "$message" >>"$GITHUB_STEP_SUMMARY"
           fi
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always() && env.RESULT != ''
         with:
           name: etcd-bench
@@ -84,9 +88,3 @@ jobs:
           output-file-path: action/benchmark-action-smaller.json
           github-token: ${{ secrets.GITHUB_TOKEN }}
           auto-push: true
-
-      - uses: actions/cache/save@v4
-        if: always()
-        with:
-          path: results
-          key: etcd-bench-${{ github.run_id }}

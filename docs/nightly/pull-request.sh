@@ -4,15 +4,21 @@
 #   /opt/etcd-bench/docs/nightly/pull-request.sh origin/main [OPTION...]
 #
 # The options go to etcd-bench run, whose exit code this script returns. BUILD is the command that
-# creates bin/etcd.
+# creates bin/etcd. The clone must not be shallow.
 set -eu
 
 BENCH=${BENCH:-$(dirname "$(readlink -f "$0")")/../../etcd-bench}
 PROFILE=${PROFILE:-regression}
 BUILD=${BUILD:-make build}
 
-commit=$(git merge-base "${1:?usage: pull-request.sh BASE_BRANCH [OPTION...]}" HEAD)
+branch=${1:?usage: pull-request.sh BASE_BRANCH [OPTION...]}
 shift
+if ! commit=$(git merge-base "$branch" HEAD); then
+  echo "pull-request.sh: cannot find the commit at which HEAD branched from $branch." >&2
+  echo "It needs that branch and the full history: set 'fetch-depth: 0' for actions/checkout," >&2
+  echo "or run 'git fetch --unshallow origin \"+refs/heads/*:refs/remotes/origin/*\"'." >&2
+  exit 2
+fi
 
 base=$(mktemp -d)
 git worktree add --quiet --detach "$base" "$commit"

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.result.BenchResult;
@@ -66,16 +67,17 @@ class NightlyTest {
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
   @QuickSystemTest
-  void theWorkflowJudgesTonightsResultAndNotTheReference() throws Exception {
+  void theWorkflowKeepsItsHistoryOutsideTheWorkspaceAndWarnsUntilItCanDecide() throws Exception {
     bench();
-    Files.createDirectories(directory.resolve("results/reference/20991231T000000Z-cluster-size"));
+    Path history = directory.resolve("home/etcd-bench/results");
     tonight(1);
     workflowNight();
 
     assertThat(directory.resolve("gate.xml")).doesNotExist();
+    assertThat(directory.resolve("summary.md")).content().contains("1 of 5");
 
     for (int night = 2; night <= NIGHTS_BEFORE; night++) {
-      KeptResults.keep(directory.resolve("results"), night(night), result());
+      KeptResults.keep(history, night(night), result());
     }
     Path last = tonight(NIGHTS_BEFORE + 1);
     workflowNight();
@@ -104,6 +106,7 @@ class NightlyTest {
     Path environment = directory.resolve("environment");
     Files.writeString(environment, "");
     Map<String, String> variables = new HashMap<>();
+    variables.put("HOME", directory.resolve("home").toString());
     variables.put("GITHUB_ENV", environment.toString());
     variables.put("GITHUB_STEP_SUMMARY", directory.resolve("summary.md").toString());
     for (String script : scripts.subList(1, scripts.size())) {
@@ -152,6 +155,17 @@ class NightlyTest {
         new ProcessBuilder("sh", "-e", file.toString()).directory(directory.toFile());
     shell.environment().putAll(variables);
     return ChildOutput.run(shell);
+  }
+
+  @Test
+  void thePullRequestScriptExitsWithTwoIfThereIsNoMergeBase() throws Exception {
+    Path git = Files.writeString(directory.resolve("git"), "#!/bin/sh\nexit 1\n");
+    assertThat(git.toFile().setExecutable(true)).isTrue();
+    String script = "PATH=\"$PWD:$PATH\" sh \"$SCRIPT\" origin/main 2>advice";
+
+    assertThat(shell(script, Map.of("SCRIPT", NIGHTLY.resolve("pull-request.sh").toString())))
+        .isEqualTo(ExitCode.USAGE);
+    assertThat(directory.resolve("advice")).content().contains("fetch-depth: 0");
   }
 
   @Test
