@@ -8,8 +8,8 @@ import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 
 /**
- * The outcome of comparing a result with its baseline on throughput, p99 latency, error rate, and
- * the CPU time and memory of managed members.
+ * The outcome of comparing a result with its baseline on throughput, latency, error rate, and the
+ * CPU time and memory of managed members.
  */
 public final class GateDecision {
 
@@ -19,12 +19,20 @@ public final class GateDecision {
     this.report = report;
   }
 
-  static GateDecision of(GateRunner.Answer answer) {
+  /**
+   * Returns the decision, or throws if there is none.
+   *
+   * @param failed whether the result itself is at fault if it is invalid, rather than the machine
+   */
+  static GateDecision of(GateRunner.Answer answer, boolean failed) {
     if (answer instanceof GateRunner.Answer.Decided decided) {
       return new GateDecision(decided.report());
     }
     GateRefusal refusal = ((GateRunner.Answer.Refused) answer).refusal();
-    throw new InconclusiveException(refusal.what() + ": " + String.join("; ", refusal.reasons()));
+    String message = refusal.what() + ": " + String.join("; ", refusal.reasons());
+    throw failed && refusal.kind() == GateRefusal.Kind.INVALID
+        ? new BenchException(message, null)
+        : new InconclusiveException(message);
   }
 
   /** Returns whether a metric is worse than its tolerance allows, with statistical significance. */

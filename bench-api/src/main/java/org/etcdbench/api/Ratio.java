@@ -6,6 +6,8 @@ import java.util.Locale;
  * The quotient of two rows' figures, with its 95% confidence interval.
  *
  * @param what a description of the ratio, used in messages
+ * @param low 0 if the measurements bound the ratio only from above
+ * @param high infinite if they bound it only from below
  */
 public record Ratio(String what, double value, double low, double high) {
   /**
@@ -34,12 +36,23 @@ public record Ratio(String what, double value, double low, double high) {
     }
     if (!holds) {
       throw new InconclusiveException(
-          this + "; cannot determine whether it is " + asked + "; increase the number of runs");
+          this
+              + "; cannot determine whether it is "
+              + asked
+              + (low > 0 && Double.isFinite(high)
+                  ? "; increase the number of runs"
+                  : "; a row has too few requests, or did not keep up with its load"));
     }
   }
 
   @Override
   public String toString() {
+    if (Double.isInfinite(high)) {
+      return String.format(Locale.ROOT, "%s is at least %.2f", what, low);
+    }
+    if (low == 0) {
+      return String.format(Locale.ROOT, "%s is at most %.2f", what, high);
+    }
     return String.format(Locale.ROOT, "%s is %.2f (%.2f to %.2f)", what, value, low, high);
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.api;
 
+import java.util.Optional;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Difference;
@@ -12,6 +13,10 @@ import org.etcdbench.report.stats.RatioEstimate;
 /**
  * The ratios of one row to another, with intervals from their runs. Each method throws the same
  * exceptions as {@link Row}, and an {@link InconclusiveException} if there are fewer than 2 runs.
+ *
+ * <p>A row that has too few requests for a percentile, or did not keep up with its load, still
+ * bounds the ratio. Its interval is then open on one side, so that much slower code fails an
+ * assertion.
  */
 public final class Ratios {
   private final Row row;
@@ -47,8 +52,17 @@ public final class Ratios {
 
   private Ratio of(Metric metric) {
     String what = metric.name() + " of " + row.nameBeside(base) + " / " + base.nameBeside(row);
-    ScenarioResult other = row.usableFor(metric);
-    Difference difference = Difference.of(metric, base.usableFor(metric), other, true);
+    ScenarioResult other = row.boundingFor(metric);
+    Difference difference = Difference.of(metric, base.boundingFor(metric), other, true);
+    if (metric.cost().isEmpty()
+        && (difference.estimate().isEmpty() || row.tooSlow() || base.tooSlow())) {
+      Optional<Ratio> bounded = new RatioBounds(metric, row, base).ratio(what);
+      if (bounded.isPresent()) {
+        return bounded.get();
+      }
+      row.usable();
+      base.usable();
+    }
     RatioEstimate estimate =
         difference
             .estimate()

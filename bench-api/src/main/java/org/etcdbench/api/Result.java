@@ -24,6 +24,7 @@ import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.gate.GateBaseline;
+import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.scaleout.Forecast;
@@ -189,6 +190,7 @@ public final class Result {
    *     are used
    * @throws InconclusiveException if there is no baseline, the results cannot be compared, or this
    *     result was loaded from {@code latest} and a newer run did not complete
+   * @throws BenchException if requests failed, or a test did not keep up with its load
    */
   public GateDecision gate(Path baseline) {
     Path folder =
@@ -206,17 +208,22 @@ public final class Result {
    * Bench#compareVersions}.
    *
    * @throws InconclusiveException if the results cannot be compared
+   * @throws BenchException if requests failed, or a test is missing or did not keep up with its
+   *     load
    */
   public GateDecision gate(Result baseline) {
     return decide(() -> GateRunner.DEFAULT.judge(details, GateBaseline.of(baseline.details)));
   }
 
   private GateDecision decide(Supplier<GateRunner.Answer> comparison) {
-    return GateDecision.of(
-        directory
-            .flatMap(source -> StaleLatest.refusal(source, details))
-            .<GateRunner.Answer>map(GateRunner.Answer.Refused::new)
-            .orElseGet(comparison));
+    Optional<GateRefusal> stale = directory.flatMap(source -> StaleLatest.refusal(source, details));
+    if (stale.isPresent()) {
+      return GateDecision.of(new GateRunner.Answer.Refused(stale.get()), false);
+    }
+    // the gate refuses a valid result only if it lacks a test or a figure
+    boolean failed =
+        details.valid() || rows().stream().anyMatch(row -> row.faulty() || row.tooSlow());
+    return GateDecision.of(comparison.get(), failed);
   }
 
   /**

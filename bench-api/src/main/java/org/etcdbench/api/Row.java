@@ -42,6 +42,10 @@ public final class Row {
           Finding.Code.DATA_DIFFERS,
           Finding.Code.CODE_BLOCKED);
 
+  /** Findings of a test that was too slow for its load. Its figures flatter it. */
+  private static final Set<Finding.Code> TOO_SLOW =
+      EnumSet.of(Finding.Code.OVERLOADED, Finding.Code.TIMED_OUT, Finding.Code.NO_ANSWER);
+
   private final BenchResult result;
   private final ScenarioResult details;
 
@@ -119,7 +123,10 @@ public final class Row {
     return time(Metrics.LATENCY_P50);
   }
 
-  /** Returns the 99th percentile latency, which requires at least 1,000 requests. */
+  /**
+   * Returns the 99th percentile latency, which requires at least 1,000 requests. Slow code may not
+   * reach that number, so prefer {@link Ratios#p99} in an assertion.
+   */
   public Duration p99() {
     return time(Metrics.LATENCY_P99);
   }
@@ -197,9 +204,26 @@ public final class Row {
     return value;
   }
 
+  private List<Finding> reasons() {
+    return details.verdict().findings().stream().filter(Finding::invalidates).toList();
+  }
+
+  private boolean hasAny(Set<Finding.Code> codes) {
+    return reasons().stream().map(Finding::code).anyMatch(codes::contains);
+  }
+
+  /** Whether requests failed, or etcd violated a guarantee. */
+  boolean faulty() {
+    return hasAny(FAULTS);
+  }
+
+  /** Whether the test did not keep up, so that its true figures are no better than these. */
+  boolean tooSlow() {
+    return hasAny(TOO_SLOW) && !faulty();
+  }
+
   ScenarioResult usable() {
-    List<Finding> reasons =
-        details.verdict().findings().stream().filter(Finding::invalidates).toList();
+    List<Finding> reasons = reasons();
     if (reasons.isEmpty()) {
       return details;
     }
@@ -213,14 +237,20 @@ public final class Row {
                 reasons.stream().map(reason -> reason.code() + ": " + reason.message()), errors)
             .collect(
                 Collectors.joining("; ", "the measurements of " + name() + " are invalid: ", ""));
-    throw reasons.stream().map(Finding::code).anyMatch(FAULTS::contains)
-        ? new BenchException(message, null)
-        : new InconclusiveException(message);
+    throw faulty() ? new BenchException(message, null) : new InconclusiveException(message);
   }
 
   /** Returns the details if the metric describes etcd rather than the test setup. */
   ScenarioResult usableFor(Metric metric) {
-    ScenarioResult usable = usable();
+    return undistorted(usable(), metric);
+  }
+
+  /** Like {@link #usableFor}, but accepts a test that was {@link #tooSlow}. */
+  ScenarioResult boundingFor(Metric metric) {
+    return undistorted(tooSlow() && metric.cost().isEmpty() ? details : usable(), metric);
+  }
+
+  private ScenarioResult undistorted(ScenarioResult usable, Metric metric) {
     if (metric.withheldBy(usable.verdict())) {
       throw new InconclusiveException(
           metric.name()

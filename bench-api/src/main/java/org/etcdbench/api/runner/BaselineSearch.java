@@ -42,6 +42,9 @@ record BaselineSearch(
     Consumer<String> skipped) {
   private static final String WORKLOAD = "workload";
 
+  /** Older results that replace outliers: two of an unconfirmed change, and an isolated one. */
+  private static final int SPARES = 3;
+
   /**
    * Returns the baseline, or empty if there is none.
    *
@@ -89,7 +92,7 @@ record BaselineSearch(
     List<BenchResult> others =
         enough
             ? List.of()
-            : lastGood(earlier(resultsFolder, why -> {}), why -> {}).stream()
+            : lastGood(earlier(resultsFolder, why -> {}), 0, why -> {}).stream()
                 .filter(
                     of ->
                         results.stream()
@@ -100,13 +103,14 @@ record BaselineSearch(
 
   private Optional<GateBaseline> ofFolder(Path folder) {
     List<Earlier> earlier = earlier(folder, skipped);
-    List<BenchResult> good = lastGood(earlier, skipped);
+    List<BenchResult> good = lastGood(earlier, SPARES, skipped);
+    int newest = Math.min(last, good.size());
     return good.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new GateBaseline(
-                good,
-                List.of(),
+                good.subList(0, newest),
+                good.subList(newest, good.size()),
                 earlier.stream()
                     .map(Earlier::summary)
                     .filter(other -> other.kind() == result.kind())
@@ -114,13 +118,14 @@ record BaselineSearch(
                     .toList()));
   }
 
-  private List<BenchResult> lastGood(List<Earlier> newestFirst, Consumer<String> onSkipped) {
+  private List<BenchResult> lastGood(
+      List<Earlier> newestFirst, int spares, Consumer<String> onSkipped) {
     List<BenchResult> good = new ArrayList<>();
     for (Earlier earlier : newestFirst) {
-      if (good.size() == last) {
+      if (good.size() - spares == last) {
         break;
       }
-      good(earlier, onSkipped).ifPresent(good::add);
+      good(earlier, good.size() < last ? onSkipped : why -> {}).ifPresent(good::add);
     }
     return good;
   }

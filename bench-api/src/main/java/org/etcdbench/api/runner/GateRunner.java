@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.api.internal.StaleLatest;
 import org.etcdbench.core.result.BenchResult;
@@ -156,10 +157,16 @@ public record GateRunner(
   }
 
   private ResultGate gate(BenchResult result, GateBaseline baseline) {
+    ResultGate gate =
+        checked("--rows", () -> new ResultGate(baseline, result, rules, spreads, rows));
+    return checked("--tolerance", gate::requireUsedTolerances);
+  }
+
+  private static ResultGate checked(String option, Supplier<ResultGate> gate) {
     try {
-      return new ResultGate(baseline, result, rules, spreads, rows);
+      return gate.get();
     } catch (IllegalArgumentException e) {
-      throw new RunRefusedException("--rows: " + e.getMessage());
+      throw new RunRefusedException(option + ": " + e.getMessage());
     }
   }
 

@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
       "  etcd-bench gate --baseline results results/latest",
       "  etcd-bench gate --pin release results/latest",
       "",
-      "Exit codes: 0 no regression was found (the comparison may be inconclusive; see the first line of output, or use --fail-on-inconclusive); 10 regression or too many errors; 11 inconclusive, with --fail-on-inconclusive or when there are too few runs for any difference to be statistically significant; 12 not comparable, or no baseline; 13 invalid result."
+      "Exit codes: 0 no regression was found (the comparison may be inconclusive; see the first line of output, or use --fail-on-inconclusive); 10 regression or too many errors; 11 inconclusive, with --fail-on-inconclusive or when there is too little data to detect any difference or to confirm a doubling; 12 not comparable, or no baseline; 13 invalid result."
     })
 public final class GateCommand implements Callable<Integer> {
   private final Time time;
@@ -82,7 +82,7 @@ public final class GateCommand implements Callable<Integer> {
   @Option(
       names = "--fail-on-inconclusive",
       description =
-          "Exit with 11 instead of 0 if the comparison is inconclusive. If there are too few results to estimate their normal variation, the exit code is 11 even without this option.")
+          "Exit with 11 instead of 0 if the comparison is inconclusive, or a test could not be checked. If there are too few results to estimate their normal variation, the exit code is 11 even without this option.")
   private boolean failOnInconclusive;
 
   @Option(

@@ -23,7 +23,7 @@ final class GateRuleOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Metrics to compare in each test. Managed members also have cpu, memory.heap, memory.resident, bytes.disk, bytes.wal and bytes.peer. Default: qps,latency.p99,cpu,memory.resident; for builds that ran side by side, latency.p50,cpu,memory.resident.")
+          "Metrics to compare in each test. Managed members also have cpu, memory.heap, memory.resident, bytes.disk, bytes.wal and bytes.peer. Default: qps,latency.p99,cpu,memory.resident. A test at a fixed rate adds latency.p50, and latency.p90 if it has too few requests for p99. Builds that ran side by side use latency.p50,cpu,memory.resident.")
   private List<String> metrics = new ArrayList<>();
 
   @Option(

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.BatchMeans;
@@ -90,6 +91,10 @@ public record Difference(
     double otherValue = scored.ifSupported(Measured.of(other));
     return missing(metric, base)
         .or(() -> missing(metric, other))
+        .or(
+            () ->
+                Optional.of(WalCounter.DIFFERS)
+                    .filter(any -> !WalCounter.comparable(metric, base, other)))
         .or(() -> missing(scored, base).or(() -> missing(scored, other)).map(any -> UNEQUAL_WORK))
         .map(whyNot -> new Difference(metric, baseValue, otherValue, null, whyNot))
         .orElseGet(() -> new Difference(metric, baseValue, otherValue, ratio.apply(scored), ""));

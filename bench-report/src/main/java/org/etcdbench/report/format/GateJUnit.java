@@ -14,15 +14,18 @@ import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
+import org.etcdbench.report.gate.GatedRow;
 import org.etcdbench.report.gate.RunsAdvice;
 import org.etcdbench.report.internal.view.gate.ExplanationText;
 import org.etcdbench.report.internal.view.gate.GateCells;
+import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.text.JUnitXml;
 
 /**
  * Writes a gate decision as JUnit XML. The first case reports whether the results are comparable.
- * Each metric then has a case, which fails on a regression and is skipped if inconclusive.
+ * Each metric then has a case, which fails on a regression and is skipped if it is inconclusive or
+ * was not checked.
  */
 public final class GateJUnit {
   private static final String DECIDED = "the result can be compared with the baseline";
@@ -53,20 +56,36 @@ public final class GateJUnit {
     for (GatedErrors errors : report.errors()) {
       String name = errors.row().lasting() + " errors";
       cases.add(testCase(className, name, GateCells.errorRow(errors), false, outcome(errors)));
-      for (Metric metric : errors.row().withheld()) {
-        cases.add(
-            testCase(
-                className,
-                errors.row().lasting() + " " + metric.name(),
-                List.of(),
-                false,
-                new JUnitXml.Outcome.Skipped("withheld because of load generator delays")));
-      }
+      cases.addAll(notChecked(className, report, errors.row()));
+    }
+    for (String test : report.notGated()) {
+      cases.add(skipped(className, test, "not checked: missing from the baseline"));
     }
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("Result", report.result());
     properties.put("Baseline", report.baseline());
     suite(report.profile(), startedAt, properties, cases).write(out);
+  }
+
+  /** A skipped case for each metric that was not checked, and for the test if none was. */
+  private static List<JUnitXml.Case> notChecked(String className, GateReport report, GatedRow row) {
+    List<JUnitXml.Case> cases = new ArrayList<>();
+    if (report.unchecked().contains(row.label())) {
+      cases.add(skipped(className, row.lasting(), "not checked: " + GateSentences.NO_METRIC));
+    }
+    for (Metric metric : report.skipped(row)) {
+      String name = row.lasting() + " " + metric.name();
+      cases.add(skipped(className, name, "not checked: " + GateSentences.whySkipped(metric)));
+    }
+    for (Metric metric : row.withheld()) {
+      String name = row.lasting() + " " + metric.name();
+      cases.add(skipped(className, name, "withheld because of load generator delays"));
+    }
+    return cases;
+  }
+
+  private static JUnitXml.Case skipped(String className, String name, String reason) {
+    return testCase(className, name, List.of(), false, new JUnitXml.Outcome.Skipped(reason));
   }
 
   /** Writes a refusal as a single test case with an error. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.report.gate.GateExplanation;
@@ -43,11 +44,17 @@ public final class GateJson {
     object.put("advice", report.advice().orElse(null));
     ArrayNode figures = object.putArray("figures");
     report.figures().forEach(figure -> put(figures.addObject(), figure));
-    array(object, "errors", report.errors(), GateJson::put);
+    array(
+        object,
+        "errors",
+        report.errors(),
+        (node, errors) -> put(node, errors, report.skipped(errors.row())));
     report.notGated().forEach(object.putArray("not_gated")::add);
     report.baselines().forEach(object.putArray("baselines")::add);
     object.put("draws", GateSentences.samplesAreResults(report) ? "results" : "runs");
     array(object, "explanations", report.explanations(), GateJson::put);
+    report.unchecked().forEach(object.putArray("unchecked")::add);
+    report.outliers().forEach(object.putArray("outliers")::add);
     return object;
   }
 
@@ -78,16 +85,17 @@ public final class GateJson {
     node.put("runs_needed_at_least", needed.map(RunsAdvice::leastOnly).orElse(null));
     node.put("visible_change", figure.visible().orElse(null));
     node.put("latency_throttled", GateCells.throttled(figure));
+    node.put("lower_bound", figure.lowerBound());
   }
 
-  private static void put(ObjectNode node, GatedErrors errors) {
+  private static void put(ObjectNode node, GatedErrors errors, List<Metric> skippedMetrics) {
     node.put("row", errors.row().label());
     node.put("verdict", lower(errors.verdict()));
     put(node, "baseline_rate", errors.knownBaseRate());
     put(node, "rate", errors.knownRate());
     node.put("limit", errors.limit());
     ArrayNode skipped = node.putArray("skipped_metrics");
-    errors.row().skipped().forEach(metric -> skipped.add(metric.name()));
+    skippedMetrics.forEach(metric -> skipped.add(metric.name()));
     errors.row().withheld().forEach(metric -> skipped.add(metric.name()));
   }
 

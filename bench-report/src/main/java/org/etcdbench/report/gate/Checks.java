@@ -2,12 +2,14 @@ package org.etcdbench.report.gate;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 
@@ -46,18 +48,68 @@ record Checks(GateRules rules, BenchResult result) {
   }
 
   /**
-   * Like {@link #metrics(ScenarioResult)}, without the default costs that neither side has, as with
-   * an existing cluster.
+   * Like {@link #metrics(ScenarioResult)}, with the default metrics fitted to the test. A fixed
+   * rate adds latencies. Costs that neither side has, as with an existing cluster, are left out.
    */
   List<Metric> metrics(ScenarioResult row, List<ScenarioResult> baselines) {
-    return metrics(row).stream()
+    if (!defaults()) {
+      return metrics(row);
+    }
+    List<Metric> added =
+        GatedRow.hasFixedRate(row) && sideBySide().isEmpty()
+            ? latencies(row, baselines)
+            : List.of();
+    List<Metric> asked = metrics(row);
+    return Metrics.all().stream()
+        .filter(metric -> asked.contains(metric) || added.contains(metric))
         .filter(
             metric ->
-                !defaults()
-                    || metric.cost().isEmpty()
+                metric.cost().isEmpty()
                     || Stream.concat(baselines.stream(), Stream.of(row))
                         .anyMatch(side -> GatedRow.inEveryRun(metric, side)))
         .toList();
+  }
+
+  /** The latencies that may join the default metrics for this test. */
+  List<Metric> added(ScenarioResult row) {
+    if (!defaults()) {
+      return List.of();
+    }
+    if (sideBySide().isPresent()) {
+      return List.of(Metrics.LATENCY_P50);
+    }
+    return GatedRow.hasFixedRate(row) ? GateRules.ADDED_METRICS : List.of();
+  }
+
+  /**
+   * The median, and p90 in place of an unsupported p99. The baselines decide, so that a slow result
+   * cannot change its own checks. A rare request of a mix is too noisy to be judged by its mean.
+   */
+  private static List<Metric> latencies(ScenarioResult row, List<ScenarioResult> baselines) {
+    Predicate<Metric> supported =
+        metric ->
+            metric.of(Measured.of(row)) > 0
+                && baselines.stream()
+                    .allMatch(
+                        base ->
+                            metric.of(Measured.of(base)) > 0
+                                && !GatedRow.tooFewRequests(metric, base));
+    if (!supported.test(Metrics.LATENCY_P50)) {
+      return Stream.of(Metrics.LATENCY_MEAN)
+          .filter(supported.and(mean -> !row.scenario().partOfAnother()))
+          .toList();
+    }
+    return supported.test(Metrics.LATENCY_P90) && !supported.test(Metrics.LATENCY_P99)
+        ? List.of(Metrics.LATENCY_P50, Metrics.LATENCY_P90)
+        : List.of(Metrics.LATENCY_P50);
+  }
+
+  /**
+   * Whether the median is watched for {@linkplain LargeChanges large changes} only. A build that
+   * waits, for a lock or a timer, needs no more CPU time than one that does not.
+   */
+  boolean watchesMedian(ScenarioResult row) {
+    return defaults() && together(row);
   }
 
   /** Whether the test is unusable without this cost, because nothing else shows its speed. */
@@ -72,6 +124,9 @@ record Checks(GateRules rules, BenchResult result) {
     }
     if (!together(row)) {
       return tolerances.of(metric, IN_TURN_TOLERANCE);
+    }
+    if (watchesMedian(row) && metric.equals(Metrics.LATENCY_P50)) {
+      return Math.max(LargeChanges.FACTOR - 1, tolerances.of(metric));
     }
     boolean precise =
         sideBySide().orElseThrow().appliesTo(row.scenario())

@@ -2,8 +2,8 @@ package org.etcdbench.report.gate;
 
 /**
  * The verdict on one metric. A regression must be statistically significant, with an estimate
- * beyond the tolerance. A pass requires an interval that excludes any degradation beyond the
- * tolerance.
+ * beyond the tolerance, or else be {@linkplain LargeChanges large}. A pass requires an interval
+ * that excludes any degradation beyond the tolerance.
  *
  * @param reason a short phrase that explains the verdict
  */
@@ -21,6 +21,9 @@ record Decision(GateVerdict verdict, String reason) {
     boolean significant = p <= candidate.alpha();
     if (significant && degradation > limit) {
       return new Decision(GateVerdict.REGRESSION, "worse");
+    }
+    if (LargeChanges.isCertainlyWorse(candidate)) {
+      return new Decision(GateVerdict.REGRESSION, LargeChanges.WORSE);
     }
     if (significant && degradation < 1 / limit) {
       return new Decision(GateVerdict.IMPROVEMENT, "better");

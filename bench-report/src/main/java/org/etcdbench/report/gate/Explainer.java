@@ -22,6 +22,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.gate.GateExplanation.Cause;
 import org.etcdbench.report.gate.GateExplanation.Change;
 import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -143,7 +144,11 @@ record Explainer(
   /** The largest change comes first. A metric that failed does not explain itself. */
   private List<Change> changes(List<Metric> failed) {
     Stream<Signal> costs =
-        Metrics.COSTS.stream().filter(cost -> !failed.contains(cost)).map(this::cost);
+        Metrics.COSTS.stream()
+            .filter(cost -> !failed.contains(cost))
+            .filter(
+                cost -> baselines.stream().allMatch(row -> WalCounter.comparable(cost, row, now)))
+            .map(this::cost);
     return Stream.concat(SIGNALS.stream(), costs)
         .flatMap(signal -> change(signal).stream())
         .sorted(Comparator.comparingDouble(change -> -Math.abs(Math.log(ratio(change)))))

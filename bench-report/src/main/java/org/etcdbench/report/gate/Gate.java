@@ -1,11 +1,14 @@
 package org.etcdbench.report.gate;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -15,6 +18,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.Sample;
@@ -77,6 +81,20 @@ public final class Gate {
 
   /** The reasons why the result cannot be judged and must not pass; empty if it is valid. */
   public List<String> invalid() {
+    return invalid(() -> invalidBaseline().isEmpty() ? Optional.of(judge()) : Optional.empty());
+  }
+
+  /** Too few requests are no reason to refuse a result that fails even by its lower bounds. */
+  List<String> invalid(Supplier<Optional<GateReport>> decision) {
+    List<String> reasons = invalid(UnaryOperator.identity());
+    boolean fails =
+        !reasons.isEmpty()
+            && invalid(Metric::lowerBound).isEmpty()
+            && decision.get().filter(one -> one.verdict() == GateVerdict.REGRESSION).isPresent();
+    return fails ? List.of() : reasons;
+  }
+
+  private List<String> invalid(UnaryOperator<Metric> scored) {
     Set<String> reasons = new LinkedHashSet<>();
     if (result.status() != BenchResult.Status.COMPLETE) {
       reasons.add(result.id() + " is not complete");
@@ -86,7 +104,7 @@ public final class Gate {
       if (own.isEmpty()) {
         reasons.add(group.label() + ": in the baseline but not in this result");
       }
-      own.forEach(row -> reasons.addAll(problems(group.label(), row)));
+      own.forEach(row -> reasons.addAll(problems(group.label(), row, scored)));
     }
     if (comparison.groups().isEmpty()) {
       reasons.add("nothing was measured");
@@ -132,6 +150,10 @@ public final class Gate {
   }
 
   private List<String> problems(String label, Comparison.Row side) {
+    return problems(label, side, UnaryOperator.identity());
+  }
+
+  private List<String> problems(String label, Comparison.Row side, UnaryOperator<Metric> scored) {
     ScenarioResult row = side.result();
     Checks checks = new Checks(rules, side.source() == 0 ? baseline : result);
     if (!row.verdict().valid()) {
@@ -154,7 +176,7 @@ public final class Gate {
             .toList();
     for (Metric metric : supported.isEmpty() ? checks.metrics(row) : supported) {
       boolean known =
-          metric.supportedOverRuns(row).stream()
+          scored.apply(metric).supportedOverRuns(row).stream()
               .allMatch(score -> score > 0 && Double.isFinite(score));
       if (metric.withheldBy(row.verdict())) {
         problems.add(
@@ -173,15 +195,20 @@ public final class Gate {
     List<GatedErrors> errors = new ArrayList<>();
     List<Explainer> explainers = new ArrayList<>();
     Set<GatedRow> coarse = new HashSet<>();
+    List<GatedFigure> waiting = new ArrayList<>();
     Checks checks = new Checks(rules, result);
-
-    for (Comparison.Group group : comparison.shared().groups()) {
+    List<Comparison.Group> groups = comparison.shared().groups();
+    List<ScenarioResult> all = groups.stream().map(group -> of(group, 1).get(0).result()).toList();
+    for (Comparison.Group group : groups) {
       ScenarioResult base = of(group, 0).get(0).result();
       ScenarioResult other = of(group, 1).get(0).result();
       List<Metric> metrics = checks.metrics(other, List.of(base));
-      GatedRow row = GatedRow.of(group.label(), List.of(base), other, metrics, cost -> 1);
-      row.checked(metrics)
+      GatedRow row = GatedRow.of(group.label(), all, List.of(base), other, metrics, metric -> 1);
+      row.judged(metrics, List.of(base), other)
           .forEach(metric -> candidates.add(candidate(checks, row, base, other, metric)));
+      if (checks.watchesMedian(other)) {
+        doubledMedian(checks, row, base, other).ifPresent(waiting::add);
+      }
       if (checks.coarse(other)) {
         coarse.add(row);
       }
@@ -189,7 +216,13 @@ public final class Gate {
       explainers.add(new Explainer(row, List.of(base), other, true));
     }
     Family family = new Family(candidates);
-    List<GatedFigure> figures = new CoarseTests(coarse).judge(family.judge());
+    List<GatedFigure> figures =
+        new ArrayList<>(
+            new CoarseTests(coarse)
+                .judge(family.judge().stream().filter(GatedFigure::isReported).toList()));
+    figures.addAll(waiting);
+    List<GatedRow> rows = errors.stream().map(GatedErrors::row).toList();
+    figures.sort(Comparator.comparingInt(figure -> rows.indexOf(figure.candidate().row())));
     return new GateReport(
         baseline.id(),
         result.id(),
@@ -197,16 +230,37 @@ public final class Gate {
         rules,
         figures,
         errors,
-        family.hopeless().orElse(null),
+        family.hopeless().or(() -> LargeChanges.unconfirmed(figures)).orElse(null),
         labels(comparison.alone()),
         List.of(baseline.id()),
         Explainer.explain(explainers, figures));
   }
 
+  /** The median's figure, if it certainly doubled. It stays out of the family, to not weaken it. */
+  private static Optional<GatedFigure> doubledMedian(
+      Checks checks, GatedRow row, ScenarioResult base, ScenarioResult other) {
+    Metric median = Metrics.LATENCY_P50;
+    if (!GatedRow.inEveryRun(median, base) || !GatedRow.inEveryRun(median, other)) {
+      return Optional.empty();
+    }
+    return Optional.of(candidate(checks, row, base, other, median))
+        .filter(candidate -> !candidate.singleRuns() && LargeChanges.isCertainlyWorse(candidate))
+        .map(
+            candidate ->
+                new GatedFigure(
+                    candidate,
+                    candidate.estimate().p(),
+                    GateVerdict.REGRESSION,
+                    LargeChanges.WORSE,
+                    null));
+  }
+
   private static Candidate candidate(
       Checks checks, GatedRow row, ScenarioResult base, ScenarioResult other, Metric metric) {
-    Difference difference = Difference.byRanks(metric, base, other, false);
-    Metric scored = metric.atEqualWork(List.of(base, other));
+    Difference ranked = Difference.byRanks(metric.lowerBound(), base, other, false);
+    Difference difference =
+        new Difference(metric, ranked.base(), ranked.other(), ranked.ratio(), ranked.whyNot());
+    Metric scored = metric.atEqualWork(List.of(base, other)).lowerBound();
     RunScores scores = scores(scored, base, other);
     double tolerance = checks.tolerance(other, metric);
     List<Integer> runs = numbers(base);

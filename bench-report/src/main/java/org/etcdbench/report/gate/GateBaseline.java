@@ -9,8 +9,8 @@ import org.etcdbench.core.result.ResultSummary;
  * The earlier results that a result is compared with.
  *
  * @param results at least one, oldest first
- * @param others further results from the same environment, used to estimate variation if {@code
- *     results} has too few; may be empty
+ * @param others further results from the same environment, which show the variation if {@code
+ *     results} has too few, and replace its outliers unless the baseline is fixed; may be empty
  * @param history the results to search for change points, after which the baseline restarts; empty
  *     if the user chose a fixed baseline
  */

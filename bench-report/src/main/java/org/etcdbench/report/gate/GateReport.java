@@ -3,6 +3,10 @@ package org.etcdbench.report.gate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.report.metric.Metric;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param errors the error rate of each row
  * @param hint advice if there is too little data to detect any difference; otherwise null
  * @param notGated the labels of rows that the baseline lacks
- * @param baselines the IDs of all baseline results, oldest first
+ * @param baselines the IDs of the baseline results, without outliers, oldest first
  * @param explanations what else changed in each test with a regression, the worst test first, and
  *     then in inconclusive tests whose cause is known
+ * @param outliers the IDs of earlier results that were left out of a metric's baseline, because
+ *     they differed from it and no lasting change is confirmed; oldest first
  */
 public record GateReport(
     String baseline,
@@ -29,7 +35,8 @@ public record GateReport(
     @Nullable String hint,
     List<String> notGated,
     List<String> baselines,
-    List<GateExplanation> explanations) {
+    List<GateExplanation> explanations,
+    List<String> outliers) {
 
   public GateReport {
     Objects.requireNonNull(baseline, "baseline is null");
@@ -41,6 +48,33 @@ public record GateReport(
     notGated = List.copyOf(notGated);
     baselines = List.copyOf(baselines);
     explanations = List.copyOf(explanations);
+    outliers = List.copyOf(outliers);
+  }
+
+  /** Creates a report whose baseline has no outliers. */
+  public GateReport(
+      String baseline,
+      String result,
+      String profile,
+      GateRules rules,
+      List<GatedFigure> figures,
+      List<GatedErrors> errors,
+      @Nullable String hint,
+      List<String> notGated,
+      List<String> baselines,
+      List<GateExplanation> explanations) {
+    this(
+        baseline,
+        result,
+        profile,
+        rules,
+        figures,
+        errors,
+        hint,
+        notGated,
+        baselines,
+        explanations,
+        List.of());
   }
 
   /** Creates a report without explanations. */
@@ -72,7 +106,8 @@ public record GateReport(
 
   /**
    * The overall verdict. It is a regression if any metric regressed or an error rate exceeds its
-   * limit. Otherwise it is inconclusive if any check is inconclusive or a metric is withheld.
+   * limit. Otherwise it is inconclusive if any check is inconclusive, a metric is withheld, or a
+   * test is {@link #unchecked}.
    */
   public GateVerdict verdict() {
     for (GateVerdict verdict : List.of(GateVerdict.REGRESSION, GateVerdict.INCONCLUSIVE)) {
@@ -80,15 +115,38 @@ public record GateReport(
         return verdict;
       }
     }
-    return errors.stream().allMatch(of -> of.row().withheld().isEmpty() && !unchecked(of.row()))
+    return unchecked().isEmpty() && errors.stream().allMatch(of -> of.row().withheld().isEmpty())
         ? GateVerdict.PASS
         : GateVerdict.INCONCLUSIVE;
   }
 
-  /** A test without a single checked metric must not pass. */
-  private boolean unchecked(GatedRow row) {
-    return !row.skipped().isEmpty()
-        && figures.stream().noneMatch(figure -> figure.candidate().row().equals(row));
+  /**
+   * The labels of the tests without a metric that could have shown a slowdown, including those that
+   * the baseline lacks. Parts of another test are exempt.
+   */
+  public List<String> unchecked() {
+    Set<GatedRow> checked =
+        figures.stream()
+            .filter(GatedFigure::showsSlowdown)
+            .map(figure -> figure.candidate().row())
+            .collect(Collectors.toSet());
+    Stream<String> compared =
+        errors.stream()
+            .map(GatedErrors::row)
+            .filter(row -> !row.part() && !checked.contains(row))
+            .map(GatedRow::label);
+    return Stream.concat(compared, notGated.stream()).toList();
+  }
+
+  /** The row's skipped metrics, except those that failed by their lower bound. */
+  public List<Metric> skipped(GatedRow row) {
+    List<Metric> judged =
+        figures.stream()
+            .map(GatedFigure::candidate)
+            .filter(candidate -> candidate.row().equals(row))
+            .map(candidate -> candidate.difference().metric())
+            .toList();
+    return row.skipped().stream().filter(metric -> !judged.contains(metric)).toList();
   }
 
   /** The number of rows whose error rate has this verdict. */
@@ -102,8 +160,8 @@ public record GateReport(
   }
 
   /**
-   * Whether the verdict is inconclusive because there is too little data to detect any difference.
-   * No option turns such a verdict into a pass.
+   * Whether the verdict is inconclusive because there is too little data to detect any difference,
+   * or to confirm a large one. No option turns such a verdict into a pass.
    */
   public boolean blind() {
     return hint != null && verdict() == GateVerdict.INCONCLUSIVE;

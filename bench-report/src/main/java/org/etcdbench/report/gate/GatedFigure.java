@@ -2,6 +2,7 @@ package org.etcdbench.report.gate;
 
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.report.metric.Metrics;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,24 @@ public record GatedFigure(
   /** The smallest change detectable with 80% power; empty if unknown. */
   public Optional<Double> visible() {
     return Optional.ofNullable(visibleChange);
+  }
+
+  /**
+   * Whether the result's value is only a lower bound, because a run had too few requests for the
+   * percentile. Such a figure is reported only if it shows a regression.
+   */
+  public boolean lowerBound() {
+    return candidate.row().skipped().contains(candidate.difference().metric());
+  }
+
+  /** Whether a slower result would change this figure. A fixed rate sets the throughput. */
+  public boolean showsSlowdown() {
+    return !(candidate.row().fixedRate() && candidate.difference().metric().equals(Metrics.QPS));
+  }
+
+  /** A lower bound says nothing unless it is worse than the baseline. */
+  boolean isReported() {
+    return !lowerBound() || verdict == GateVerdict.REGRESSION;
   }
 
   /** The runs needed for a conclusive verdict; empty if no more are needed. */

@@ -7,7 +7,9 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 
@@ -20,14 +22,32 @@ import org.etcdbench.report.metric.Metric;
  * @param throttled whether the latency includes pauses imposed by a CPU quota
  * @param skipped metrics not checked because a run had too few requests, or lacks a member cost
  * @param withheld metrics not checked because load generator delays distorted them
+ * @param fixedRate whether the load sets the throughput, which then does not show a slowdown
+ * @param part whether it is a part of another row, such as that row's watchers
  */
 public record GatedRow(
-    String label, String lasting, boolean throttled, List<Metric> skipped, List<Metric> withheld) {
+    String label,
+    String lasting,
+    boolean throttled,
+    List<Metric> skipped,
+    List<Metric> withheld,
+    boolean fixedRate,
+    boolean part) {
   public GatedRow {
     Objects.requireNonNull(label, "label is null");
     Objects.requireNonNull(lasting, "lasting is null");
     skipped = List.copyOf(skipped);
     withheld = List.copyOf(withheld);
+  }
+
+  /** Creates the row of a whole test with a closed load. */
+  public GatedRow(
+      String label,
+      String lasting,
+      boolean throttled,
+      List<Metric> skipped,
+      List<Metric> withheld) {
+    this(label, lasting, throttled, skipped, withheld, false, false);
   }
 
   /** Creates a row without withheld metrics. */
@@ -40,9 +60,15 @@ public record GatedRow(
     this(label, lasting, false, List.of());
   }
 
-  /** Creates a row that is compared with these baselines, the newest last. */
+  /**
+   * Creates a row that is compared with these baselines.
+   *
+   * @param all the rows that the gate checks
+   * @param minBaselines how many baselines must have a metric for it to be checked
+   */
   static GatedRow of(
       String label,
+      List<ScenarioResult> all,
       List<ScenarioResult> baselines,
       ScenarioResult now,
       List<Metric> metrics,
@@ -56,20 +82,41 @@ public record GatedRow(
         if (comparable(metric, baselines, now) < minBaselines.applyAsInt(metric)) {
           skipped.add(metric);
         }
-      } else if (tooShort.test(now) || tooShort.test(baselines.get(baselines.size() - 1))) {
+      } else if (tooShort.test(now)
+          || baselines.stream().filter(tooShort.negate()).count()
+              < minBaselines.applyAsInt(metric)) {
         skipped.add(metric);
       } else if (distorted.test(now) || baselines.stream().allMatch(tooShort.or(distorted))) {
         withheld.add(metric);
       }
     }
-    return new GatedRow(label, RowLabels.ofAllKeys().of(now), now.throttled(), skipped, withheld);
+    String id = now.scenario().id();
+    boolean part =
+        now.scenario().partOfAnother()
+            && all.stream()
+                .flatMap(whole -> whole.scenario().parts().stream())
+                .anyMatch(one -> one.id().equals(id));
+    return new GatedRow(
+        label,
+        RowLabels.ofAllKeys().of(now),
+        now.throttled(),
+        skipped,
+        withheld,
+        hasFixedRate(now),
+        part);
+  }
+
+  static boolean hasFixedRate(ScenarioResult row) {
+    return row.scenario().load() instanceof OpenLoad;
   }
 
   /** The number of baselines that have a cost for the same amount of work as the row. */
   private static long comparable(Metric cost, List<ScenarioResult> baselines, ScenarioResult now) {
     Metric scored = cost.atEqualWork(Stream.concat(baselines.stream(), Stream.of(now)).toList());
     return inEveryRun(scored, now)
-        ? baselines.stream().filter(row -> inEveryRun(scored, row)).count()
+        ? baselines.stream()
+            .filter(row -> inEveryRun(scored, row) && WalCounter.comparable(cost, row, now))
+            .count()
         : 0;
   }
 
@@ -84,9 +131,23 @@ public record GatedRow(
         && Measured.runs(row).stream().anyMatch(run -> Double.isNaN(metric.ifSupported(run)));
   }
 
-  /** The given metrics that are neither skipped nor withheld. */
-  Stream<Metric> checked(List<Metric> metrics) {
+  /**
+   * The given metrics that are neither skipped nor withheld, and the percentiles that only the
+   * result has too few requests for. Those are judged by their lower bound, so that a slowdown
+   * cannot switch off its own check.
+   */
+  List<Metric> judged(List<Metric> metrics, List<ScenarioResult> baselines, ScenarioResult now) {
+    Predicate<Metric> bounded =
+        metric ->
+            hasOnlyLowerBound(metric, now)
+                && baselines.stream().anyMatch(row -> inEveryRun(metric, row));
     return metrics.stream()
-        .filter(metric -> !skipped.contains(metric) && !withheld.contains(metric));
+        .filter(
+            metric -> skipped.contains(metric) ? bounded.test(metric) : !withheld.contains(metric))
+        .toList();
+  }
+
+  static boolean hasOnlyLowerBound(Metric metric, ScenarioResult row) {
+    return tooFewRequests(metric, row) && inEveryRun(metric.lowerBound(), row);
   }
 }

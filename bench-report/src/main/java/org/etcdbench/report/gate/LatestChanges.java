@@ -12,6 +12,7 @@ import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.stats.StartSpread;
 import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
@@ -19,7 +20,10 @@ import org.etcdbench.report.trend.TrendMetric;
 import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSettings;
 
-/** Finds the time of each metric's latest confirmed change. */
+/**
+ * Finds the time of each metric's latest change that {@code trend} confirms. A change counts once
+ * enough results follow it to form a baseline, so that one found by chance suspends no check.
+ */
 final class LatestChanges {
   private record SeriesKey(List<Optional<String>> keys, String metric) {}
 
@@ -30,6 +34,9 @@ final class LatestChanges {
    * support trends are treated as unchanged.
    */
   LatestChanges(List<ResultSummary> history, BenchResult result, List<Metric> metrics) {
+    if (history.size() < TrendChange.POINTS_TO_CONFIRM + StartSpread.LEAST_RESULTS) {
+      return;
+    }
     TestBed bed = TestBed.of(ResultSummary.of(result));
     List<ResultSummary> sameBed =
         history.stream()
@@ -51,7 +58,11 @@ final class LatestChanges {
   }
 
   private void add(TrendSeries series) {
-    Optional<TrendChange> change = series.latestConfirmed();
+    Optional<TrendChange> change =
+        series.changes().stream()
+            .filter(TrendChange::confirmed)
+            .filter(one -> series.points().size() - one.index() >= StartSpread.LEAST_RESULTS)
+            .reduce((earlier, later) -> later);
     change.ifPresent(
         of ->
             since.put(

@@ -54,9 +54,14 @@ public record Tolerances(double usual, Map<String, Double> byMetric, boolean giv
   /**
    * Returns this instance after checking that no override would be silently ignored.
    *
-   * @throws IllegalArgumentException if an override names a metric that is not in {@code metrics}
+   * @throws IllegalArgumentException if an override names a metric that is not in {@code metrics},
+   *     and that the gate does not add to them
    */
   public Tolerances requireGated(List<Metric> metrics) {
+    return requireAmong(GateRules.withAdded(metrics));
+  }
+
+  Tolerances requireAmong(List<Metric> metrics) {
     List<String> gated = metrics.stream().map(Metric::name).toList();
     byMetric.keySet().stream()
         .filter(name -> !gated.contains(name))

@@ -214,6 +214,23 @@ public record Metric(
     return Math.min(lowerMedian, reached.get(reached.size() - 1));
   }
 
+  /**
+   * Returns this metric for any number of requests. A percentile that has too few is replaced by
+   * its lower bound, with 95% confidence. Other metrics are returned unchanged.
+   */
+  public Metric lowerBound() {
+    return value instanceof Percentile percentile ? bounded(percentile::atLeastNs) : this;
+  }
+
+  /** Like {@link #lowerBound}, from above. That needs 3 ÷ (1 − p) requests: about 300 for p99. */
+  public Metric upperBound() {
+    return value instanceof Percentile percentile ? bounded(percentile::atMostNs) : this;
+  }
+
+  private Metric bounded(ToDoubleFunction<Measured> bound) {
+    return new Metric(name, unit, better, 1, bound, title, aggregation, null);
+  }
+
   /** The value, regardless of the number of requests; NaN without data. */
   public double of(Measured measured) {
     return value.applyAsDouble(measured);

@@ -21,8 +21,6 @@ public final class Metrics {
   /** A quantile is supported if at least this many requests lie beyond it: N(1 − p) ≥ 10. */
   public static final int LEAST_BEYOND_QUANTILE = 10;
 
-  private static final int PERMILLE = 1000;
-
   /** In the order of declaration. */
   private static final List<Metric> ALL = new ArrayList<>();
 
@@ -218,26 +216,29 @@ public final class Metrics {
       @Nullable Function<ScenarioSummary, Optional<LatencySummary>> summarized) {
 
     Metric mean() {
-      return metric("mean", Aggregation.MEAN, 1, TimeDistribution::meanNs, LatencySummary::meanNs);
+      return metric(
+          "mean", Aggregation.MEAN, 1, all -> measured.apply(all).meanNs(), LatencySummary::meanNs);
     }
 
     Metric max() {
-      return metric("max", Aggregation.MAX, 1, TimeDistribution::maxNs, LatencySummary::greatestNs);
+      return metric(
+          "max",
+          Aggregation.MAX,
+          1,
+          all -> measured.apply(all).maxNs(),
+          LatencySummary::greatestNs);
     }
 
     Metric quantile(String statistic, int permille, ToDoubleFunction<LatencySummary> ofSummary) {
-      // integer arithmetic, because 100 * (1 - 0.9) is less than 10 in doubles
-      int beyond = PERMILLE - permille;
-      int leastOk = (LEAST_BEYOND_QUANTILE * PERMILLE + beyond - 1) / beyond;
-      return metric(
-          statistic, Aggregation.QUANTILE, leastOk, times -> times.quantileNs(permille), ofSummary);
+      Percentile percentile = new Percentile(measured, permille);
+      return metric(statistic, Aggregation.QUANTILE, percentile.leastOk(), percentile, ofSummary);
     }
 
     private Metric metric(
         String statistic,
         Aggregation aggregation,
         int leastOk,
-        ToDoubleFunction<TimeDistribution> ofTimes,
+        ToDoubleFunction<Measured> value,
         ToDoubleFunction<LatencySummary> ofSummary) {
       Function<ScenarioSummary, Optional<LatencySummary>> summary = summarized;
       return new Metric(
@@ -245,7 +246,7 @@ public final class Metrics {
           Unit.NS,
           Better.LOWER,
           leastOk,
-          all -> ofTimes.applyAsDouble(measured.apply(all)),
+          value,
           statistic + " " + title,
           aggregation,
           summary == null

@@ -44,12 +44,18 @@ public record Prediction(
     double mean = before.stream().mapToDouble(ResultLevel::log).average().orElseThrow();
     double smaller = before.stream().mapToDouble(b -> larger(b.log(), level.log())).sum();
     OptionalDouble deviation = spread.deviation();
-    return new Prediction(
-        before.size(),
-        level.log() - mean,
-        deviation.isPresent() ? error(before, level, deviation.getAsDouble()) : 0,
-        smaller / before.size(),
-        spread);
+    double change = level.log() - mean;
+    double error = 0;
+    if (deviation.isPresent()) {
+      error = error(before, level, deviation.getAsDouble(), level.variance().orElse(0));
+      // one run that is worse still must not hide a change that even the nearest run shows
+      double nearestShare =
+          now.stream().mapToDouble(score -> (Math.log(score) - mean) / change).min().orElse(0);
+      if (change != 0 && nearestShare > 0) {
+        error = Math.min(error, error(before, level, deviation.getAsDouble(), 0) / nearestShare);
+      }
+    }
+    return new Prediction(before.size(), change, error, smaller / before.size(), spread);
   }
 
   /** Reduces one result's scores to the logarithmic level used to estimate a spread. */
@@ -61,14 +67,15 @@ public record Prediction(
     return before == now ? 0.5 : before < now ? 1 : 0;
   }
 
-  private static double error(List<ResultLevel> base, ResultLevel now, double deviation) {
+  private static double error(
+      List<ResultLevel> base, ResultLevel now, double deviation, double ownVariance) {
     double least = Math.max(deviation, RESOLUTION);
     // floor the variance, since a few results may agree unusually well by chance
     double ofOne = Math.max(least * least, median(base, ResultLevel::variance));
     double runsBefore = base.stream().mapToInt(ResultLevel::runs).average().orElse(1);
     double fewer =
         median(base, ResultLevel::varianceOfRuns) * Math.max(0, 1.0 / now.runs() - 1 / runsBefore);
-    double ofNow = Math.max(ofOne + fewer, now.variance().orElse(0));
+    double ofNow = Math.max(ofOne + fewer, ownVariance);
     return Math.sqrt(ofNow + ofOne / base.size());
   }
 

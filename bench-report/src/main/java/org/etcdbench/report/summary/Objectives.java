@@ -90,14 +90,14 @@ final class Objectives {
     for (ScenarioResult row : rows) {
       double figure = figure(slo, row);
       String test = RowWords.capitalized(words.of(row));
-      if (Double.isNaN(figure) && metBySlowest(slo, row)) {
-        figure = slowestMs(row);
-        test += ", slowest request";
-      }
-      if (row.verdict().withholds(slo.figure())) {
-        figure = Metrics.byName(slo.figure().metric()).of(Measured.of(row)) / Units.NS_PER_MS;
-        test = RowWords.capitalized(words.of(row)) + ", including load generator delays";
-        if (!slo.isMetBy(figure) && !missedWithoutDelays(slo, row, figure)) {
+      if (Double.isNaN(figure) && isLatency(slo) && row.measuredAnything()) {
+        Bound bound = bound(slo, row);
+        figure = bound.ms();
+        test += bound.words();
+        if (row.verdict().withholds(slo.figure())
+            && !Double.isNaN(figure)
+            && !slo.isMetBy(figure)
+            && !missedWithoutDelays(slo, row, figure)) {
           undecided = Optional.of(Outcome.of(value, Verdict.UNKNOWN, figure, test));
           continue;
         }
@@ -132,20 +132,28 @@ final class Objectives {
   }
 
   /**
-   * Whether a percentile that has too few requests to be printed is below the limit anyway. If none
-   * of n requests exceeds the limit, fewer than 3/n of all do, with 95% confidence (rule of three).
+   * A latency that stands in for one that cannot be printed.
+   *
+   * @param ms NaN if no bound decides the target
+   * @param words added to the name of the test
    */
-  private static boolean metBySlowest(Slo slo, ScenarioResult row) {
-    if (!isLatency(slo) || !row.measuredAnything()) {
-      return false;
-    }
-    double requestsPerOutlier =
-        (double) Metrics.byName(slo.figure().metric()).leastOk() / Metrics.LEAST_BEYOND_QUANTILE;
-    return Measured.of(row).okCount() >= 3 * requestsPerOutlier && slo.isMetBy(slowestMs(row));
-  }
+  private record Bound(double ms, String words) {}
 
-  private static double slowestMs(ScenarioResult row) {
-    return Metrics.LATENCY_MAX.ifSupported(Measured.of(row)) / Units.NS_PER_MS;
+  /** A withheld latency is an upper bound. A small sample bounds a percentile on either side. */
+  private static Bound bound(Slo slo, ScenarioResult row) {
+    Metric metric = Metrics.byName(slo.figure().metric());
+    Measured measured = Measured.of(row);
+    double atMostMs = metric.upperBound().of(measured) / Units.NS_PER_MS;
+    double atLeastMs = metric.lowerBound().of(measured) / Units.NS_PER_MS;
+    boolean met = !Double.isNaN(atMostMs) && slo.isMetBy(atMostMs);
+    if (!met && (Double.isNaN(atLeastMs) || slo.isMetBy(atLeastMs))) {
+      return new Bound(Double.NaN, "");
+    }
+    return new Bound(
+        met ? atMostMs : atLeastMs,
+        row.verdict().withholds(slo.figure())
+            ? ", including load generator delays"
+            : met ? ", slowest request" : ", lower bound from few requests");
   }
 
   /** The measured value in the unit of the target's limit; NaN with too few requests. */

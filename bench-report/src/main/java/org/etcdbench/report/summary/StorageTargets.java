@@ -28,6 +28,9 @@ final class StorageTargets {
               Kind.PAGED_LIST, "during paged lists",
               Kind.COMPACTION, "during compaction"));
 
+  private static final List<Slo.Figure> PERCENTILES =
+      List.of(Slo.Figure.P50, Slo.Figure.P90, Slo.Figure.P99, Slo.Figure.P999);
+
   private StorageTargets() {}
 
   static Objective of(Slo slo, BenchResult result, List<StorageSize> sizes) {
@@ -113,9 +116,19 @@ final class StorageTargets {
         .or(
             () ->
                 Optional.ofNullable(requests.responseMs().get(Slo.Figure.MAX)).filter(slo::isMetBy))
+        .or(() -> missedByLowerPercentile(slo, requests))
         .stream()
         .mapToDouble(Double::doubleValue)
         .findFirst();
+  }
+
+  /** A phase stores no histogram, but any lower percentile bounds the target's from below. */
+  private static Optional<Double> missedByLowerPercentile(Slo slo, Requests requests) {
+    return PERCENTILES.stream()
+        .limit(Math.max(0, PERCENTILES.indexOf(slo.figure())))
+        .flatMap(lower -> StorageFigure.supported(requests, lower).stream())
+        .filter(ms -> !slo.isMetBy(ms))
+        .max(Comparator.naturalOrder());
   }
 
   static boolean appliesTo(Kind kind) {

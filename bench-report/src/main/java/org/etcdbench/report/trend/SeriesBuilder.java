@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Metric;
 
 /** Groups the rows of results into series, and analyzes each series. */
@@ -175,12 +176,13 @@ final class SeriesBuilder {
     int invalid = 0;
     int unsupported = 0;
     Measured before = null;
+    boolean doubled = WalCounter.doubled(metric.metric(), last.result().environment());
     for (Measured measured : row) {
-
       OptionalDouble value = measured.value().apply(scored);
       if (!measured.valid()) {
         invalid++;
-      } else if (value.isEmpty()) {
+      } else if (value.isEmpty()
+          || WalCounter.doubled(metric.metric(), measured.result().environment()) != doubled) {
         unsupported++;
       } else {
         if (before != null) {

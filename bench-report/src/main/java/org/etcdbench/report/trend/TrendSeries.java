@@ -20,8 +20,8 @@ import org.etcdbench.report.stats.Sample;
  * @param scenario the most recently measured scenario of the row
  * @param current whether the test bed's newest result has this row
  * @param invalid the number of results omitted because the row was invalid
- * @param unsupported the number of results omitted because the value was missing or based on too
- *     few requests
+ * @param unsupported the number of results omitted because the value was missing, based on too few
+ *     requests, or counted differently by an etcd version other than the latest
  */
 public record TrendSeries(
     String row,

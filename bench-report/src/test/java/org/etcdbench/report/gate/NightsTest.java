@@ -2,8 +2,10 @@ package org.etcdbench.report.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -12,7 +14,6 @@ import org.etcdbench.report.stats.Prediction;
 import org.etcdbench.report.stats.Predictions;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
-import org.etcdbench.report.stats.StartSpread;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,8 @@ class NightsTest {
   private static final double RUN_CV = 0.03;
   private static final double START_CV = 0.06;
   private static final double TOLERANCE = 0.05;
+  private static final MetricHistory.Rules RULES =
+      new MetricHistory.Rules(Metrics.LATENCY_P50, TOLERANCE, Optional.empty(), 10);
 
   private final Random random = new Random(20260131);
 
@@ -36,6 +39,11 @@ class NightsTest {
   @Test
   void fiveNightsRaiseAFalseAlarmInAtMostTwoOfAHundred() {
     assertThat(alarms(5, 1, START_CV, 1)).isLessThanOrEqualTo(0.02);
+  }
+
+  @Test
+  void leavingOutOutliersKeepsFalseAlarmsRareOnANoisyMachine() {
+    assertThat(alarms(13, 1, 0.2, 1)).isLessThanOrEqualTo(0.02);
   }
 
   @Test
@@ -73,17 +81,28 @@ class NightsTest {
   /** Judges the last night. All metrics of a night share the same restart effect. */
   private boolean raisesAnAlarm(int nights, int figures, double startCv, double trueRatio) {
     double[] starts = starts(nights + 1, startCv);
-    List<Prediction> predictions = new ArrayList<>();
+    List<MetricHistory> histories = new ArrayList<>();
+    List<List<Double>> tonight = new ArrayList<>();
     for (int figure = 0; figure < figures; figure++) {
-      List<List<Double>> scores = new ArrayList<>();
+      List<Observation> all = new ArrayList<>();
       for (double[] runs : figure(starts, trueRatio)) {
-        scores.add(DoubleStream.of(runs).boxed().toList());
+        List<Double> scores = DoubleStream.of(runs).boxed().toList();
+        all.add(
+            new Observation(
+                "" + all.size(),
+                Instant.ofEpochSecond(all.size()),
+                runs[0],
+                scores,
+                Prediction.level(scores)));
       }
-      List<List<Double>> before = scores.subList(0, nights);
-      StartSpread spread =
-          new StartSpread.Measured("nights", before.stream().map(Prediction::level).toList());
-      predictions.add(Prediction.of(before, scores.get(nights), spread));
+      histories.add(new MetricHistory(RULES, all.subList(0, nights), Instant.MIN));
+      tonight.add(all.get(nights).scores());
     }
+    Replay.run(histories, IntStream.range(0, nights).mapToObj(String::valueOf).toList());
+    List<Prediction> predictions =
+        IntStream.range(0, figures)
+            .mapToObj(i -> histories.get(i).predict(tonight.get(i)))
+            .toList();
     Predictions together = new Predictions(predictions, GateRules.ALPHA_OF_RESULTS);
     return IntStream.range(0, figures)
         .anyMatch(
@@ -91,7 +110,7 @@ class NightsTest {
               RatioEstimate estimate = predictions.get(i).estimate();
               RunScores scores = new RunScores("nights", List.of(1.0), List.of(estimate.ratio()));
               Candidate candidate =
-                  Candidates.of(Metrics.LATENCY_P99, estimate, scores, startCv, TOLERANCE);
+                  Candidates.of(RULES.metric(), estimate, scores, startCv, TOLERANCE);
               return Decision.on(candidate, together.adjustedP(i), "").verdict()
                   == GateVerdict.REGRESSION;
             });

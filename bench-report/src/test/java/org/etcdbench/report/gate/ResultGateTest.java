@@ -1,18 +1,26 @@
 package org.etcdbench.report.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses consecutive nightly results of a put test, each given by its mean latency in ms. */
 class ResultGateTest {
@@ -20,6 +28,8 @@ class ResultGateTest {
   private static final Instant FIRST = Instant.parse("2026-01-01T00:00:00Z");
   private static final GateRules RULES =
       new GateRules(GateRules.DEFAULT_METRICS, Tolerances.parse(List.of()), 0.001);
+  private static final GateRules P99_ONLY =
+      new GateRules(List.of(Metrics.LATENCY_P99), Tolerances.parse(List.of()), 0.001);
   private static final double[] QUIET = {1.6, 1.63, 1.58, 1.61, 1.59, 1.62, 1.6, 1.57};
   private static final double[] NOISY = {1.6, 1.9, 1.4, 1.75, 1.5, 1.85, 1.45, 1.65};
 
@@ -128,6 +138,120 @@ class ResultGateTest {
 
     assertThat(gate(new GateBaseline(nights, List.of(), List.of()), 1.9).judge().baselines())
         .hasSize(8);
+  }
+
+  @Test
+  void aModerateRegressionFailsThreeNightsInARow() {
+    List<BenchResult> nights = new ArrayList<>(nights(QUIET));
+
+    for (int night = QUIET.length; night < QUIET.length + 3; night++) {
+      assertThat(judge(folder(nights), 1.8).verdict()).isEqualTo(GateVerdict.REGRESSION);
+      nights.add(night(night, new ResultSamples().row(PUT, 5, 1.8).build()));
+    }
+    assertThat(judge(folder(nights), 1.8).blind()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3, 5, 7})
+  void oneUnusualNightDoesNotHideALaterRegression(int unusual) {
+    for (double meanMs : new double[] {0.8, 2.4, 16}) {
+      double[] means = QUIET.clone();
+      means[unusual] = meanMs;
+
+      assertThat(List.of(judge(folder(nights(means)), 1.8), judge(nights(means), 1.8)))
+          .allSatisfy(
+              report -> {
+                assertThat(report.verdict()).isEqualTo(GateVerdict.REGRESSION);
+                assertThat(report.outliers()).containsExactly("night-" + unusual);
+              });
+    }
+  }
+
+  @Test
+  void oneRunThatIsWorseStillDoesNotHideARegression() {
+    ResultSamples samples = new ResultSamples();
+    List<RunResult> runs =
+        List.of(
+            samples.run(PUT, 1, 2.4, 0), samples.run(PUT, 2, 2.4, 0), samples.run(PUT, 3, 240, 0));
+
+    assertThat(gate(folder(nights(QUIET)), samples.row(PUT, runs).build(), RULES).judge().verdict())
+        .isEqualTo(GateVerdict.REGRESSION);
+  }
+
+  @Test
+  void aPercentileWithTooFewRequestsFailsByItsLowerBound() {
+    ResultGate gate = gate(folder(nights(QUIET)), fewRequests(160), P99_ONLY);
+
+    assertThat(gate.invalid()).isEmpty();
+    assertThat(gate.judge().figures())
+        .extracting(GatedFigure::verdict, GatedFigure::lowerBound)
+        .containsExactly(tuple(GateVerdict.REGRESSION, true));
+  }
+
+  @Test
+  void aLowerBoundCannotPass() {
+    assertThat(gate(folder(nights(QUIET)), fewRequests(1.6), P99_ONLY).invalid()).isNotEmpty();
+  }
+
+  @Test
+  void aNightWithTooFewRequestsDoesNotSwitchOffThePercentileOfTheNext() {
+    List<BenchResult> nights = new ArrayList<>(nights(QUIET));
+    nights.add(night(QUIET.length, fewRequests(160)));
+
+    assertThat(judge(folder(nights), 1.6).figures())
+        .extracting(figure -> figure.candidate().difference().metric())
+        .containsExactly(Metrics.QPS, Metrics.LATENCY_P99);
+  }
+
+  @Test
+  void namesAnUpgradeOfTheToolForAsLongAsTheRegressionFails() {
+    List<BenchResult> nights = new ArrayList<>(nights(QUIET));
+    BenchResult upgraded =
+        new ResultSamples().environment(withToolVersion("0.1.0+f9695f9")).row(PUT, 5, 3.2).build();
+    nights.add(night(QUIET.length, upgraded));
+    ResultGate gate = gate(folder(nights), upgraded, RULES);
+
+    assertThat(gate.mismatches()).isEmpty();
+    assertThat(gate.notes()).contains("tool_version: 0.1.0 against 0.1.0+f9695f9");
+  }
+
+  private static Environment withToolVersion(String version) {
+    Environment like = ResultSamples.environment("3.6.4");
+    return new Environment(
+        version,
+        like.driver(),
+        like.driverDetail(),
+        like.cluster(),
+        like.etcdVersion(),
+        like.etcdOrigin(),
+        like.osName(),
+        like.osVersion(),
+        like.arch(),
+        like.cpuModel(),
+        like.cpus(),
+        like.memoryBytes(),
+        like.jvm(),
+        like.jvmArgs(),
+        like.dataFileSystem());
+  }
+
+  /** A result whose runs have 500 requests instead of 1,500. */
+  private static BenchResult fewRequests(double meanMs) {
+    ResultSamples samples = new ResultSamples();
+    IterationResult.Kind kind = IterationResult.Kind.MEASUREMENT;
+    List<RunResult> runs =
+        IntStream.rangeClosed(1, 5)
+            .mapToObj(run -> samples.run(run, List.of(samples.iteration(PUT, kind, 1, meanMs, 0))))
+            .toList();
+    return samples.row(PUT, runs).build();
+  }
+
+  private static GateBaseline folder(List<BenchResult> nights) {
+    return new GateBaseline(nights, List.of(), nights.stream().map(ResultSummary::of).toList());
+  }
+
+  private static ResultGate gate(GateBaseline baseline, BenchResult tonight, GateRules rules) {
+    return new ResultGate(baseline, night(30, tonight), rules, StartSpreads.MEASURED, List.of());
   }
 
   private static GateReport judge(List<BenchResult> nights, double meanMs) {

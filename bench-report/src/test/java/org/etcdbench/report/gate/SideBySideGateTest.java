@@ -196,7 +196,16 @@ class SideBySideGateTest {
   void doesNotBlameTheDiskForALargerSlowdown() {
     assertThat(judge(new Build(1, 1, 3, 1.6)).explanations())
         .extracting(GateExplanation::cause)
-        .containsExactly(GateExplanation.Cause.OTHER);
+        .containsOnly(GateExplanation.Cause.OTHER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.5, PASS", "3, REGRESSION"})
+  void aBuildThatOnlyWaitsLongerFailsIfItsMedianDoubles(double latency, GateVerdict expected) {
+    BenchResult old = result(Build.OLD, Map.of(), BUSY);
+    BenchResult waiting = result(new Build(1, 1, latency, 1), Map.of(), BUSY);
+
+    assertThat(new Gate(old, waiting, rules(), List.of()).judge().verdict()).isEqualTo(expected);
   }
 
   @Test

@@ -186,10 +186,14 @@ class SizeAnswerTest {
     // printing p99.9 needs 10,000 requests; 3,000 give an upper bound, but 1,500 do not
     assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 2), "put.p99.9<1s"))
         .isEqualTo(Objective.Verdict.MET);
-    assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 2), "put.p99.9<5ms"))
-        .isEqualTo(Objective.Verdict.UNKNOWN);
     assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 1), "put.p99.9<1s"))
         .isEqualTo(Objective.Verdict.UNKNOWN);
+  }
+
+  @Test
+  void aLowerBoundCanMissATargetWhosePercentileHasTooFewRequests() {
+    assertThat(verdict(SizeSamples.of(SizeSamples.QUOTA, 2), "put.p99.9<5ms"))
+        .isEqualTo(Objective.Verdict.MISSED);
   }
 
   @Test

@@ -62,6 +62,15 @@ class StorageAnswerTest {
   }
 
   @Test
+  void aPhaseWithTooFewRequestsMissesATargetThatItsMedianExceeds() {
+    BenchResult result =
+        StorageSamples.result(
+            List.of(StorageSamples.run(256, 1, StorageSamples.writes(300, 0, 60))), "p99<1ms");
+
+    assertThat(Summary.of(result).missed()).isTrue();
+  }
+
+  @Test
   void printsNoP99OfFewerThanAThousandRequests() {
     assertThat(
             StorageFigure.COMPACTION_P99.of(

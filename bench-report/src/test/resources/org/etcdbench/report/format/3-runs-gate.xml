@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuite name="etcd-bench gate quick" tests="10" failures="1" errors="0" skipped="6" time="0.000" timestamp="2026-01-31T12:00:00">
+<testsuite name="etcd-bench gate quick" tests="11" failures="1" errors="0" skipped="7" time="0.000" timestamp="2026-01-31T12:00:00">
   <properties>
     <property name="Result" value="20260131T120000Z-quick"/>
     <property name="Baseline" value="20260131T120000Z-quick"/>
@@ -93,5 +93,8 @@ baseline=0%
 now=0%
 verdict=pass
 </system-out>
+  </testcase>
+  <testcase classname="etcd-bench.gate.quick" name="put leader 1/1 members=5" time="0.000">
+    <skipped message="not checked: missing from the baseline"/>
   </testcase>
 </testsuite>

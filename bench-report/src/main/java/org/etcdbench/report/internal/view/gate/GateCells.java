@@ -42,7 +42,8 @@ public final class GateCells {
   private static boolean misleads(GatedFigure figure, int decimals) {
     RatioEstimate estimate = figure.candidate().estimate();
     double factor = 1 + figure.candidate().tolerance();
-    double[] limits = {1 / factor, 1, factor};
+    // the throughput at a fixed rate differs from 1 in its last digits only
+    double[] limits = {1 / factor, figure.showsSlowdown() ? 1 : factor, factor};
     DoubleStream ends =
         estimate.interval95().stream().flatMapToDouble(of -> DoubleStream.of(of.low(), of.high()));
     return DoubleStream.concat(DoubleStream.of(estimate.ratio()), ends)
@@ -88,7 +89,8 @@ public final class GateCells {
     return List.of(
         metric.name() + (throttled(figure) ? "*" : ""),
         metric.unit().format(figure.candidate().difference().base()),
-        metric.unit().format(figure.candidate().difference().other()),
+        (figure.lowerBound() ? ">=" : "")
+            + metric.unit().format(figure.candidate().difference().other()),
         ratio(estimate.ratio()),
         estimate.interval95().map(ci -> digits(ci.low()) + "-" + digits(ci.high())).orElse(""),
         figure.candidate().effect().map(EffectSize::brief).orElse(""),

@@ -9,8 +9,11 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.gate.Candidate;
 import org.etcdbench.report.gate.GateReport;
+import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.GateVerdict;
+import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -18,6 +21,9 @@ import org.etcdbench.report.stats.RatioEstimate.Design;
 
 /** The sentences that state and explain a gate decision. */
 public final class GateSentences {
+  /** The reason why a test that both sides have was not checked. */
+  public static final String NO_METRIC = "no metric could show a slowdown";
+
   private GateSentences() {}
 
   /** The decision line, such as {@code PASS: no regression in 6 metrics.} */
@@ -31,8 +37,15 @@ public final class GateSentences {
     return switch (report.verdict()) {
       case REGRESSION -> failed(report, all);
       case INCONCLUSIVE -> new Block.Fact("INCONCLUSIVE", unknown(report, all) + ".");
-      case PASS, IMPROVEMENT -> new Block.Fact("PASS", "no regression in " + all + ".");
+      case PASS, IMPROVEMENT ->
+          new Block.Fact("PASS", "no regression in " + all + skipped(report) + ".");
     };
+  }
+
+  /** Qualifies a pass. The notes below the table name these metrics. */
+  private static String skipped(GateReport report) {
+    int skipped = report.errors().stream().mapToInt(of -> report.skipped(of.row()).size()).sum();
+    return skipped == 0 ? "" : "; " + Units.count(skipped, "other metric") + " not checked";
   }
 
   /** Too many errors are not called a regression, because the baseline may have had more. */
@@ -51,6 +64,9 @@ public final class GateSentences {
 
   private static String unknown(GateReport report, String all) {
     List<String> parts = new ArrayList<>();
+    if (!report.unchecked().isEmpty()) {
+      parts.add(Units.count(report.unchecked().size(), "test") + " not checked");
+    }
     int rows = (int) report.rows(GateVerdict.INCONCLUSIVE);
     if (rows > 0) {
       parts.add("the error rate of " + Units.count(rows, "test") + " is unknown");
@@ -59,18 +75,21 @@ public final class GateSentences {
     if (withheld > 0) {
       parts.add(Units.count(withheld, "metric") + " could not be checked");
     }
-    if (report.figures().isEmpty() && parts.isEmpty()) {
-      return "no metric could be checked";
-    }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
-    parts.add(figures + " of " + all + " may be worse than the tolerance allows");
+    if (figures > 0) {
+      parts.add(figures + " of " + all + " may be worse than the tolerance allows");
+    }
     return String.join("; ", parts);
   }
 
   static String compared(GateReport report) {
     List<String> all = report.baselines();
     String since = all.size() == 1 ? "" : all.size() + " results since ";
-    return "Compared " + report.result() + " with " + since + all.get(0) + ".";
+    String outliers =
+        report.outliers().isEmpty()
+            ? ""
+            : " Left out as outliers: " + String.join(", ", report.outliers()) + ".";
+    return "Compared " + report.result() + " with " + since + all.get(0) + "." + outliers;
   }
 
   /** States the smallest detectable regression; empty if it is unknown or one was found. */
@@ -78,12 +97,14 @@ public final class GateSentences {
     if (report.verdict() == GateVerdict.REGRESSION) {
       return "";
     }
+    List<GatedFigure> figures =
+        report.figures().stream().filter(GatedFigure::showsSlowdown).toList();
     DoubleSummaryStatistics visible =
-        report.figures().stream()
+        figures.stream()
             .flatMap(figure -> figure.visible().stream())
             .mapToDouble(change -> change)
             .summaryStatistics();
-    if (visible.getCount() < report.figures().size() || visible.getCount() == 0) {
+    if (visible.getCount() < figures.size() || visible.getCount() == 0) {
       return report.advice().isPresent() ? "There is too little data to detect a regression." : "";
     }
     String min = Units.share(visible.getMin());
@@ -109,7 +130,7 @@ public final class GateSentences {
             + GateCells.percent(alpha)
             + " and the change exceeds its tolerance ("
             + tolerances(report)
-            + "). At most "
+            + "). So is a figure other than a tail latency whose whole interval is at least twice as bad. At most "
             + errorLimit(report)
             + " of requests may fail.");
     notes.add(
@@ -139,6 +160,9 @@ public final class GateSentences {
     if (report.figures().stream().anyMatch(GateCells::throttled)) {
       notes.add("Latencies marked * include pauses imposed by a CPU quota.");
     }
+    if (report.figures().stream().anyMatch(GatedFigure::lowerBound)) {
+      notes.add("A percentile marked >= is a lower bound, because its runs had few requests.");
+    }
     return notes;
   }
 
@@ -153,15 +177,26 @@ public final class GateSentences {
       notes.add(
           "Not checked (missing from the baseline): " + String.join(", ", report.notGated()) + ".");
     }
+    List<String> blind =
+        report.unchecked().stream().filter(test -> !report.notGated().contains(test)).toList();
+    if (!blind.isEmpty()) {
+      notes.add(
+          "Not checked ("
+              + NO_METRIC
+              + "): "
+              + String.join(", ", blind)
+              + "."
+              + (report.rules().metrics().equals(GateRules.DEFAULT_METRICS)
+                  ? ""
+                  : " Add a latency to --metrics."));
+    }
     for (Metric metric : Metrics.all()) {
       long tests =
-          report.errors().stream().filter(of -> of.row().skipped().contains(metric)).count();
+          report.errors().stream().filter(of -> report.skipped(of.row()).contains(metric)).count();
       if (tests > 0 && metric.cost().isPresent()) {
         notes.add(
-            "Not checked (missing from a result"
-                + (metric.aggregation() == Metric.Aggregation.MEAN_OF_PEAKS
-                    ? ", or the members stored different amounts"
-                    : "")
+            "Not checked ("
+                + whySkipped(metric)
                 + "): "
                 + metric.name()
                 + " of "
@@ -169,7 +204,9 @@ public final class GateSentences {
                 + ".");
       } else if (tests > 0) {
         notes.add(
-            "Not checked (too few requests in a run): "
+            "Not checked ("
+                + whySkipped(metric)
+                + "): "
                 + metric.name()
                 + " of "
                 + Units.count(tests, "test")
@@ -187,6 +224,19 @@ public final class GateSentences {
       }
     }
     return notes;
+  }
+
+  /** The reason why a metric is among the skipped ones of a test. */
+  public static String whySkipped(Metric metric) {
+    if (metric.cost().isEmpty()) {
+      return "too few requests in a run";
+    }
+    if (metric.equals(Metrics.BYTES_WAL)) {
+      return "missing from a result, or " + WalCounter.DIFFERS;
+    }
+    return metric.aggregation() == Metric.Aggregation.MEAN_OF_PEAKS
+        ? "missing from a result, or the members stored different amounts"
+        : "missing from a result";
   }
 
   /** Explains the run counts that verdicts suggest; empty if none does. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
@@ -43,7 +44,14 @@ final class CostSection {
   }
 
   private static String value(Row row, Metric metric) {
-    return row.has(metric) ? metric.unit().format(row.value(metric)) : "";
+    if (!row.has(metric)) {
+      return "";
+    }
+    return metric.unit().format(row.value(metric)) + (isDoubled(row, metric) ? "*" : "");
+  }
+
+  private static boolean isDoubled(Row row, Metric metric) {
+    return row.has(metric) && WalCounter.doubled(metric, row.result());
   }
 
   private static Cell change(Pair pair, Metric metric) {
@@ -58,6 +66,9 @@ final class CostSection {
     List<String> notes = new ArrayList<>();
     notes.add(
         "CPU time and bytes are sums over the members. Memory is that of the largest member.");
+    if (context.rows().anyMatch(row -> isDoubled(row, Metrics.BYTES_WAL))) {
+      notes.add("A WAL size marked * is about twice the real size: " + WalCounter.DIFFERS + ".");
+    }
     boolean alternated =
         context.comparison().key().ofScenario().isEmpty()
             && compared.stream().anyMatch(cost -> cost.has(RatioEstimate.Design.PAIRED));

@@ -1,0 +1,174 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.OpenSamples;
+import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A nightly job on one folder, with the gentle load: 3 runs of 500 writes at 50 writes/s. */
+class GateNightsTest {
+  private static final Scenario GENTLE = OpenSamples.put(DriverKind.LEAN, 50, Arrival.CONSTANT);
+  private static final int REQUESTS = 500;
+
+  /** The medians of real nights on three local members, in ms. */
+  private static final double[] HEALTHY = {1.8, 1.77, 2.06, 2.15, 2.23, 1.94};
+
+  private static final double SLOW = 13.1;
+
+  @TempDir private Path results;
+  private int nights;
+
+  @Test
+  void aSlowdownFailsForThreeNightsIsInconclusiveForTwoAndBecomesTheBaseline() throws IOException {
+    keep(HEALTHY);
+
+    assertThat(codes(SLOW, 13.4, 12.9, 13.2, 13.0, 13.3)).containsExactly(10, 10, 10, 11, 11, 0);
+  }
+
+  @Test
+  void aSecondSlowdownFailsWhileTheFirstHasTooFewResults() throws IOException {
+    keep(HEALTHY);
+    keep(SLOW, 13.4, 12.9);
+
+    assertThat(codes(130, 131, 129)).containsExactly(10, 10, 10);
+  }
+
+  @Test
+  void olderResultsReplaceOutliersInAShortBaseline() throws IOException {
+    keep(HEALTHY);
+    keep(2.0, 4.5, 4.6);
+
+    JsonNode decision = json(gate(keep(4.4), "--last=5", "--json").endsWith(ExitCode.REGRESSION));
+
+    assertThat(decision.get("baselines")).hasSize(5);
+    assertThat(decision.get("outliers"))
+        .map(JsonNode::asText)
+        .containsExactly("20260108T000000Z-quick", "20260109T000000Z-quick");
+  }
+
+  @Test
+  void aBadNightAmongTheFirstFiveNeitherBlindsNorSuspendsTheCheck() throws IOException {
+    keep(1.8, SLOW, 2.06, 2.15, 1.94);
+
+    assertThat(codes(2.0, 6.0)).containsExactly(0, 10);
+  }
+
+  @Test
+  void regressedNightsDoNotWidenTheSpreadOfAPinnedResult() throws IOException {
+    Path pinned = keep(1.9);
+    keep(HEALTHY);
+
+    for (int night = 0; night < 6; night++) {
+      String tonight = keep(SLOW + 0.1 * night).toString();
+      CliRun.runBare("gate", "--baseline", pinned.toString(), tonight)
+          .endsWith(ExitCode.REGRESSION);
+    }
+  }
+
+  @Test
+  void theAddedLatenciesTakeTheirOwnTolerances() throws IOException {
+    keep(HEALTHY);
+    Path slow = keep(SLOW);
+
+    JsonNode decision =
+        json(gate(slow, "--json", "--tolerance=latency.p50=900%").endsWith(ExitCode.REGRESSION));
+
+    assertThat(decision.get("figures"))
+        .map(figure -> figure.get("metric").asText() + " " + figure.get("verdict").asText())
+        .containsExactly("qps pass", "latency.p50 pass", "latency.p90 regression");
+  }
+
+  @Test
+  void throughputAloneDoesNotCheckATestAtAFixedRate() throws IOException {
+    keep(HEALTHY);
+    Path slow = keep(SLOW);
+    Path xml = results.resolve("gate.xml");
+
+    assertThat(gate(slow, "--metrics=qps", "--junit=" + xml).endsWith(ExitCode.OK).out())
+        .startsWith("INCONCLUSIVE: 1 test not checked");
+    assertThat(xml).content().contains("skipped=\"1\"");
+    assertThat(json(gate(slow, "--metrics=qps", "--json")).get("unchecked")).hasSize(1);
+    gate(slow, "--metrics=qps", "--fail-on-inconclusive").endsWith(ExitCode.INCONCLUSIVE);
+  }
+
+  @Test
+  void aDoublingThatNoisyNightsCannotConfirmDoesNotPass() throws IOException {
+    keep(1.0, 4.0, 1.5, 3.0, 2.0);
+
+    assertThat(codes(6.0)).containsExactly(ExitCode.INCONCLUSIVE);
+  }
+
+  private List<Integer> codes(double... mediansMs) throws IOException {
+    List<Integer> codes = new ArrayList<>();
+    for (double medianMs : mediansMs) {
+      codes.add(gate(keep(medianMs)).code());
+    }
+    return codes;
+  }
+
+  private CliRun gate(Path result, String... options) {
+    return CliRun.runBare(
+        Stream.concat(
+                Stream.of("gate", "--baseline", results.toString(), result.toString()),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private static JsonNode json(CliRun run) throws IOException {
+    return new ObjectMapper().readTree(run.out());
+  }
+
+  /** Saves the next nights, and returns the last. */
+  private Path keep(double... mediansMs) throws IOException {
+    Path last = results;
+    for (double medianMs : mediansMs) {
+      ResultSamples samples = new ResultSamples();
+      List<RunResult> runs =
+          IntStream.rangeClosed(1, 3)
+              .mapToObj(run -> samples.run(run, List.of(iteration(medianMs * (0.98 + 0.01 * run)))))
+              .toList();
+      Instant night = Instant.parse("2026-01-01T00:00:00Z").plus(Duration.ofDays(nights++));
+      last = KeptResults.keep(results, night.toString(), samples.row(GENTLE, runs).build());
+    }
+    return last;
+  }
+
+  private static IterationResult iteration(double medianMs) {
+    long ns = Math.round(medianMs * 1e6);
+    Histogram histogram = Latency.newHistogram();
+    histogram.recordValueWithCount(ns, REQUESTS);
+    Latency latency = Latency.of(histogram, ns * REQUESTS, ns, ns);
+    return new IterationResult(
+        IterationResult.Kind.MEASUREMENT,
+        1,
+        Instant.EPOCH,
+        Duration.ofSeconds(10).toNanos(),
+        List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
+        Map.of(),
+        0,
+        null);
+  }
+}
