@@ -41,7 +41,7 @@ public record Ratio(String what, double value, double low, double high) {
               + asked
               + (low > 0 && Double.isFinite(high)
                   ? "; increase the number of runs"
-                  : "; a row has too few requests, or did not keep up with its load"));
+                  : "; a row has too few requests, or was too slow for its load"));
     }
   }
 
@@ -51,7 +51,7 @@ public record Ratio(String what, double value, double low, double high) {
       return String.format(Locale.ROOT, "%s is at least %.2f", what, low);
     }
     if (low == 0) {
-      return String.format(Locale.ROOT, "%s is at most %.2f", what, high);
+      return String.format(Locale.ROOT, "%s is at most %.3g", what, high);
     }
     return String.format(Locale.ROOT, "%s is %.2f (%.2f to %.2f)", what, value, low, high);
   }

@@ -2,15 +2,18 @@ package org.etcdbench.api;
 
 import java.util.Arrays;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /**
  * Bounds a ratio that cannot be estimated, because a side had too few requests for a percentile or
- * did not keep up with its load. Slow code causes both, and must not abort its own assertion.
+ * was too slow for its load or its iterations. Slow code causes both, and must not abort its own
+ * assertion.
  */
 record RatioBounds(Metric metric, Row row, Row base) {
 
@@ -34,8 +37,22 @@ record RatioBounds(Metric metric, Row row, Row base) {
   }
 
   private Optional<double[]> atMost(Row side) {
-    return scores(metric.upperBound(), side.boundingFor(metric))
-        .filter(any -> !side.tooSlow() || metric.better() == Metric.Better.HIGHER);
+    ScenarioResult test = side.boundingFor(metric);
+    if (!side.tooSlow()) {
+      return scores(metric.upperBound(), test);
+    }
+    return metric.equals(Metrics.QPS) ? scores(maxThroughput(test), test) : Optional.empty();
+  }
+
+  /** A short iteration undercounts slow calls, but its clients cannot exceed Little's law. */
+  private static Metric maxThroughput(ScenarioResult test) {
+    int clients = test.clients().orElse(0);
+    return new Metric(
+        Metrics.QPS.name(),
+        Metrics.QPS.unit(),
+        Metrics.QPS.better(),
+        1,
+        run -> Math.max(run.okPerSec(), clients * Units.NS_PER_S / run.response().meanNs()));
   }
 
   /** A run that is too small for a bound of its own takes that of all runs together. */

@@ -42,9 +42,16 @@ public final class Row {
           Finding.Code.DATA_DIFFERS,
           Finding.Code.CODE_BLOCKED);
 
-  /** Findings of a test that was too slow for its load. Its figures flatter it. */
+  /** Findings of a test that was too slow for its load. */
   private static final Set<Finding.Code> TOO_SLOW =
       EnumSet.of(Finding.Code.OVERLOADED, Finding.Code.TIMED_OUT, Finding.Code.NO_ANSWER);
+
+  /** Findings that slowness causes, but a busy machine too. */
+  private static final Set<Finding.Code> SIDE_EFFECTS =
+      EnumSet.of(Finding.Code.LITTLES_LAW, Finding.Code.NOT_STEADY);
+
+  /** With fewer calls per client, the edges of an iteration are over 5% of it. */
+  private static final int MIN_CALLS_PER_CLIENT = 20;
 
   private final BenchResult result;
   private final ScenarioResult details;
@@ -217,9 +224,19 @@ public final class Row {
     return hasAny(FAULTS);
   }
 
-  /** Whether the test did not keep up, so that its true figures are no better than these. */
+  /** Whether the test is invalid only because it was too slow for its load or its iterations. */
   boolean tooSlow() {
-    return hasAny(TOO_SLOW) && !faulty();
+    return !valid()
+        && (hasAny(TOO_SLOW) || hasFewCalls())
+        && reasons().stream()
+            .map(Finding::code)
+            .allMatch(code -> TOO_SLOW.contains(code) || SIDE_EFFECTS.contains(code));
+  }
+
+  private boolean hasFewCalls() {
+    long iterations = details.runs().stream().mapToLong(run -> run.measured().size()).sum();
+    return details.clients().stream()
+        .anyMatch(clients -> details.requests() < MIN_CALLS_PER_CLIENT * iterations * clients);
   }
 
   ScenarioResult usable() {

@@ -82,6 +82,18 @@ class LimitPropertiesTest {
         .isInstanceOf(InconclusiveException.class);
   }
 
+  /** Clients that wait equally long complete together, so the window's end cuts off a round. */
+  @Test
+  void aBrokenLittlesLawAbortsAnAssertionOnlyIfSlownessCannotExplainIt() {
+    Finding.Code code = Finding.Code.LITTLES_LAW;
+    Ratios slow = ratios(Workload.withFinding(CODE.night(0, test -> 100), code), healthy());
+    Ratios spoiled = ratios(Workload.withFinding(CODE.night(0, test -> 3), code), healthy());
+
+    assertThatThrownBy(() -> slow.p99().assertBelow(1.5)).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> slow.throughput().assertAbove(0.7)).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(spoiled::p99).isInstanceOf(InconclusiveException.class);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"ERRORS", "OVERLOADED", "TIMED_OUT", "NO_ANSWER"})
   void aResultThatFailedOrDidNotKeepUpFailsTheGateInsteadOfAbortingIt(Finding.Code code) {

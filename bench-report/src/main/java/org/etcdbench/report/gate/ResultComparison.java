@@ -113,7 +113,6 @@ final class ResultComparison {
             .flatMap(test -> test.metrics().stream().map(metric -> figure(test, metric, changes)))
             .toList();
     Replay.run(figures.stream().map(Figure::history).toList(), ids(earlier.stream()));
-    figures = figures.stream().filter(figure -> !figure.level().results().isEmpty()).toList();
     return report(comparison, tests, figures);
   }
 

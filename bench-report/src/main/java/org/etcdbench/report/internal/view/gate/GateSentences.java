@@ -160,6 +160,10 @@ public final class GateSentences {
     if (report.figures().stream().anyMatch(GateCells::throttled)) {
       notes.add("Latencies marked * include pauses imposed by a CPU quota.");
     }
+    if (report.figures().stream()
+        .anyMatch(figure -> figure.candidate().difference().metric().equals(Metrics.BYTES_WAL))) {
+      notes.add("Note that " + WalCounter.DIFFERS + ".");
+    }
     if (report.figures().stream().anyMatch(GatedFigure::lowerBound)) {
       notes.add("A percentile marked >= is a lower bound, because its runs had few requests.");
     }
