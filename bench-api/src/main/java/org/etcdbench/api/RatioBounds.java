@@ -52,7 +52,10 @@ record RatioBounds(Metric metric, Row row, Row base) {
         Metrics.QPS.unit(),
         Metrics.QPS.better(),
         1,
-        run -> Math.max(run.okPerSec(), clients * Units.NS_PER_S / run.response().meanNs()));
+        run -> Math.max(run.okPerSec(), clients * Units.NS_PER_S / run.response().meanNs()),
+        Metrics.QPS.title(),
+        Metrics.QPS.aggregation(),
+        null);
   }
 
   /** A run that is too small for a bound of its own takes that of all runs together. */

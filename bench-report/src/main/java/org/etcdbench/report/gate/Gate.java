@@ -233,7 +233,8 @@ public final class Gate {
         family.hopeless().or(() -> LargeChanges.unconfirmed(figures)).orElse(null),
         labels(comparison.alone()),
         List.of(baseline.id()),
-        Explainer.explain(explainers, figures));
+        Explainer.explain(explainers, figures),
+        List.of());
   }
 
   /** The median's figure, if it certainly doubled. It stays out of the family, to not weaken it. */
@@ -252,6 +253,7 @@ public final class Gate {
                     candidate.estimate().p(),
                     GateVerdict.REGRESSION,
                     LargeChanges.WORSE,
+                    null,
                     null));
   }
 
