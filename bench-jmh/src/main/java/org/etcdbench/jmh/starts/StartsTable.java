@@ -107,6 +107,9 @@ final class StartsTable {
     for (ScenarioResult row : results.get(0).scenarios()) {
       for (Metric metric : RULES.metrics()) {
         List<List<Double>> scores = scores(row, metric);
+        if (scores.isEmpty()) {
+          continue;
+        }
         System.out.printf(
             Locale.ROOT,
             "%-37s  %-11s  %5.1f%%  %4.1f%%  %5.1f%%%n",
@@ -120,11 +123,13 @@ final class StartsTable {
     }
   }
 
+  /** Omits results that lack the metric, as loopback lacks the costs of members. */
   private List<List<Double>> scores(ScenarioResult row, Metric metric) {
     return results.stream()
         .flatMap(result -> result.scenarios().stream())
         .filter(other -> other.keys().equals(row.keys()))
         .map(metric::supportedOverRuns)
+        .filter(runs -> runs.stream().allMatch(score -> score > 0))
         .toList();
   }
 
