@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for targets and assertions whenever a result of any workload is made worse. */
+/** Properties of targets and assertions, checked on slowed results of every workload. */
 class LimitPropertiesTest {
   private static final List<Integer> SLOWDOWNS = List.of(3, 10, 100);
 

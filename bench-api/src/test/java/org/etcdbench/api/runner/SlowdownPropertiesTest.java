@@ -22,7 +22,7 @@ import org.etcdbench.report.gate.GateVerdict;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for the gate whenever a result of any workload is made worse. */
+/** Properties of the gate, checked on slowed results of every workload. */
 class SlowdownPropertiesTest {
   private static final int BASELINES = 5;
 
