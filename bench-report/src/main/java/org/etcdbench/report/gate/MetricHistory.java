@@ -23,7 +23,7 @@ final class MetricHistory {
    */
   record Rules(Metric metric, double tolerance, Optional<StartSpread> given, int window) {}
 
-  /** Chance rarely gives this p-value, unlike that of a verdict. */
+  /** Much stricter than a verdict, so that false alarms rarely reach it. */
   private static final double CLEAR_P = 0.001;
 
   private final Rules rules;
