@@ -1,7 +1,9 @@
 package org.etcdbench.cli;
 
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.RunRefusedException;
@@ -12,6 +14,7 @@ import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.internal.benchmark.NearMisses;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
@@ -125,10 +128,26 @@ final class Cli {
               + " use --password-file, set ETCD_BENCH_PASSWORD, or omit it to be prompted");
     } else {
       err.println(withoutPassword(String.valueOf(e.getMessage()), e, args));
-      UnmatchedArgumentException.printSuggestions(e, err);
+      nearMiss(command, List.of(args))
+          .ifPresentOrElse(err::println, () -> UnmatchedArgumentException.printSuggestions(e, err));
     }
     err.println("Try '" + command.qualifiedName() + " --help'.");
     return ExitCode.USAGE;
+  }
+
+  /** Gives no hint if a word may be a password, because a hint repeats the command line. */
+  private Optional<String> nearMiss(CommandSpec command, List<String> words) {
+    return new NearMisses(surroundings.screen().program())
+        .hint(
+            Optional.of(command).filter(one -> one.parent() != null).map(CommandSpec::name), words)
+        .filter(
+            hint ->
+                words.stream()
+                    .noneMatch(
+                        word ->
+                            word.startsWith("--user")
+                                || word.startsWith(PASSWORD + "=")
+                                || word.equals(PASSWORD)));
   }
 
   /**
@@ -162,6 +181,7 @@ final class Cli {
       if (refused) {
         err.println(e.getMessage());
         DiagnoseHint.of(command, surroundings.screen().program()).ifPresent(err::println);
+        nearMiss(command.getCommandSpec(), result.originalArgs()).ifPresent(err::println);
         return ExitCode.USAGE;
       }
       if (e instanceof FailedException || e instanceof ClusterException) {

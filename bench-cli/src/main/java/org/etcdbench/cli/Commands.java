@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.measure.BenchmarkCommand;
 import org.etcdbench.cli.measure.CapacityCommand;
 import org.etcdbench.cli.measure.DisturbCommand;
 import org.etcdbench.cli.measure.RunCommand;
@@ -61,6 +62,7 @@ final class Commands {
   private static List<Entry> entries(Surroundings with, Predicate<String> needed) {
     return List.of(
         new Entry(RunCommand.class, () -> new RunCommand(with)),
+        new Entry(BenchmarkCommand.class, () -> BenchmarkCommand.create(with)),
         new Entry(CapacityCommand.class, () -> new CapacityCommand(with)),
         new Entry(DisturbCommand.class, () -> new DisturbCommand(with)),
         new Entry(CaptureCommand.class, () -> new CaptureCommand(with)),

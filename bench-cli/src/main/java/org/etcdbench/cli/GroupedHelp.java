@@ -52,6 +52,9 @@ final class GroupedHelp {
   }
 
   private static Heading.Group group(OptionSpec option) {
+    if (option.userObject() instanceof Heading.Group group) {
+      return group;
+    }
     if (option.usageHelp()
         || option.versionHelp()
         || !(option.userObject() instanceof Field field)) {

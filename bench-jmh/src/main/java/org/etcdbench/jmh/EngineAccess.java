@@ -35,7 +35,7 @@ public final class EngineAccess {
 
   /** Runs one iteration of {@code requests} requests and returns the number completed. */
   public long iterate(long requests) {
-    return iterate(new IterationLength.Requests(requests)).recording().outcomes().stream()
+    return iterate(new IterationLength.Requests(requests, false)).recording().outcomes().stream()
         .mapToLong(OutcomeResult::count)
         .sum();
   }

@@ -45,7 +45,7 @@ public final class Scenarios {
 
   /** Creates a loopback scenario with placeholder iteration lengths. */
   public static Scenario of(Asked asked, ClosedLoad load, long keySpace) {
-    Iterations any = new Iterations(1, new IterationLength.Requests(1));
+    Iterations any = new Iterations(1, new IterationLength.Requests(1, false));
     return of(1, DriverKind.LOOPBACK, asked, load, keySpace, any, any);
   }
 }

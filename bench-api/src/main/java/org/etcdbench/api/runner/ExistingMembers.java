@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
@@ -139,6 +140,7 @@ record ExistingMembers(
     MemberFacts facts = pages(job.plan()).facts(safety.quotaBytes(), access, time);
     // the process ID and clock distinguish runs that start in the same second
     long mark = ProcessHandle.current().pid() * 31 ^ time.nanoTime();
+    Optional<String> readOnlyKey = ExistingRanges.readOnlyKey(job.plan());
     ExistingSettings settings =
         new ExistingSettings(
             urls,
@@ -147,8 +149,9 @@ record ExistingMembers(
             safety.allowed(),
             safety.hashUpToBytes(),
             Growth.of(job.writes()).bytes(),
-            RunRefusedException.checked(() -> VersionPrefix.parse(job.plan().etcdVersion())));
-    if (!safety.keepKeys()) {
+            RunRefusedException.checked(() -> VersionPrefix.parse(job.plan().etcdVersion())),
+            readOnlyKey.orElse(null));
+    if (!safety.keepKeys() && readOnlyKey.isEmpty()) {
       listener.keysMayRemain(
           "keys may be left under "
               + settings.prefix()

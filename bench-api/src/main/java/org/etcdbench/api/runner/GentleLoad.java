@@ -2,6 +2,7 @@ package org.etcdbench.api.runner;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.profile.MemberNames;
@@ -47,9 +48,13 @@ final class GentleLoad {
    * @param members each gets one connection
    */
   static Plan plan(RunProfile profile, int members, MemberNames names) {
-    if (profile.sets("measurement.requests")) {
+    Optional<String> counted =
+        Stream.of("measurement.requests", "measurement.total").filter(profile::sets).findFirst();
+    if (counted.isPresent()) {
       throw new RunRefusedException(
-          "-p measurement.requests cannot be used with the limit of "
+          "-p "
+              + counted.get()
+              + " cannot be used with the limit of "
               + REQUESTS_PER_SEC
               + " requests/s that applies to built-in profiles on an existing cluster; use -p measurement.time, set the load with -p load or -p rate, or use --saturate");
     }

@@ -94,6 +94,10 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
 
   private List<String> lines(String load, String stops) {
     List<String> lines = new ArrayList<>(List.of(members(), "Load: " + load, peak()));
+    if (ExistingRanges.readOnlyKey(plan).isPresent()) {
+      lines.addAll(List.of("Writes: none", stops));
+      return lines;
+    }
     LoadFootprint.Setup prefill = footprint.prefill();
     if (prefill.keys() > 0) {
       lines.add(
@@ -183,9 +187,9 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
                 + Units.grouped(peak.eventsPerSec(), 0)
                 + " events/s)")
         + (peak.leases() == 0 ? "" : ", " + Units.grouped(peak.leases(), 0) + " leases")
-        + ", about "
-        + Units.bytes((long) peak.bytesPerSec())
-        + "/s of data";
+        + (plan.scenarios().stream().anyMatch(test -> test.data().existing() != null)
+            ? ""
+            : ", about " + Units.bytes((long) peak.bytesPerSec()) + "/s of data");
   }
 
   private boolean hasCustomCode() {

@@ -181,10 +181,13 @@ record Planner(
   }
 
   private Planned announced(Job job, boolean gentle, List<String> otherWarnings, Body body)
-      throws InterruptedException {
+      throws ClusterException, InterruptedException {
     Plan plan = job.plan();
     LoadFootprint footprint = LoadFootprint.of(plan);
     List<String> notice = new ArrayList<>(notice(plan, footprint, LoadNotice::ofRuns));
+    if (!notice.isEmpty()) {
+      notice.addAll(1, new ExistingRanges(existing.orElseThrow()).check(plan));
+    }
     List<String> warnings = new ArrayList<>(otherWarnings);
     if (gentle && !notice.isEmpty()) {
       List<String> excess = GentleLoad.excess(footprint);
@@ -352,7 +355,7 @@ record Planner(
       new MemberConnectionCheck(existing.get(), pages).require(jobs.get(0).plan());
       new ReachableTargets(existing.get()).warning(options.profile()).ifPresent(all::add);
       List<String> unknown = existing.get().withUnknownQuota(pages);
-      if (!unknown.isEmpty()) {
+      if (!unknown.isEmpty() && ExistingRanges.readOnlyKey(jobs.get(0).plan()).isEmpty()) {
         all.add(LoadNotice.unknownQuota(unknown));
       }
     }

@@ -99,7 +99,10 @@ record ResourceCheck(
               : kind.clients().orElseThrow();
       bytes =
           Math.max(
-              bytes, kind.operation().carriesValue() ? inFlight * kind.data().meanValueBytes() : 0);
+              bytes,
+              kind.operation().carriesValue()
+                  ? inFlight * kind.data().meanValueBytes() * kind.data().keysPerWrite()
+                  : 0);
     }
     requireFits(
         "test " + test.id(),

@@ -94,6 +94,7 @@ public final class Runner {
                     disturb.variants(),
                     new Experiment.Disturb(disturb.allowQuorumLoss(), List.of()))
             : new Planner(options, existing, clusters, progress).plan(experiment);
+    planned.jobs().forEach(job -> ExistingRanges.requireSupported(job.plan(), experiment, options));
     return new Runner(options, withHostNotice(planned, experiment, options), clusters, false);
   }
 

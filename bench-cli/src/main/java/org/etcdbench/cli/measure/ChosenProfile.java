@@ -25,6 +25,11 @@ final class ChosenProfile {
     this(all -> resumed.profile().withOverrides(all), overrides);
   }
 
+  /** Uses a profile that a command has written. */
+  ChosenProfile(RunProfile profile) {
+    this(profile::withOverrides, List.of());
+  }
+
   private ChosenProfile(Function<List<String>, RunProfile> reader, List<String> overrides) {
     this.reader = reader;
     this.overrides = List.copyOf(overrides);

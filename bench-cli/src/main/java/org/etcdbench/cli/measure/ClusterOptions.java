@@ -81,6 +81,12 @@ final class ClusterOptions {
     this.existing = existing;
   }
 
+  /** For a command that declares the options of an existing cluster and of local members itself. */
+  ClusterOptions(ExistingOptions existing, CommandSpec command) {
+    this(existing);
+    this.command = command;
+  }
+
   /** Validates option values and combinations. */
   void check(List<DriverKind> drivers) {
     if (cluster != null && existing()) {

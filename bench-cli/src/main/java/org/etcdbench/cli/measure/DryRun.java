@@ -15,6 +15,7 @@ import org.etcdbench.core.run.internal.order.PlannedRuns;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Phase;
@@ -77,8 +78,12 @@ final class DryRun {
         scenario.readConsistency().map(Consistency::label).orElse("-"),
         scenario.target().label(),
         scenario.load().label(),
-        Integer.toString(scenario.data().keySizeBytes()),
-        scenario.data().valueSizes(),
+        scenario
+            .data()
+            .existingKeys()
+            .map(ExistingKeys::label)
+            .orElse(Integer.toString(scenario.data().keySizeBytes())),
+        scenario.data().existing() == null ? scenario.data().valueSizes() : "-",
         text(scenario.warmup()),
         measurement(scenario),
         Units.clock(Estimate.ofRun(plan, scenario)));

@@ -7,6 +7,7 @@ import org.etcdbench.api.runner.Safety;
 import org.etcdbench.api.runner.Site;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.internal.benchmark.DefaultEndpoint;
 import org.etcdbench.cli.options.AccessOptions;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.Heading;
@@ -25,7 +26,7 @@ final class ExistingOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "Benchmark an existing cluster at these client URLs. Only the listed members get connections, so list all or add --cluster-members. All keys are written under /etcd-bench/ and deleted afterwards.")
+          "Benchmark an existing cluster at these client URLs. Only the listed members get connections, so list all or add --cluster-members. Keys are written only under /etcd-bench/, and deleted afterwards.")
   private List<String> endpoints = new ArrayList<>();
 
   @Heading(Heading.Group.EXISTING)
@@ -54,6 +55,23 @@ final class ExistingOptions {
 
   void useAllMembers() {
     allMembers = true;
+  }
+
+  boolean keep() {
+    return keep;
+  }
+
+  void dropRepeatedEndpoints() {
+    endpoints = endpoints.stream().map(String::strip).distinct().toList();
+  }
+
+  /** Selects an endpoint that the user did not name, unless other programs use its cluster. */
+  void useUnlessInUse(String endpoint, Surroundings surroundings) throws InterruptedException {
+    endpoints = List.of(endpoint);
+    check(false);
+    List<URI> urls = access.urls(endpoints, surroundings);
+    DefaultEndpoint.requireUnused(
+        urls.get(0), access.access(urls, surroundings), surroundings.time());
   }
 
   /** Validates option values and combinations. */

@@ -122,6 +122,9 @@ final class ProgressLine implements RunListener {
   @Override
   public void generatorWarmup(Duration duration) {
     String what = "Warming up the load generator, " + Units.clock(duration);
+    if (duration.toSeconds() == 0) {
+      return;
+    }
     if (live == null) {
       say(what);
     } else {

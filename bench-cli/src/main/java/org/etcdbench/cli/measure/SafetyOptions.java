@@ -34,7 +34,7 @@ final class SafetyOptions {
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =
-          "With --endpoints: protect other clients by stopping when a probe (a separate read) exceeds this latency limit or the leader changes. With disturb --observe, a slow probe pauses the load instead. Use 'never' to disable both checks. Default: p99>100ms.")
+          "With --endpoints: protect other clients by stopping when a probe (a separate read) exceeds this latency limit or the leader changes. With disturb --observe, a slow probe pauses the load instead. Use 'never' to disable both checks. Default: p99>100ms, or p99>1s for benchmark.")
   private List<String> stopIf = new ArrayList<>();
 
   @Option(
@@ -74,6 +74,12 @@ final class SafetyOptions {
       description =
           "With --endpoints: if a run fills a database, disarm the NOSPACE alarm, provided that no database is still above 95%% of its quota and no other alarm is active.")
   private boolean disarm;
+
+  @Option(
+      names = "--allow-large-range",
+      description =
+          "With --endpoints: read existing keys even if their size times the number of clients exceeds 256 MiB, which can exhaust a member's memory.")
+  private boolean largeRange;
 
   /** Validates option values and combinations. */
   void check(boolean existing, boolean onHosts) {
@@ -138,10 +144,16 @@ final class SafetyOptions {
   Set<Allowance> allowed() {
     Map<Allowance, Boolean> given =
         Map.of(
-            Allowance.GROWTH, growth,
-            Allowance.COMPACT, compact,
-            Allowance.DEFRAG, defrag,
-            Allowance.DISARM, disarm);
+            Allowance.GROWTH,
+            growth,
+            Allowance.COMPACT,
+            compact,
+            Allowance.DEFRAG,
+            defrag,
+            Allowance.DISARM,
+            disarm,
+            Allowance.LARGE_RANGE,
+            largeRange);
     Set<Allowance> allowed = EnumSet.noneOf(Allowance.class);
     allowed.addAll(fitness.allowed());
     given.forEach(

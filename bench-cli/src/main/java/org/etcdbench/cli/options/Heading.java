@@ -14,6 +14,7 @@ public @interface Heading {
   /** The headings, in display order. */
   enum Group {
     COMMON("Options"),
+    LOAD("Load"),
     OUTPUT("Output"),
     MANAGED("Managed members"),
     HOSTS("Members on your hosts"),

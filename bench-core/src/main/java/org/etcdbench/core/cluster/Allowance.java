@@ -15,7 +15,9 @@ public enum Allowance {
   /** Defragment members one at a time when a database is full or nearly full. */
   DEFRAG,
   /** Disarm a NOSPACE alarm that was raised during the run. */
-  DISARM;
+  DISARM,
+  /** Start even if the concurrent reads of existing keys could exhaust a member's memory. */
+  LARGE_RANGE;
 
   /** Returns the command-line option, such as {@code --allow-mixed-versions}. */
   public String option() {

@@ -39,6 +39,11 @@ public interface Cluster extends AutoCloseable {
   /** The prefix required on every key; empty for managed clusters. */
   String keyPrefix();
 
+  /** A key that the user may read, for probes. It need not exist. */
+  default String probeKey() {
+    return keyPrefix() + "probe";
+  }
+
   /** Whether etcd-bench started the members, so that load cannot affect other clients. */
   default boolean managed() {
     return keyPrefix().isEmpty();

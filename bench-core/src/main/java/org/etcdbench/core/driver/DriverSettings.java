@@ -10,8 +10,13 @@ import org.etcdbench.core.access.Access;
  * @param timeout the deadline of each request; positive
  * @param access the TLS configuration and credentials
  * @param tokens supplies auth tokens
+ * @param probeKey a key that the user may read, which each connection reads first; it need not
+ *     exist
  */
-public record DriverSettings(Duration timeout, Access access, Tokens tokens) {
+public record DriverSettings(Duration timeout, Access access, Tokens tokens, String probeKey) {
+  /** The probe key of a user who may write under the benchmark's prefix. */
+  public static final String PROBE_KEY = "/etcd-bench/";
+
   /** Matches Netty's TLS handshake timeout. */
   private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -23,9 +28,14 @@ public record DriverSettings(Duration timeout, Access access, Tokens tokens) {
     }
   }
 
+  /** Creates settings for a user who may write under the benchmark's prefix. */
+  public DriverSettings(Duration timeout, Access access, Tokens tokens) {
+    this(timeout, access, tokens, PROBE_KEY);
+  }
+
   /** Creates settings without TLS or credentials. */
   public DriverSettings(Duration timeout) {
-    this(timeout, Access.OPEN, Tokens.NONE);
+    this(timeout, Access.OPEN, Tokens.NONE, PROBE_KEY);
   }
 
   /**

@@ -12,6 +12,7 @@ import io.etcd.jetcd.options.DeleteOption;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored")
 final class JetcdConnection implements Connection {
   private static final GetOption SERIALIZABLE = GetOption.builder().withSerializable(true).build();
-  private static final ByteSequence PROBE_KEY =
-      ByteSequence.from("/etcd-bench/", StandardCharsets.UTF_8);
 
   private final Endpoint endpoint;
   private final Client client;
@@ -71,7 +70,7 @@ final class JetcdConnection implements Connection {
    * @param token the request's auth token, or null
    */
   private void probe(int attempt, @Nullable String token) {
-    kv.get(PROBE_KEY, SERIALIZABLE)
+    kv.get(ByteSequence.from(settings.probeKey(), StandardCharsets.UTF_8), SERIALIZABLE)
         .whenComplete((response, failure) -> probed(attempt, token, failure));
   }
 
@@ -129,7 +128,7 @@ final class JetcdConnection implements Connection {
         case LIST_ALL ->
             follow(
                 pages(request, ByteSequence.from(request.key()), 0),
-                last -> !last.getKvs().isEmpty(),
+                last -> request.keysMayMiss() || !last.getKvs().isEmpty(),
                 completion);
         case TXN -> txn(request, completion);
         case LIST, KEYS, COUNT -> list(request, completion);
@@ -164,7 +163,7 @@ final class JetcdConnection implements Connection {
     }
     follow(
         kv.get(ByteSequence.from(request.key()), option),
-        response -> !response.getKvs().isEmpty(),
+        response -> request.keysMayMiss() || !response.getKvs().isEmpty(),
         completion);
   }
 
@@ -200,7 +199,7 @@ final class JetcdConnection implements Connection {
             .build();
     follow(
         kv.get(ByteSequence.from(request.key()), option),
-        response -> response.getCount() > 0,
+        response -> request.keysMayMiss() || response.getCount() > 0,
         completion);
   }
 
@@ -235,7 +234,21 @@ final class JetcdConnection implements Connection {
         completion);
   }
 
+  private void puts(Request request, Completion completion) {
+    ByteSequence keys = ByteSequence.from(request.key());
+    ByteSequence value = ByteSequence.from(request.value());
+    Op[] puts = new Op[request.txnPuts()];
+    int length = keys.size() / puts.length;
+    Arrays.setAll(
+        puts, i -> Op.put(keys.substring(i * length, (i + 1) * length), value, PutOption.DEFAULT));
+    follow(kv.txn().Then(puts).commit(), TxnResponse::isSucceeded, completion);
+  }
+
   private void txn(Request request, Completion completion) {
+    if (request.txnPuts() > 0) {
+      puts(request, completion);
+      return;
+    }
     ByteSequence key = ByteSequence.from(request.key());
     follow(
         kv.txn()

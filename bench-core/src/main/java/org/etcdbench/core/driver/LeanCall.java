@@ -23,7 +23,7 @@ final class LeanCall extends UnaryCall {
   void ask(Request request, Completion whenDone) {
     completion = whenDone;
     mustMiss = request.operation().mustMiss();
-    mustFind = !mustMiss && request.operation().tellsSuccess();
+    mustFind = !mustMiss && request.operation().tellsSuccess() && !request.keysMayMiss();
     ask(loop.shapeOf(request), request.key(), request.value());
   }
 

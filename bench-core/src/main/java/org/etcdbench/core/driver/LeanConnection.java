@@ -19,7 +19,6 @@ import org.etcdbench.core.workload.Request;
 
 /** A connection of the lean driver, bound to one event loop. */
 final class LeanConnection implements Connection {
-  private static final byte[] PROBE_KEY = "/etcd-bench/".getBytes(StandardCharsets.UTF_8);
   private static final byte[] NO_VALUE = {};
 
   /** A new token is known to all members within a second, unless one is far behind. */
@@ -66,7 +65,8 @@ final class LeanConnection implements Connection {
 
     Probe(int attempt) {
       this.attempt = attempt;
-      ask(RequestShape.range(PROBE_KEY.length, true), PROBE_KEY, NO_VALUE);
+      byte[] key = settings.probeKey().getBytes(StandardCharsets.UTF_8);
+      ask(RequestShape.range(key.length, true), key, NO_VALUE);
     }
 
     @Override

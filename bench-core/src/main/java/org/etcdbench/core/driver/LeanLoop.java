@@ -27,7 +27,7 @@ final class LeanLoop {
   private final @Nullable Shape[] shapes = new Shape[CACHED_SHAPES];
   private final Map<Endpoint, Outage> outages = new ConcurrentHashMap<>();
   private int nextShape;
-  private Shape last = new Shape(Operation.RANGE, false, 0, 0, null, 0);
+  private Shape last = new Shape(Operation.RANGE, false, 0, 0, 0, null, 0);
   private @Nullable LeanCall spare;
 
   /** A cached request shape and the request properties that select it. */
@@ -36,6 +36,7 @@ final class LeanLoop {
       boolean serializable,
       int keyBytes,
       int valueBytes,
+      int txnPuts,
       Request.@Nullable Page page,
       long revision,
       RequestShape ofRequest) {
@@ -45,6 +46,7 @@ final class LeanLoop {
         boolean serializable,
         int keyBytes,
         int valueBytes,
+        int txnPuts,
         Request.@Nullable Page page,
         long revision) {
       this(
@@ -52,13 +54,17 @@ final class LeanLoop {
           serializable,
           keyBytes,
           valueBytes,
+          txnPuts,
           page,
           revision,
           switch (operation) {
             case PUT -> RequestShape.put(keyBytes, valueBytes);
             case RANGE -> RequestShape.range(keyBytes, serializable);
             case HISTORY -> RequestShape.past(keyBytes, new byte[0], 0, serializable, revision);
-            case TXN -> RequestShape.update(keyBytes, valueBytes);
+            case TXN ->
+                txnPuts == 0
+                    ? RequestShape.update(keyBytes, valueBytes)
+                    : RequestShape.puts(txnPuts, keyBytes / txnPuts, valueBytes);
             case LIST -> {
               Request.Page asked = Objects.requireNonNull(page, "a list without a page");
               yield RequestShape.list(keyBytes, asked.end(), asked.limit(), serializable);
@@ -84,6 +90,7 @@ final class LeanLoop {
           && request.serializable() == serializable
           && request.key().length == keyBytes
           && request.value().length == valueBytes
+          && request.txnPuts() == txnPuts
           && request.page() == page
           && request.revision() == revision;
     }
@@ -139,6 +146,7 @@ final class LeanLoop {
             request.serializable(),
             request.key().length,
             request.value().length,
+            request.txnPuts(),
             request.page(),
             request.revision());
     shapes[nextShape] = made;

@@ -40,9 +40,9 @@ final class LeanPages extends UnaryCall {
   @Override
   protected void succeeded(boolean found) {
     Optional<byte[]> next = end.nextKey();
-    if (next.isEmpty()) {
+    if (next.isEmpty() && !request.keysMayMiss()) {
       completion.failed(Outcome.MISSING_KEY, "the key does not exist");
-    } else if (end.more()) {
+    } else if (next.isPresent() && end.more()) {
       revision = revision == 0 ? end.revision().orElse(0) : revision;
       end = new PageEnd(next.get().length);
       read(next.get());

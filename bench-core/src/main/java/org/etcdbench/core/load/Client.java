@@ -42,7 +42,7 @@ final class Client implements Sender {
       begun = true;
       loop.begun();
     }
-    if (loop.isRunning()) {
+    if (loop.admitsRequest()) {
       intendedNs = loop.nanoTime();
       send();
     } else {
@@ -97,7 +97,7 @@ final class Client implements Sender {
   private void succeeded(long fromNs, long beganNs, long doneNs) {
     markCompleted();
     loop.ended(requests.kind(), Outcome.OK, fromNs, beganNs, doneNs);
-    if (loop.isRunning()) {
+    if (loop.admitsRequest()) {
       intendedNs = doneNs;
       send();
     } else {

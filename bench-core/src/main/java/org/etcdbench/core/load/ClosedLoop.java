@@ -111,6 +111,7 @@ final class ClosedLoop implements WindowedLoop {
     GeneratorProbe probe = GeneratorProbe.start(time);
     Instant startedAt = time.now();
     long startedNs = time.nanoTime();
+    window.loadStarts(startedNs);
     clients.forEach(Client::start);
     StopReason reason = null;
     try {
@@ -263,8 +264,9 @@ final class ClosedLoop implements WindowedLoop {
     return requests.next(numbers.next(), 0);
   }
 
-  boolean isRunning() {
-    return !window.closed();
+  /** Whether a client may send another request, which it then must. */
+  boolean admitsRequest() {
+    return window.admitsRequest();
   }
 
   /** Called just before a client sends its first request. */
@@ -289,7 +291,7 @@ final class ClosedLoop implements WindowedLoop {
   /** Handles a completed request, and returns whether it was recorded. */
   boolean ended(int kind, Outcome outcome, long intendedNs, long sentNs, long doneNs) {
     // Fast clients may complete many requests before the last client starts.
-    if (abandoned || idle.get() > 0) {
+    if (abandoned || (idle.get() > 0 && !window.opened())) {
       return false;
     }
     boolean counts = window.counts(doneNs);

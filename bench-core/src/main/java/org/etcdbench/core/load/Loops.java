@@ -69,12 +69,14 @@ public final class Loops {
 
   /** Whether no request depends on lower-numbered requests having been sent. */
   private static boolean hasIndependentRequests(Scenario scenario) {
-    return scenario.kinds().stream()
-        .noneMatch(
-            kind ->
-                kind.operation().usesUpKeys()
-                    || kind.operation().hasLeases()
-                    || kind.data().keyOrder() == KeyOrder.LATEST);
+    // an exact number of sequential puts must leave no key out
+    return !scenario.measurement().length().exact()
+        && scenario.kinds().stream()
+            .noneMatch(
+                kind ->
+                    kind.operation().usesUpKeys()
+                        || kind.operation().hasLeases()
+                        || kind.data().keyOrder() == KeyOrder.LATEST);
   }
 
   /** Resumes the request sequence at {@code index}, so that earlier requests are not repeated. */
@@ -207,7 +209,7 @@ public final class Loops {
     WorkerShare share = workload.share();
     IterationLength own =
         length instanceof IterationLength.Requests all
-            ? new IterationLength.Requests(Math.max(1, share.of(all.count())))
+            ? new IterationLength.Requests(Math.max(1, share.of(all.count())), all.exact())
             : length;
     return closed(connections, share.of(((ClosedLoad) scenario.load()).clients()), own, limits);
   }

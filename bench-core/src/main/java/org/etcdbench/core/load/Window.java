@@ -7,7 +7,8 @@ import org.etcdbench.core.scenario.IterationLength;
 /**
  * Decides from completion times which requests of a closed load are measured. The window opens
  * after all clients have started and as many requests as clients have completed. This excludes
- * ramp-up and tail, so that Little's law holds. Thread-safe.
+ * ramp-up and tail, so that Little's law holds. Only the window of an exact number of requests
+ * covers the whole load. Thread-safe.
  */
 final class Window {
   private static final long UNSET = Long.MIN_VALUE;
@@ -19,6 +20,7 @@ final class Window {
   private final long settlingNs;
   private final IterationLength length;
   private final AtomicLong ended = new AtomicLong();
+  private final AtomicLong admitted = new AtomicLong();
   private volatile long firstEndNs = UNSET;
   private volatile long openedNs = UNSET;
   private volatile long closedNs = UNSET;
@@ -34,8 +36,23 @@ final class Window {
    */
   Window(int clients, IterationLength length, Duration settling) {
     this.settlingNs = settling.toNanos();
-    this.leadIn = clients;
+    this.leadIn = length.exact() ? 0 : clients;
     this.length = length;
+  }
+
+  /** Call before any client starts. */
+  void loadStarts(long atNs) {
+    if (length.exact()) {
+      openedNs = atNs;
+    }
+  }
+
+  /** Whether another request may be sent. Call once before each request. */
+  boolean admitsRequest() {
+    return !closed()
+        && !(length instanceof IterationLength.Requests total
+            && total.exact()
+            && admitted.incrementAndGet() > total.count());
   }
 
   /**

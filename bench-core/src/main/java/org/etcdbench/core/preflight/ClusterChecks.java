@@ -237,7 +237,9 @@ public final class ClusterChecks {
             .connectTimeout(MemberLink.ASKED)
             .build();
     List<Check> checks = new ArrayList<>();
-    DriverSettings probes = new DriverSettings(RoundTripProbe.TIMEOUT, access, control.tokens());
+    DriverSettings probes =
+        new DriverSettings(
+            RoundTripProbe.TIMEOUT, access, control.tokens(), DriverSettings.PROBE_KEY);
     try (Driver driver = Drivers.open(DriverKind.LEAN, probes)) {
       MemberChecks members = new MemberChecks(driver, client, time);
       for (Endpoint member : sample.responding()) {

@@ -40,6 +40,6 @@ record AwaitedLeases(Operation operation, Load load, long count, Duration ttl) {
       return asked;
     }
     long rounds = Math.max(1, time.duration().toSeconds() / ttl.toSeconds());
-    return new Iterations(asked.count(), new IterationLength.Requests(rounds * clients));
+    return new Iterations(asked.count(), new IterationLength.Requests(rounds * clients, false));
   }
 }

@@ -73,7 +73,8 @@ final class Bounds {
   }
 
   private static Data data(int keySizeBytes, int valueSizeBytes, long keySpace) {
-    return new Data(keySizeBytes, valueSizeBytes, keySpace, KeyOrder.SEQUENTIAL, 1, null);
+    return new Data(
+        keySizeBytes, valueSizeBytes, keySpace, KeyOrder.SEQUENTIAL, 1, null, null, null);
   }
 
   private static Scenario scenario(int members, Iterations measurement, Duration timeout) {

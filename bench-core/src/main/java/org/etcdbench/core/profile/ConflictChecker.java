@@ -9,6 +9,7 @@ import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.IterationLength.Steady;
 import org.etcdbench.core.scenario.KeyOrder;
@@ -45,6 +46,8 @@ final class ConflictChecker {
     self.lengths(own.measurement());
     self.gate(own.warmup());
     self.keys();
+    self.existingKeys(own);
+    self.txnPuts(own);
     self.lists();
     self.leases(own, entry);
     self.watchers(own.watch());
@@ -230,7 +233,8 @@ final class ConflictChecker {
               length ->
                   problems.add(
                       length.place(),
-                      "measurement.requests cannot be combined with rate; use measurement.time"));
+                      (length.value().exact() ? "measurement.total" : "measurement.requests")
+                          + " cannot be combined with rate; use measurement.time"));
     }
   }
 
@@ -323,6 +327,33 @@ final class ConflictChecker {
     }
   }
 
+  private void existingKeys(Layer own) {
+    for (Located<ExistingKeys> keys : layer.existingKeys().values()) {
+      if (layer.mix().calls().given()) {
+        problems.add(keys.place(), "existing-keys cannot be combined with mix");
+      }
+      Stream.of(own.keySize(), own.valueSize(), own.keySpace(), own.keyOrder())
+          .flatMap(axis -> axis.values().stream())
+          .forEach(
+              one ->
+                  problems.add(
+                      one.place(),
+                      "key-size, value-size, key-space and key-order do not apply to existing-keys"));
+    }
+  }
+
+  private void txnPuts(Layer own) {
+    requireOperation(
+        Operation.TXN::equals,
+        own.txnPuts(),
+        "txn-puts applies only to txn, and this scenario has none");
+    for (Located<Integer> puts : layer.txnPuts().values()) {
+      if (layer.mix().calls().given() || layer.watch().watchers().given()) {
+        problems.add(puts.place(), "txn-puts cannot be combined with mix or watchers");
+      }
+    }
+  }
+
   private void leases(Layer own, SourceLocation entry) {
     requireOperation(
         Operation::hasLeases,
@@ -364,7 +395,9 @@ final class ConflictChecker {
 
   /** Checks that a list fits in one response. */
   private void lists() {
-    if (layer.operation().plain().stream().noneMatch(one -> one.hasLimit() && one.readsValues())) {
+    if (layer.existingKeys().given()
+        || layer.operation().plain().stream()
+            .noneMatch(one -> one.hasLimit() && one.readsValues())) {
       return;
     }
     for (Located<Integer> limit : layer.limit().orDefault(Scenario.DEFAULT_LIMIT).values()) {

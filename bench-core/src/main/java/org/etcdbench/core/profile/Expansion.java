@@ -1,16 +1,19 @@
 package org.etcdbench.core.profile;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
@@ -80,7 +83,9 @@ final class Expansion {
   }
 
   private void limits(Operation operation, Consistency consistency) {
-    if (operation.hasLimit()) {
+    boolean unlimited =
+        layer.existingKeys().given() && !layer.limit().given() && !operation.coversAllKeys();
+    if (operation.hasLimit() && !unlimited) {
       layer
           .limit()
           .orDefault(Scenario.DEFAULT_LIMIT)
@@ -213,6 +218,9 @@ final class Expansion {
   }
 
   private List<Data> data(Operation operation) {
+    if (layer.existingKeys().given()) {
+      return layer.existingKeys().plain().stream().map(this::data).toList();
+    }
     if (!operation.hasKeys()) {
       return List.of(ValueSize.NONE.data(Defaults.KEY_SIZE, 1, KeyOrder.SEQUENTIAL, seed));
     }
@@ -229,7 +237,31 @@ final class Expansion {
         }
       }
     }
-    return all;
+    return operation == Operation.TXN && layer.txnPuts().given()
+        ? all.stream().map(this::inBatches).toList()
+        : all;
+  }
+
+  private Data data(ExistingKeys keys) {
+    int keyBytes = keys.from().getBytes(StandardCharsets.UTF_8).length;
+    return new Data(keyBytes, 0, 1, KeyOrder.SEQUENTIAL, seed, null, keys, null);
+  }
+
+  private Data inBatches(Data data) {
+    if (data.leastValueBytes() != null
+        || layer.keyOrder().only(KeyOrder.SEQUENTIAL) != KeyOrder.SEQUENTIAL) {
+      throw new IllegalArgumentException(
+          "txn-puts requires a single value-size and the key-order sequential");
+    }
+    return new Data(
+        data.keySizeBytes(),
+        data.valueSizeBytes(),
+        data.keySpace(),
+        KeyOrder.SEQUENTIAL,
+        seed,
+        null,
+        null,
+        layer.txnPuts().only(1));
   }
 
   private Scenario scenario(int members, DriverKind driver, Row row, @Nullable Watching watching) {
@@ -252,7 +284,9 @@ final class Expansion {
         row.ttl(),
         watching,
         null,
-        null);
+        row.data().txnPuts() == null
+            ? null
+            : Units.count(row.data().keysPerWrite(), "put") + " per transaction");
   }
 
   private Iterations warmup() {

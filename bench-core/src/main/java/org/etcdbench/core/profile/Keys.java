@@ -15,6 +15,8 @@ final class Keys {
           "nodes",
           "consistency",
           "limit",
+          "existing-keys",
+          "txn-puts",
           "ttl",
           "watchers",
           "prev-kv",
@@ -75,7 +77,7 @@ final class Keys {
               SCENARIO,
               List.of("scenarios")));
 
-  static final List<String> LENGTH = List.of("iterations", "time", "requests");
+  static final List<String> LENGTH = List.of("iterations", "time", "requests", "total");
 
   static final List<String> WARMUP =
       List.of("iterations", "time", "requests", "gate", "window", "limit");
@@ -110,6 +112,7 @@ final class Keys {
           "user",
           "password-file");
 
+  static final List<String> EXISTING_KEYS = List.of("key", "end", "prefix");
   static final List<String> SIZE_RUNS = List.of("headline", "others");
   static final List<String> OBSERVE = List.of("metrics", "metrics-urls");
 
@@ -126,6 +129,7 @@ final class Keys {
                                   "phases",
                                   "rewatch",
                                   "housekeeping",
+                                  "existing-keys",
                                   "mix")
                               .contains(k))
                   .toList(),
@@ -152,8 +156,8 @@ final class Keys {
       case "warmup.time", "warmup.requests" ->
           Set.of("warmup.time", "warmup.requests", "warmup.gate", "warmup.window", "warmup.limit");
       case "warmup.gate" -> Set.of("warmup.time", "warmup.requests", "warmup.gate");
-      case "measurement.time", "measurement.requests" ->
-          Set.of("measurement.time", "measurement.requests");
+      case "measurement.time", "measurement.requests", "measurement.total" ->
+          Set.of("measurement.time", "measurement.requests", "measurement.total");
       default -> Set.of(key);
     };
   }

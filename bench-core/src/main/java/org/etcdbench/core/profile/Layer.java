@@ -3,6 +3,7 @@ package org.etcdbench.core.profile;
 import java.time.Duration;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Target;
@@ -27,6 +28,8 @@ record Layer(
     Axis<Duration> timeout,
     Axis<DriverKind> driver,
     Axis<Integer> limit,
+    Axis<ExistingKeys> existingKeys,
+    Axis<Integer> txnPuts,
     MixLayer mix,
     Axis<Integer> nodes,
     Axis<Duration> ttl,
@@ -54,6 +57,8 @@ record Layer(
         section.single("timeout", Bounds.TIMEOUT),
         section.axis("driver", (name, text) -> DriverKind.parse(text)),
         section.axis("limit", Bounds.LIMIT),
+        ExistingKeysReader.read(section),
+        section.single("txn-puts", Values::count),
         mix,
         section.axis("nodes", Layer::nodes),
         section.axis("ttl", Bounds.TTL),
@@ -87,6 +92,8 @@ record Layer(
         timeout.over(below.timeout),
         driver.over(below.driver),
         limit.over(below.limit),
+        existingKeys.over(below.existingKeys),
+        txnPuts.over(below.txnPuts),
         operation.given() ? mix : mix.over(below.mix),
         nodes.over(below.nodes),
         ttl.over(below.ttl),

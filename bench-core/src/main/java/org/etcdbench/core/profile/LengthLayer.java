@@ -8,12 +8,13 @@ import org.etcdbench.core.scenario.Iterations;
 /**
  * Profile settings for a warm-up or measurement, possibly merged from several maps.
  *
- * @param length the {@code time} or {@code requests} of each iteration
+ * @param length the {@code time}, {@code requests} or {@code total} of each iteration
  */
 record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
   private static final String TIME = "time";
   private static final String REQUESTS = "requests";
 
+  private static final String TOTAL = "total";
   static final int ONE_WARMUP = 1;
 
   private static final Duration WINDOW = Duration.ofSeconds(60);
@@ -21,11 +22,18 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
 
   static LengthLayer read(Section section, ValueParser<Integer> iterations) {
     section.exclude(TIME, REQUESTS);
+    section.exclude(TIME, TOTAL);
+    section.exclude(REQUESTS, TOTAL);
     Axis<IterationLength> time =
         section.single(TIME, (n, text) -> new IterationLength.Time(Values.duration(n, text)));
-    Axis<IterationLength> requests =
-        section.single(REQUESTS, (n, text) -> new IterationLength.Requests(Values.whole(n, text)));
-    return new LengthLayer(section.single("iterations", iterations), time.over(requests));
+    Axis<IterationLength> requests = section.single(REQUESTS, requests(false));
+    Axis<IterationLength> total = section.single(TOTAL, requests(true));
+    return new LengthLayer(
+        section.single("iterations", iterations), time.over(requests).over(total));
+  }
+
+  private static ValueParser<IterationLength> requests(boolean exact) {
+    return (name, text) -> new IterationLength.Requests(Values.whole(name, text), exact);
   }
 
   /** Reads a warm-up, including the optional gate that decides when it ends. */

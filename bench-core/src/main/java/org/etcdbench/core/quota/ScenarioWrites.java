@@ -61,12 +61,14 @@ public final class ScenarioWrites {
     return scenario.mixed().isEmpty() || scenario.partOfMix();
   }
 
-  /** Returns the database growth from writing and later deleting one key, in bytes. */
+  /**
+   * Returns the database growth from writing and later deleting the keys of one request, in bytes.
+   */
   private static double bytesEach(Data data) {
     long key = data.keySizeBytes() + PREFIX_BYTES + RECORD_BYTES;
     long value = data.valueSizeBytes();
     long pages = value > PAGE_BYTES / 2 ? PAGE_BYTES : 0;
-    return PAGE_OVERHEAD * (key + value + pages);
+    return PAGE_OVERHEAD * (key + value + pages) * data.keysPerWrite();
   }
 
   /** Returns the predictable database growth from a run's prefill and load, in bytes. */
@@ -85,7 +87,7 @@ public final class ScenarioWrites {
   /** Returns the key sets that are prefilled before the load. */
   public static Stream<Data> prefilled(Scenario scenario) {
     return singleKind(scenario)
-        ? Stream.of(scenario).filter(one -> one.operation().needsKeys()).map(Scenario::data)
+        ? Stream.of(scenario).filter(Scenario::needsPrefill).map(Scenario::data)
         : scenario.mixed().stream().flatMap(mix -> mix.prefilled().stream()).map(Call::data);
   }
 
@@ -99,7 +101,7 @@ public final class ScenarioWrites {
             data ->
                 PAGE_OVERHEAD
                     * (data.keySizeBytes() + PREFIX_BYTES + RECORD_BYTES)
-                    * Math.min(writes, data.keySpace()))
+                    * Math.min((double) writes * data.keysPerWrite(), (double) data.keySpace()))
         .sum();
   }
 
@@ -116,7 +118,8 @@ public final class ScenarioWrites {
 
   /** Returns the predictable number of writes in a run's prefill and load. */
   public static double count(Scenario scenario) {
-    return before(scenario) + sum(scenario, kind -> kind.operation().writes() ? 1 : 0);
+    return before(scenario)
+        + sum(scenario, kind -> kind.operation().writes() ? kind.data().keysPerWrite() : 0);
   }
 
   /** A sum over the predictable requests of a run. Each kind of an open mix has its own phases. */
@@ -190,7 +193,9 @@ public final class ScenarioWrites {
 
   private static double requests(Scenario scenario, Iterations iterations) {
     if (iterations.length() instanceof IterationLength.Requests requests) {
-      return (double) iterations.count() * requests.count();
+      // an unmeasured request of each client precedes and follows the counted ones
+      long unmeasured = requests.exact() ? 0 : 2L * scenario.clients().orElse(0);
+      return (double) iterations.count() * (requests.count() + unmeasured);
     }
     if (!(scenario.load() instanceof OpenLoad open)) {
       return 0;

@@ -21,6 +21,9 @@ public final class ResumeLimits {
     if (result.kind() != ResultKind.RUN) {
       return Optional.of("it is " + result.kind().noun());
     }
+    if (profile.invocation() != null && profile.invocation().command().equals("benchmark")) {
+      return Optional.of("it was measured by benchmark");
+    }
     if (result.scenarios().stream()
         .flatMap(row -> row.runs().stream())
         .anyMatch(run -> run.byWorker().isPresent())) {

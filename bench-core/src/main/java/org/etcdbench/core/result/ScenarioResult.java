@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -103,6 +104,25 @@ public record ScenarioResult(
   /** The values of all keys, in their order; empty where there is none, or it is not known. */
   public List<Optional<String>> keys() {
     return Arrays.stream(ScenarioKey.values()).map(this::key).toList();
+  }
+
+  /**
+   * The length of a key as it was sent, with the prefix used on an existing cluster. Empty if that
+   * is unknown, or differs between the test's keys.
+   */
+  public OptionalInt fullKeySizeBytes() {
+    Operation operation = scenario.operation();
+    List<Integer> directories =
+        scenario.kinds().stream().map(kind -> kind.keyDirectory().length()).distinct().toList();
+    // leases name their own keys, and the events of a mix have those of its calls
+    boolean generated = !operation.hasLeases() && !(operation.watches() && scenario.partOfMix());
+    Optional<String> size = key(ScenarioKey.KEY_SIZE);
+    return !generated || size.isEmpty() || directories.size() > 1
+        ? OptionalInt.empty()
+        : runs.stream()
+            .mapToInt(
+                run -> run.keyPrefix().length() + directories.get(0) + Integer.parseInt(size.get()))
+            .max();
   }
 
   /** Concurrent request slots of a closed load; empty for an open one, and if not known. */
@@ -205,7 +225,9 @@ public record ScenarioResult(
 
   /** Whether {@link #littlesLawPct} is known and beyond {@link #littlesLawLimitPct}. */
   public boolean breaksLittlesLaw() {
-    double pct = Math.abs(littlesLawPct());
+    // clients are idle at the start and the end of an exact number of requests
+    double pct =
+        scenario.measurement().length().exact() ? littlesLawPct() : Math.abs(littlesLawPct());
     // Check the minimum limit first, because the exact limit decodes every histogram.
     return pct > LITTLES_LAW_LIMIT_PCT && pct > littlesLawLimitPct();
   }

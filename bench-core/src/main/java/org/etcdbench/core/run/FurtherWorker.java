@@ -168,7 +168,8 @@ public final class FurtherWorker {
     Driver driver =
         ScenarioDrivers.open(
             scenario,
-            new DriverSettings(scenario.deadline(), credentials, control.tokens()),
+            new DriverSettings(
+                scenario.deadline(), credentials, control.tokens(), DriverSettings.PROBE_KEY),
             existing.isEmpty(),
             !existing.isEmpty(),
             time);

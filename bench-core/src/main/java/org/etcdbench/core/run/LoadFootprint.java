@@ -184,7 +184,9 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
     boolean values = operation.carriesValue() || operation.readsValues() || operation.catchesUp();
     double pair = values ? pairBytes(kind.data()) : kind.data().keySizeBytes();
     long listed = Math.min(kind.data().keySpace(), kind.listed().orElse(1));
-    return pair * (operation.coversAllKeys() && values ? kind.data().keySpace() : listed);
+    return pair
+        * kind.data().keysPerWrite()
+        * (operation.coversAllKeys() && values ? kind.data().keySpace() : listed);
   }
 
   /** Granted leases last their TTL; all others are held by requests that are in flight. */

@@ -1,7 +1,9 @@
 package org.etcdbench.core.scenario;
 
 import java.util.Objects;
+import java.util.Optional;
 import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param seed the random seed for keys and values
  * @param leastValueBytes the minimum of log-uniformly distributed value lengths; null for a fixed
  *     length
+ * @param existing the keys to read in place of generated ones; null for generated keys
+ * @param txnPuts the number of consecutive keys that each transaction writes without a comparison;
+ *     null for other requests
  */
 public record Data(
     int keySizeBytes,
@@ -21,12 +26,17 @@ public record Data(
     long keySpace,
     KeyOrder keyOrder,
     long seed,
-    @Nullable Integer leastValueBytes) {
+    @Nullable Integer leastValueBytes,
+    @Nullable ExistingKeys existing,
+    @Nullable Integer txnPuts) {
   /** The longest key. */
   public static final int MAX_KEY_BYTES = 32 * 1024;
 
   /** etcd's own default limit of a request is 1.5 MiB. */
   public static final int MAX_VALUE_BYTES = 1_500_000;
+
+  /** The largest {@code --max-request-bytes} that etcd recommends. */
+  private static final long MAX_TXN_BYTES = 10L << 20;
 
   /** Keys encode their index with at most 62 alphanumeric digits. */
   private static final int MAX_RADIX = 62;
@@ -39,6 +49,9 @@ public record Data(
     Require.atLeast("key-space", keySpace, 1);
     if (leastValueBytes != null) {
       Require.inRange("the smallest value-size", leastValueBytes, 1, valueSizeBytes);
+    }
+    if (txnPuts != null) {
+      checkTxnPuts(txnPuts, keySizeBytes + valueSizeBytes, keySpace);
     }
     double largest = Math.pow(MAX_RADIX, keySizeBytes);
     if (keySpace > largest) {
@@ -53,9 +66,51 @@ public record Data(
     }
   }
 
+  private static void checkTxnPuts(int puts, long pairBytes, long keySpace) {
+    Require.atLeast("txn-puts", puts, 1);
+    if (puts > keySpace) {
+      throw new IllegalArgumentException(
+          "txn-puts must not exceed key-space, because a transaction can write each key only once, got: "
+              + puts
+              + " with key-space "
+              + keySpace);
+    }
+    if (puts * pairBytes > MAX_TXN_BYTES) {
+      throw new IllegalArgumentException(
+          "a transaction of " + puts + " puts would be larger than " + Units.bytes(MAX_TXN_BYTES));
+    }
+  }
+
+  /** Creates settings for generated keys, of which each request writes at most one. */
+  public Data(
+      int keySizeBytes,
+      int valueSizeBytes,
+      long keySpace,
+      KeyOrder keyOrder,
+      long seed,
+      @Nullable Integer leastValueBytes) {
+    this(keySizeBytes, valueSizeBytes, keySpace, keyOrder, seed, leastValueBytes, null, null);
+  }
+
   /** Creates settings with a fixed value size. */
   public Data(int keySizeBytes, int valueSizeBytes, long keySpace, KeyOrder keyOrder, long seed) {
     this(keySizeBytes, valueSizeBytes, keySpace, keyOrder, seed, null);
+  }
+
+  /** The keys of an existing cluster that are read; empty for generated keys. */
+  public Optional<ExistingKeys> existingKeys() {
+    return Optional.ofNullable(existing);
+  }
+
+  /** The number of keys that one writing request writes. */
+  public int keysPerWrite() {
+    return txnPuts == null ? 1 : txnPuts;
+  }
+
+  /** Returns a copy with another number of keys. */
+  Data withKeySpace(long keys) {
+    return new Data(
+        keySizeBytes, valueSizeBytes, keys, keyOrder, seed, leastValueBytes, existing, txnPuts);
   }
 
   /** The length of values, as tables have it: {@code 256}, {@code 1024..65536}. */
@@ -79,7 +134,6 @@ public record Data(
   /** Returns a copy with the key space cut to fit {@code bytes}, but not below the minimum. */
   Data cutTo(long bytes, long minKeys) {
     long fitting = Math.max(minKeys, (long) (bytes / (keySizeBytes + meanValueBytes())));
-    return new Data(
-        keySizeBytes, valueSizeBytes, Math.min(keySpace, fitting), keyOrder, seed, leastValueBytes);
+    return withKeySpace(Math.min(keySpace, Math.max(fitting, keysPerWrite())));
   }
 }

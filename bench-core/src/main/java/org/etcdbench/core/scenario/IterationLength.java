@@ -7,12 +7,19 @@ import org.etcdbench.core.internal.Require;
 /** The condition that ends an iteration. */
 public sealed interface IterationLength {
 
+  /** Whether this is a number of requests to which none is added. */
+  default boolean exact() {
+    return false;
+  }
+
   /**
    * Ends after a fixed number of requests.
    *
    * @param count requests, 1..{@link #MOST}
+   * @param exact whether no other request is sent, so that the start and the end of the load are
+   *     measured too; otherwise an unmeasured request of each client precedes and follows them
    */
-  record Requests(long count) implements IterationLength {
+  record Requests(long count, boolean exact) implements IterationLength {
     /** The maximum request count; more would take years. */
     public static final long MOST = 1_000_000_000_000L;
 
@@ -20,9 +27,14 @@ public sealed interface IterationLength {
       Require.inRange("requests", count, 1, MOST);
     }
 
+    /** Measures requests only while all clients are busy. */
+    public Requests(long count) {
+      this(count, false);
+    }
+
     @Override
     public String toString() {
-      return count + " requests";
+      return count + (exact ? " requests in total" : " requests");
     }
   }
 

@@ -74,14 +74,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
 
   /** Checks that the key size fits twice the key space, which key turnover cycles through. */
   private static void checkTurnoverKeysFit(Data data) {
-    var unused =
-        new Data(
-            data.keySizeBytes(),
-            data.valueSizeBytes(),
-            2 * data.keySpace(),
-            data.keyOrder(),
-            data.seed(),
-            data.leastValueBytes());
+    var unused = data.withKeySpace(2 * data.keySpace());
   }
 
   private static Optional<Call> maker(List<Call> calls, Call user) {

@@ -25,14 +25,15 @@ import org.jspecify.annotations.Nullable;
  * @param measurement at least one measured iteration; for a phased load, the total time of the
  *     phases, each of which becomes an iteration in the result
  * @param timeout the deadline of every request
- * @param limit number of keys that a list reads; null for other operations
+ * @param limit number of keys that a list reads; null for other operations, and for a list of
+ *     existing keys without a limit
  * @param mix the mix that this scenario sends or is part of; otherwise null
  * @param keys the key set name of a mix call, or the name of a custom test; otherwise null
  * @param ttl the TTL, in whole seconds, of leases that are held or expire during the load; null
  *     without leases
  * @param watching the watchers of the scenario's writes; null for none
  * @param database the members' initial database; null if empty
- * @param variant an extra property that distinguishes an imported test, such as {@code 16 puts per
+ * @param variant an extra property that distinguishes a test, such as {@code 16 puts per
  *     transaction}, or the {@link #parameters} of a custom test; otherwise null
  */
 public record Scenario(
@@ -91,6 +92,7 @@ public record Scenario(
     if (operation == Operation.MIX && mix == null) {
       throw new IllegalArgumentException("a mix must list its calls");
     }
+    ScenarioRules.checkKeys(operation, data);
     ScenarioRules.checkLimit(operation, data, limit);
     ScenarioRules.checkLeases(operation, load, ttl);
     ScenarioRules.checkLengths(load, warmup, measurement);
@@ -365,6 +367,28 @@ public record Scenario(
     return kinds().stream().anyMatch(kind -> kind.operation.writes());
   }
 
+  /**
+   * What precedes the keys of a mix call, after the run's prefix. Keys that are created and deleted
+   * get their own directory, so that they can be cleared separately.
+   */
+  public String keyDirectory() {
+    if (mix == null || !partOfMix()) {
+      return "";
+    }
+    if (keys != null) {
+      return keys + "/";
+    }
+    return mix.calls().stream()
+            .anyMatch(call -> call.keys() == null && call.operation().usesUpKeys())
+        ? "turnover/"
+        : "";
+  }
+
+  /** Returns whether the keys must be written before the load. */
+  public boolean needsPrefill() {
+    return operation.needsKeys() && data.existing() == null && data.txnPuts() == null;
+  }
+
   /** Returns whether the test calls a library user's code, whose requests are unknown. */
   public boolean custom() {
     return operation == Operation.CALL;
@@ -453,6 +477,8 @@ public record Scenario(
     if (keys != null) {
       id.append('-').append(keys);
     }
+    data.existingKeys()
+        .ifPresent(of -> id.append("-e").append(Integer.toHexString(of.label().hashCode())));
     mixed().ifPresent(of -> id.append("-x").append(Integer.toHexString(of.label().hashCode())));
     listed().ifPresent(keys -> id.append("-l").append(keys));
     leases().ifPresent(lasting -> id.append("-t").append(lasting.toSeconds()));

@@ -36,7 +36,7 @@ public enum ScenarioKey {
   DRIVER,
   /** How many keys a list reads; other operations have none. */
   LIMIT,
-  /** The key set name of a mix call. */
+  /** The key set name of a mix call, or the existing keys that a test reads. */
   KEY_SET,
   /** The name or composition of a mix. */
   MIX,
@@ -54,7 +54,7 @@ public enum ScenarioKey {
   DB_FREE,
   /** Bytes of a stored value. */
   DB_VALUE_SIZE,
-  /** What distinguishes an imported test beyond the other keys. */
+  /** What distinguishes a test beyond the other keys. */
   VARIANT;
 
   /** Returns whether this key was added in a later release, so older results lack it. */
@@ -81,16 +81,17 @@ public enum ScenarioKey {
     return parts.stream().allMatch(part -> ownValue(part).equals(first)) ? first : Optional.empty();
   }
 
-  private boolean appliesTo(Operation operation) {
+  private boolean appliesTo(Scenario scenario) {
+    boolean generated = scenario.data().existing() == null;
     return switch (this) {
-      case KEY_SIZE, KEY_SPACE -> operation.hasKeys();
-      case VALUE_SIZE -> operation.hasValues();
+      case KEY_SIZE, KEY_SPACE -> generated && scenario.operation().hasKeys();
+      case VALUE_SIZE -> generated && scenario.operation().hasValues();
       default -> true;
     };
   }
 
   private Optional<String> ownValue(Scenario scenario) {
-    if (!appliesTo(scenario.operation())) {
+    if (!appliesTo(scenario)) {
       return Optional.empty();
     }
     return switch (this) {
@@ -107,7 +108,9 @@ public enum ScenarioKey {
       case ARRIVAL -> open(scenario).map(load -> load.arrival().label());
       case DRIVER -> Optional.of(scenario.driver().label());
       case LIMIT -> scenario.listed().map(limit -> Integer.toString(limit));
-      case KEY_SET -> Optional.ofNullable(scenario.keys());
+      case KEY_SET ->
+          Optional.ofNullable(scenario.keys())
+              .or(() -> scenario.data().existingKeys().map(ExistingKeys::label));
       case MIX -> scenario.mixed().map(Mix::label);
       case TTL -> scenario.leases().map(ttl -> Long.toString(ttl.toSeconds()));
       case WATCHERS -> scenario.watched().map(by -> Integer.toString(by.watchers()));

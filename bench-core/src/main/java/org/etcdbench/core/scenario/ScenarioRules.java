@@ -15,7 +15,8 @@ final class ScenarioRules {
   private ScenarioRules() {}
 
   static void checkLimit(Operation operation, Data data, @Nullable Integer limit) {
-    if (operation.hasLimit() != (limit != null)) {
+    boolean unlimited = limit == null && data.existing() != null;
+    if (operation.hasLimit() != (limit != null) && !unlimited) {
       throw new IllegalArgumentException(
           "limit is required for list, list-all and keys and not allowed for other operations, got: "
               + operation.label()
@@ -27,6 +28,9 @@ final class ScenarioRules {
     }
     if (limit < 1) {
       throw new IllegalArgumentException("limit must be >= 1, got: " + limit);
+    }
+    if (data.existing() != null) {
+      return;
     }
     long bytes =
         Math.min(limit, data.keySpace())
@@ -42,6 +46,22 @@ final class ScenarioRules {
               + " would be larger than "
               + Units.bytes(MAX_RESPONSE_BYTES)
               + "; reduce limit or value-size");
+    }
+  }
+
+  static void checkKeys(Operation operation, Data data) {
+    ExistingKeys existing = data.existing();
+    if (existing != null && (!operation.hasConsistency() || operation.needsRevision())) {
+      throw new IllegalArgumentException(
+          "existing-keys applies only to range, list, list-all, keys and count, got: "
+              + operation.label());
+    }
+    if (existing != null && existing.several() && !operation.hasRange()) {
+      throw new IllegalArgumentException(
+          "range reads one key; use list for existing-keys with an end or a prefix");
+    }
+    if (data.txnPuts() != null && operation != Operation.TXN) {
+      throw new IllegalArgumentException("txn-puts applies only to txn, got: " + operation.label());
     }
   }
 

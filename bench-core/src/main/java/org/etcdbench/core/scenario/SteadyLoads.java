@@ -55,13 +55,7 @@ public final class SteadyLoads {
   }
 
   private static Data enoughKeys(Data data) {
-    return new Data(
-        data.keySizeBytes(),
-        data.valueSizeBytes(),
-        Math.max(MIN_UPDATED_KEYS, data.keySpace()),
-        data.keyOrder(),
-        data.seed(),
-        data.leastValueBytes());
+    return data.withKeySpace(Math.max(MIN_UPDATED_KEYS, data.keySpace()));
   }
 
   private static Scenario inPhase(

@@ -110,8 +110,21 @@ public final class Keys {
 
   /** Writes the digits of a key number after the prefix. */
   public void write(long number, byte[] key) {
+    writeDigits(number, key, prefix.length, key.length);
+  }
+
+  /** Fills the buffer with whole keys that have consecutive numbers, wrapping around. */
+  void writeConsecutive(long firstNumber, byte[] buffer) {
+    long number = firstNumber;
+    for (int at = 0; at < buffer.length; at += lengthBytes()) {
+      System.arraycopy(prefix, 0, buffer, at, prefix.length);
+      writeDigits(number++ % data.keySpace(), buffer, at + prefix.length, at + lengthBytes());
+    }
+  }
+
+  private void writeDigits(long number, byte[] key, int from, int to) {
     long rest = number;
-    for (int at = key.length - 1; at >= prefix.length; at--) {
+    for (int at = to - 1; at >= from; at--) {
       key[at] = DIGITS[(int) (rest % radix)];
       rest /= radix;
     }

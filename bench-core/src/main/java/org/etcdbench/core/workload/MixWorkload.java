@@ -35,13 +35,8 @@ final class MixWorkload {
         calls.stream().map(call -> turnovers.get(call.namedKeys())).toArray(Turnover[]::new);
     this.kinds =
         scenario.kinds().stream()
-            .map(part -> new Workload(part, keyPrefix + directory(part), turns(part), share))
+            .map(part -> new Workload(part, keyPrefix + part.keyDirectory(), turns(part), share))
             .toList();
-  }
-
-  /** Keys with turnover get their own prefix, so that they can be cleared separately. */
-  private String directory(Scenario part) {
-    return part.keys() == null ? turns(part) ? "turnover/" : "" : part.keys() + "/";
   }
 
   private boolean turns(Scenario part) {

@@ -14,6 +14,8 @@ public final class Request {
   private final byte[] key;
   private byte[] value;
   private long revision;
+  private boolean keysMayMiss;
+  private int txnPuts;
 
   /** Lazily allocated buffers, one per value length; null for a fixed length. */
   private byte @Nullable [] @Nullable [] values;
@@ -47,12 +49,14 @@ public final class Request {
       this.end = end;
     }
 
-    /** Returns the maximum number of keys to read. */
+    /** Returns the maximum number of keys to read; 0 means no limit. */
     public int limit() {
       return limit;
     }
 
-    /** Returns the exclusive range end; a single zero byte means unbounded. */
+    /**
+     * Returns the exclusive range end; a single zero byte means unbounded, and none means one key.
+     */
     public byte[] end() {
       return end;
     }
@@ -87,6 +91,27 @@ public final class Request {
 
   void at(long past) {
     revision = past;
+  }
+
+  void allowMissingKeys() {
+    keysMayMiss = true;
+  }
+
+  /** Whether the request succeeds even if it finds no key. */
+  public boolean keysMayMiss() {
+    return keysMayMiss;
+  }
+
+  void putInTxn(int puts) {
+    txnPuts = puts;
+  }
+
+  /**
+   * The number of keys that a transaction writes without a comparison, which {@link #key} holds one
+   * after the other; 0 if the request is no such transaction.
+   */
+  public int txnPuts() {
+    return txnPuts;
   }
 
   /** Returns the revision to read at or watch after; 0 means the current revision. */

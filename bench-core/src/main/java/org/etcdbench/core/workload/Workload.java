@@ -1,9 +1,11 @@
 package org.etcdbench.core.workload;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +70,13 @@ public final class Workload {
     this.lastNumber = Math.max(0, scenario.data().keySpace() - scenario.listed().orElse(1));
     this.page =
         scenario.operation().hasRange()
-            ? new Request.Page(pageSize(scenario), keys.rangeEnd())
+            ? new Request.Page(
+                pageSize(scenario),
+                scenario
+                    .data()
+                    .existingKeys()
+                    .map(ExistingKeys::rangeEnd)
+                    .orElseGet(keys::rangeEnd))
             : null;
   }
 
@@ -145,7 +153,7 @@ public final class Workload {
     if (mixture != null) {
       return mixture.toPrefill(scenario.mixed().orElseThrow());
     }
-    return scenario.operation().needsKeys() ? List.of(this) : List.of();
+    return scenario.needsPrefill() ? List.of(this) : List.of();
   }
 
   /** Returns whether keys are created and deleted, so they must be reset before each load. */
@@ -171,9 +179,25 @@ public final class Workload {
   public Request newRequest() {
     Operation operation = scenario.operation();
     byte[] value = operation.carriesValue() ? values.newBuffer(0) : NONE;
-    Request request = new Request(operation, scenario.consistency(), keys.newBuffer(), value, page);
+    Request request = new Request(operation, scenario.consistency(), newKeyBuffer(), value, page);
     request.at(pastRevision);
+    if (data().existing() != null) {
+      request.allowMissingKeys();
+    }
+    if (data().txnPuts() != null) {
+      request.putInTxn(data().keysPerWrite());
+    }
     return request;
+  }
+
+  private byte[] newKeyBuffer() {
+    if (data().txnPuts() != null) {
+      return new byte[data().keysPerWrite() * keys.lengthBytes()];
+    }
+    return data()
+        .existingKeys()
+        .map(existing -> existing.from().getBytes(StandardCharsets.UTF_8))
+        .orElseGet(keys::newBuffer);
   }
 
   /** Creates a linearizable list of all keys, with the given page size. */
@@ -192,7 +216,11 @@ public final class Workload {
   }
 
   void fill(Request request, long index, long number) {
-    keys.write(number, request.key());
+    if (request.txnPuts() > 0) {
+      keys.writeConsecutive(index * request.txnPuts(), request.key());
+    } else if (data().existing() == null) {
+      keys.write(number, request.key());
+    }
     if (request.operation().carriesValue()) {
       if (values.lengths() > 1) {
         request.valueOf(values, index);

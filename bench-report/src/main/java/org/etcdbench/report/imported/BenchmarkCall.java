@@ -10,15 +10,16 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.report.internal.benchmark.Flag;
+import org.etcdbench.report.internal.benchmark.Subcommand;
 
 /**
  * A command line of etcd's {@code benchmark}, found before its output.
  *
- * @param subcommand such as {@code put}
  * @param arguments positional arguments, such as the key and the range end
  * @param flags values by flag name, without dashes; {@code true} for a switch
  */
-record BenchmarkCall(String subcommand, List<String> arguments, Map<String, String> flags) {
+record BenchmarkCall(Subcommand subcommand, List<String> arguments, Map<String, String> flags) {
   /** One shell word, including quoted parts. */
   private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*\"|'[^']*'|[\"'])++");
 
@@ -88,11 +89,11 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
   private static Optional<BenchmarkCall> of(List<String> words) {
     List<String> plain = new ArrayList<>();
     Map<String, String> flags = new HashMap<>();
-    boolean range =
-        words.stream()
-            .filter(BenchmarkFlags::isSubcommand)
-            .findFirst()
-            .equals(Optional.of("range"));
+    Optional<Subcommand> named =
+        words.stream().flatMap(word -> Subcommand.labelled(word).stream()).findFirst();
+    if (named.isEmpty()) {
+      return Optional.empty();
+    }
     for (int i = 0; i < words.size() && !NEXT_COMMAND.matcher(words.get(i)).matches(); i++) {
       if (!FLAG.matcher(words.get(i)).matches()) {
         plain.add(words.get(i));
@@ -100,36 +101,44 @@ record BenchmarkCall(String subcommand, List<String> arguments, Map<String, Stri
       }
       String[] parts = words.get(i).replaceFirst("^--?", "").split("=", 2);
       boolean next =
-          parts.length == 1 && BenchmarkFlags.takesValue(parts[0], range) && i + 1 < words.size();
+          parts.length == 1
+              && BenchmarkFlags.takesValue(parts[0], named.get())
+              && i + 1 < words.size();
       flags.put(parts[0], parts.length == 2 ? parts[1] : next ? words.get(++i) : "true");
     }
     boolean call = !flags.isEmpty() || plain.size() == 1;
-    return call && !plain.isEmpty() && BenchmarkFlags.isSubcommand(plain.get(0))
-        ? Optional.of(new BenchmarkCall(plain.get(0), plain.subList(1, plain.size()), flags))
-        : Optional.empty();
+    return plain.stream()
+        .findFirst()
+        .filter(first -> call)
+        .flatMap(Subcommand::labelled)
+        .map(subcommand -> new BenchmarkCall(subcommand, plain.subList(1, plain.size()), flags));
+  }
+
+  boolean has(Flag flag) {
+    return flags.containsKey(flag.label());
   }
 
   /** The flag's value, or else the tool's default. */
-  String flag(String name, String otherwise) {
-    return flags.getOrDefault(name, otherwise);
+  String flag(Flag flag) {
+    return flags.getOrDefault(flag.label(), flag.defaultOf(subcommand));
   }
 
   /** Returns a numeric flag; empty if its value is not a number, such as a shell variable. */
-  OptionalInt number(String name, int otherwise) {
-    String value = flag(name, Integer.toString(otherwise));
+  OptionalInt number(Flag flag) {
+    String value = flag(flag);
     return NUMBER.matcher(value).matches()
         ? OptionalInt.of(Integer.parseInt(value))
         : OptionalInt.empty();
   }
 
   /** Whether a switch is set, in any spelling of Go's strconv.ParseBool. */
-  boolean isSet(String name) {
-    return !Set.of("false", "f", "0").contains(flag(name, "false").toLowerCase(Locale.ROOT));
+  boolean isSet(Flag flag) {
+    return has(flag) && !Set.of("false", "f", "0").contains(flag(flag).toLowerCase(Locale.ROOT));
   }
 
   /** The read consistency; empty for an unknown value, such as a shell variable. */
   Optional<String> consistency() {
-    return switch (flag("consistency", "l")) {
+    return switch (flag(Flag.CONSISTENCY)) {
       case "l" -> Optional.of(Consistency.LINEARIZABLE.label());
       case "s" -> Optional.of(Consistency.SERIALIZABLE.label());
       default -> Optional.empty();

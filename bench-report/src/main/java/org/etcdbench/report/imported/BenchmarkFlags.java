@@ -4,100 +4,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.etcdbench.report.internal.benchmark.Flag;
+import org.etcdbench.report.internal.benchmark.Subcommand;
 
 /**
- * Every flag of the importable subcommands of etcd's {@code benchmark}, from {@code
- * tools/benchmark/cmd} of 3.0 to 3.7. {@link BenchmarkSettings} interprets the flags that affect
- * the load.
+ * Decides which commands of etcd's {@code benchmark} can be imported. {@link BenchmarkSettings}
+ * interprets the flags that affect the load.
  */
 final class BenchmarkFlags {
-  /** Flags shared by all subcommands. */
-  private static final Set<String> GLOBAL =
-      Set.of(
-          "conns",
-          "clients",
-          "target-leader",
-          "precise",
-          "sample",
-          "report-perfdash",
-          "cpuprofile",
-          "memprofile",
-          "endpoints",
-          "cert",
-          "key",
-          "cacert",
-          "insecure-skip-tls-verify",
-          "user",
-          "dial-timeout",
-          "auto-sync-interval");
-
-  private static final Map<String, Set<String>> OWN =
-      Map.of(
-          "put",
-              Set.of(
-                  "total",
-                  "rate",
-                  "key-size",
-                  "val-size",
-                  "key-space-size",
-                  "sequential-keys",
-                  "prefix",
-                  "compact-interval",
-                  "compact-index-delta",
-                  "check-hashkv"),
-          "range",
-              Set.of(
-                  "total",
-                  "rate",
-                  "consistency",
-                  "limit",
-                  "count-only",
-                  "keys-only",
-                  "stream",
-                  "paginate",
-                  "prefix"),
-          "txn-put", Set.of("total", "rate", "key-size", "val-size", "key-space-size", "txn-ops"),
-          "txn-mixed",
-              Set.of(
-                  "total",
-                  "rate",
-                  "key-size",
-                  "val-size",
-                  "key-space-size",
-                  "consistency",
-                  "limit",
-                  "end-key",
-                  "rw-ratio"),
-          "watch-get", Set.of("watchers", "streams", "events"),
-          "watch-latency",
-              Set.of(
-                  "total",
-                  "put-total",
-                  "put-rate",
-                  "key-size",
-                  "val-size",
-                  "streams",
-                  "watchers-per-stream",
-                  "prevkv"));
-
   /** Subcommands that do not measure individual requests to a server. */
-  private static final Set<String> UNSUPPORTED = Set.of("stm", "mvcc", "watch", "lease-keepalive");
-
-  private static final Set<String> WITHOUT_VALUE =
-      Set.of(
-          "target-leader",
-          "precise",
-          "sample",
-          "sequential-keys",
-          "check-hashkv",
-          "insecure-skip-tls-verify",
-          "report-perfdash",
-          "count-only",
-          "keys-only",
-          "stream",
-          "paginate",
-          "prevkv",
-          "txn");
+  private static final Set<Subcommand> UNSUPPORTED =
+      Set.of(Subcommand.STM, Subcommand.MVCC, Subcommand.WATCH);
 
   /** Flags whose values say where to connect and as whom, and not which load to send. */
   private static final Set<String> CONNECTION =
@@ -108,16 +25,18 @@ final class BenchmarkFlags {
   /** Returns the settings that can affect the figures, but are not keys of a row. */
   static Map<String, String> withoutKey(BenchmarkCall call) {
     Map<String, String> settings = new HashMap<>();
-    settings.put(Origin.ENDPOINTS, call.flag("endpoints", "127.0.0.1:2379"));
-    settings.put("total", call.flag("total", call.flag("put-total", "10000")));
-    if (call.subcommand().equals("range")) {
+    settings.put(Origin.ENDPOINTS, call.flag(Flag.ENDPOINTS));
+    settings.put(
+        "total",
+        call.flag(call.has(Flag.PUT_TOTAL) && !call.has(Flag.TOTAL) ? Flag.PUT_TOTAL : Flag.TOTAL));
+    if (call.subcommand() == Subcommand.RANGE) {
       settings.put("range", String.join(" to ", call.arguments()));
     }
     Map.of(
-            "sequential-keys", "sequential keys",
-            "cacert", "TLS",
-            "cert", "client certificate",
-            "user", "authenticated")
+            Flag.SEQUENTIAL_KEYS, "sequential keys",
+            Flag.CACERT, "TLS",
+            Flag.CERT, "client certificate",
+            Flag.USER, "authenticated")
         .forEach(
             (flag, name) -> {
               if (call.isSet(flag)) {
@@ -130,36 +49,38 @@ final class BenchmarkFlags {
   /** Whether the command sends the same load to the same members whenever it is run. */
   static boolean isConstant(BenchmarkCall call) {
     return call.arguments().stream().noneMatch(Origin::varies)
-        && !Origin.varies(call.flag("endpoints", ""))
+        && !Origin.varies(call.flag(Flag.ENDPOINTS))
         && call.flags().entrySet().stream()
             .noneMatch(
                 flag -> !CONNECTION.contains(flag.getKey()) && flag.getValue().contains("$"));
   }
 
-  static boolean isSubcommand(String word) {
-    return OWN.containsKey(word) || UNSUPPORTED.contains(word);
-  }
-
   static boolean isKnown(String flag) {
-    return GLOBAL.contains(flag) || OWN.values().stream().anyMatch(own -> own.contains(flag));
+    return Flag.labelled(flag).isPresent() || isAdded(flag);
   }
 
-  /** Whether the flag takes the next word. {@code --prefix} is a switch only for {@code range}. */
-  static boolean takesValue(String flag, boolean range) {
-    return !WITHOUT_VALUE.contains(flag) && !(range && flag.equals("prefix"));
+  private static boolean isAdded(String flag) {
+    return Flag.ADDED_SWITCHES.contains(flag) || Flag.ADDED_OPTIONS.contains(flag);
+  }
+
+  /** Whether the flag takes the next word. */
+  static boolean takesValue(String flag, Subcommand subcommand) {
+    return !Flag.ADDED_SWITCHES.contains(flag)
+        && Flag.labelled(flag).filter(known -> known.isSwitch(subcommand)).isEmpty();
   }
 
   /** Why the command cannot be imported; empty if it can. */
   static Optional<String> refusal(BenchmarkCall call) {
-    Set<String> own = OWN.get(call.subcommand());
-    if (own == null) {
+    if (UNSUPPORTED.contains(call.subcommand())) {
       return Optional.of(
           "benchmark "
-              + call.subcommand()
-              + " cannot be imported; the supported subcommands are put, range, txn-put and txn-mixed");
+              + call.subcommand().label()
+              + " cannot be imported; the supported subcommands are put, range, txn-put, txn-mixed and lease-keepalive");
     }
     return call.flags().keySet().stream()
-        .filter(flag -> !GLOBAL.contains(flag) && !own.contains(flag))
+        .filter(flag -> !isAdded(flag))
+        .filter(
+            flag -> Flag.labelled(flag).filter(one -> one.appliesTo(call.subcommand())).isEmpty())
         .sorted()
         .findFirst()
         .map(
@@ -167,7 +88,7 @@ final class BenchmarkFlags {
                 "--"
                     + flag
                     + " is not a flag of benchmark "
-                    + call.subcommand()
+                    + call.subcommand().label()
                     + " in etcd 3.0 to 3.7, so its effect on the load is unknown; remove it from the command, and describe it with -p variant=TEXT");
   }
 }

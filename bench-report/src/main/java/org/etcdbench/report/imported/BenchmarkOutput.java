@@ -6,6 +6,8 @@ import java.util.OptionalInt;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.internal.benchmark.Flag;
+import org.etcdbench.report.internal.benchmark.Subcommand;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param parts one summary, or the read and write summaries of {@code txn-mixed}
  */
 record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
-  private static final int DEFAULT_TOTAL = 10_000;
-
   /** Allows for the rate limiter's initial burst of one request, and for rounded times. */
   private static final double RATE_TOLERANCE = 1.1;
 
@@ -37,17 +37,17 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
   /** Returns why the command cannot have produced this output; empty if it can. */
   Optional<String> contradiction(BenchmarkCall call) {
     Part first = parts.get(0);
-    String subcommand = call.subcommand();
-    boolean reads = subcommand.equals("range") || subcommand.equals("txn-mixed");
+    Subcommand subcommand = call.subcommand();
+    boolean reads = subcommand == Subcommand.RANGE || subcommand == Subcommand.TXN_MIXED;
     boolean fits =
         switch (subcommand) {
-          case "txn-mixed" -> first.mixed();
-          case "watch-get" -> first.name().equals("Get during watch");
-          case "watch-latency" -> first.name().equals("Put");
+          case TXN_MIXED -> first.mixed();
+          case WATCH_GET -> first.name().equals("Get during watch");
+          case WATCH_LATENCY -> first.name().equals("Put");
           default -> first.name().isEmpty();
         };
     if (!fits || (consistency != null && !reads)) {
-      return Optional.of("benchmark " + subcommand + " prints different output");
+      return Optional.of("benchmark " + subcommand.label() + " prints different output");
     }
     if (consistency != null && !call.consistency().orElse(consistency).equals(consistency)) {
       return Optional.of(
@@ -56,22 +56,22 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
               + ", but the output says "
               + consistency);
     }
-    if (subcommand.equals("range") && call.arguments().size() > 2) {
+    if (subcommand == Subcommand.RANGE && call.arguments().size() > 2) {
       return Optional.of(
           "range takes a key and an end key, but it has " + call.arguments().size() + " arguments");
     }
-    return subcommand.startsWith("watch") ? Optional.empty() : contradictingFigures(call);
+    return subcommand.label().startsWith("watch") ? Optional.empty() : contradictingFigures(call);
   }
 
   /** Whether a command that printed an earlier output is likely to have printed this one too. */
   boolean mayRepeat(BenchmarkCall call) {
-    OptionalInt clients = call.number("clients", 1);
+    OptionalInt clients = call.number(Flag.CLIENTS);
     double busy =
         parts.stream().mapToDouble(part -> part.summary().underWay()).sum() / clients.orElse(1);
     boolean closed =
         clients.isPresent()
-            && call.flag("rate", "0").equals("0")
-            && !call.subcommand().startsWith("watch");
+            && call.flag(Flag.RATE).equals("0")
+            && !call.subcommand().label().startsWith("watch");
     return contradiction(call).isEmpty() && !(closed && Math.abs(busy - 1) > CLIENTS_TOLERANCE);
   }
 
@@ -79,10 +79,10 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
     long least = parts.stream().mapToLong(part -> part.summary().minRequests()).sum();
     long most = parts.stream().mapToLong(part -> part.summary().maxRequests()).sum();
     boolean whole = !parts.get(0).mixed() || parts.size() == 2;
-    OptionalInt total = call.number("total", DEFAULT_TOTAL);
+    OptionalInt total = call.number(Flag.TOTAL);
     if (total.isPresent() && (total.getAsInt() < least || (whole && total.getAsInt() > most))) {
       return Optional.of(
-          (call.flags().containsKey("total") ? "it has" : "it has the default")
+          (call.has(Flag.TOTAL) ? "it has" : "it has the default")
               + " --total="
               + total.getAsInt()
               + ", but the output has "
@@ -90,7 +90,7 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
               + (least + most) / 2
               + " requests");
     }
-    int rate = call.number("rate", 0).orElse(0);
+    int rate = call.number(Flag.RATE).orElse(0);
     double perSec =
         parts.stream().mapToDouble(part -> part.row().figures().perSec().orElse(0.0)).sum();
     return rate > 0 && perSec * (least - 1) / Math.max(1, least) > RATE_TOLERANCE * rate

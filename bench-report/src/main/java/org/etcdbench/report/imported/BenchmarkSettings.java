@@ -7,14 +7,10 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.report.internal.benchmark.Flag;
 
 /** Maps a command of etcd's {@code benchmark} to scenario keys, using that tool's defaults. */
 final class BenchmarkSettings {
-  /** The page size of {@code range --paginate}. */
-  private static final int PAGE_KEYS = 10_000;
-
-  private static final int MIXED_LIMIT = 1000;
-
   private final BenchmarkCall call;
   private final ScenarioDraft scenario;
 
@@ -26,22 +22,23 @@ final class BenchmarkSettings {
   /** Sets the keys for one summary; {@code reads} selects the read half of {@code txn-mixed}. */
   static void apply(BenchmarkCall call, boolean reads, ScenarioDraft scenario) {
     BenchmarkSettings settings = new BenchmarkSettings(call, scenario);
-    settings.number(ScenarioKey.CONNS, "conns", 1);
-    if (call.isSet("target-leader")) {
+    settings.number(ScenarioKey.CONNS, Flag.CONNS);
+    if (call.isSet(Flag.TARGET_LEADER)) {
       scenario.put(ScenarioKey.TARGET, Target.LEADER.label());
     }
     switch (call.subcommand()) {
-      case "put" -> settings.put();
-      case "range" -> settings.range();
-      case "txn-put" -> settings.txnPut();
-      case "txn-mixed" -> settings.txnMixed(reads);
-      case "watch-get" -> settings.watchGet();
+      case PUT -> settings.put();
+      case RANGE -> settings.range();
+      case TXN_PUT -> settings.txnPut();
+      case TXN_MIXED -> settings.txnMixed(reads);
+      case LEASE_KEEPALIVE -> settings.leaseKeepalive();
+      case WATCH_GET -> settings.watchGet();
       default -> settings.watchLatency();
     }
   }
 
-  private void number(ScenarioKey key, String flag, int otherwise) {
-    call.number(flag, otherwise).ifPresent(value -> scenario.put(key, Integer.toString(value)));
+  private void number(ScenarioKey key, Flag flag) {
+    call.number(flag).ifPresent(value -> scenario.put(key, Integer.toString(value)));
   }
 
   private void operation(Operation operation) {
@@ -53,43 +50,43 @@ final class BenchmarkSettings {
 
   /** With a rate, clients wait between requests, so they only bound the number in flight. */
   private void load() {
-    if (call.flag("rate", "0").equals("0")) {
-      number(ScenarioKey.CLIENTS, "clients", 1);
+    if (call.flag(Flag.RATE).equals("0")) {
+      number(ScenarioKey.CLIENTS, Flag.CLIENTS);
     } else {
-      number(ScenarioKey.RATE, "rate", 0);
-      call.number("clients", 1).ifPresent(scenario::maxInFlight);
+      number(ScenarioKey.RATE, Flag.RATE);
+      call.number(Flag.CLIENTS).ifPresent(scenario::maxInFlight);
     }
   }
 
   private void data() {
-    number(ScenarioKey.KEY_SIZE, "key-size", 8);
-    number(ScenarioKey.VALUE_SIZE, "val-size", 8);
-    number(ScenarioKey.KEY_SPACE, "key-space-size", 1);
+    number(ScenarioKey.KEY_SIZE, Flag.KEY_SIZE);
+    number(ScenarioKey.VALUE_SIZE, Flag.VAL_SIZE);
+    number(ScenarioKey.KEY_SPACE, Flag.KEY_SPACE_SIZE);
   }
 
   private void put() {
     operation(Operation.PUT);
     load();
     data();
-    scenario.keyOrder(call.isSet("sequential-keys") ? KeyOrder.SEQUENTIAL : KeyOrder.UNIFORM);
-    String prefix = call.flag("prefix", "");
+    scenario.keyOrder(call.isSet(Flag.SEQUENTIAL_KEYS) ? KeyOrder.SEQUENTIAL : KeyOrder.UNIFORM);
+    String prefix = call.flag(Flag.PREFIX);
     if (prefix.contains("$")) {
       scenario.forget(ScenarioKey.KEY_SIZE);
     } else {
-      call.number("key-size", 8)
+      call.number(Flag.KEY_SIZE)
           .ifPresent(
               size ->
                   scenario.put(
                       ScenarioKey.KEY_SIZE,
                       Integer.toString(size + prefix.getBytes(StandardCharsets.UTF_8).length)));
     }
-    String interval = call.flag("compact-interval", "0");
+    String interval = call.flag(Flag.COMPACT_INTERVAL);
     if (!interval.matches("0[a-z]*")) {
       scenario.addVariant(
           "compaction every "
               + interval
               + " to the last "
-              + call.flag("compact-index-delta", "1000")
+              + call.flag(Flag.COMPACT_INDEX_DELTA)
               + " revisions");
     }
   }
@@ -97,35 +94,36 @@ final class BenchmarkSettings {
   private void range() {
     load();
     boolean several =
-        call.isSet("prefix") || (call.arguments().size() > 1 && !call.arguments().get(1).isEmpty());
-    boolean pages = several && call.isSet("paginate") && !call.isSet("stream");
+        call.isSet(Flag.PREFIX)
+            || (call.arguments().size() > 1 && !call.arguments().get(1).isEmpty());
+    boolean pages = several && call.isSet(Flag.PAGINATE) && !call.isSet(Flag.STREAM);
     if (!several) {
       operation(Operation.RANGE);
-    } else if (call.isSet("count-only")) {
+    } else if (call.isSet(Flag.COUNT_ONLY)) {
       operation(Operation.COUNT);
     } else if (pages) {
       operation(Operation.LIST_ALL);
-      scenario.put(ScenarioKey.LIMIT, Integer.toString(PAGE_KEYS));
+      scenario.put(ScenarioKey.LIMIT, Integer.toString(Flag.PAGE_KEYS));
     } else {
-      operation(call.isSet("keys-only") ? Operation.KEYS : Operation.LIST);
-      limit(0);
+      operation(call.isSet(Flag.KEYS_ONLY) ? Operation.KEYS : Operation.LIST);
+      limit();
     }
-    if (!several && call.isSet("count-only")) {
+    if (!several && call.isSet(Flag.COUNT_ONLY)) {
       scenario.addVariant("count only");
     }
-    if ((!several || pages) && call.isSet("keys-only")) {
+    if ((!several || pages) && call.isSet(Flag.KEYS_ONLY)) {
       scenario.addVariant("keys only");
     }
-    if (call.isSet("stream")) {
+    if (call.isSet(Flag.STREAM)) {
       scenario.addVariant("streamed");
     }
   }
 
-  private void limit(int otherwise) {
-    if (call.number("limit", otherwise).equals(OptionalInt.of(0))) {
+  private void limit() {
+    if (call.number(Flag.LIMIT).equals(OptionalInt.of(0))) {
       scenario.addVariant("no limit");
     } else {
-      number(ScenarioKey.LIMIT, "limit", otherwise);
+      number(ScenarioKey.LIMIT, Flag.LIMIT);
     }
   }
 
@@ -133,8 +131,14 @@ final class BenchmarkSettings {
     operation(Operation.TXN);
     load();
     data();
-    String puts = call.flag("txn-ops", "1");
+    String puts = call.flag(Flag.TXN_OPS);
     scenario.addVariant(puts + (puts.equals("1") ? " put" : " puts") + " per transaction");
+  }
+
+  private void leaseKeepalive() {
+    operation(Operation.KEEP_ALIVE);
+    load();
+    scenario.put(ScenarioKey.TTL, Integer.toString(Flag.LEASE_SECONDS));
   }
 
   /** Mixed reads list all keys up to the limit, because the tool overrides {@code --end-key}. */
@@ -142,23 +146,23 @@ final class BenchmarkSettings {
     operation(reads ? Operation.LIST : Operation.PUT);
     data();
     if (reads) {
-      limit(MIXED_LIMIT);
+      limit();
     }
-    String rate = call.flag("rate", "0");
-    String clients = call.flag("clients", "1");
+    String rate = call.flag(Flag.RATE);
+    String clients = call.flag(Flag.CLIENTS);
     if (rate.equals("0")) {
-      number(ScenarioKey.CLIENTS, "clients", 1);
+      number(ScenarioKey.CLIENTS, Flag.CLIENTS);
     }
     // concurrent reads affect the writes, so the name includes the settings of both
     scenario.put(
         ScenarioKey.MIX,
         "txn-mixed, rw-ratio "
-            + call.flag("rw-ratio", "1")
+            + call.flag(Flag.RW_RATIO)
             + ", limit "
-            + call.flag("limit", Integer.toString(MIXED_LIMIT))
-            + (call.flag("consistency", "l").equals("l")
+            + call.flag(Flag.LIMIT)
+            + (call.flag(Flag.CONSISTENCY).equals("l")
                 ? ""
-                : ", consistency " + call.flag("consistency", "l"))
+                : ", consistency " + call.flag(Flag.CONSISTENCY))
             + (rate.equals("0") ? "" : ", rate " + rate + ", clients " + clients));
   }
 
@@ -168,24 +172,24 @@ final class BenchmarkSettings {
     scenario.put(ScenarioKey.CONSISTENCY, Consistency.SERIALIZABLE.label());
     scenario.addVariant(
         "watch-get, watchers "
-            + call.flag("watchers", "10000")
+            + call.flag(Flag.WATCHERS)
             + ", streams "
-            + call.flag("streams", "1")
+            + call.flag(Flag.STREAMS)
             + ", events "
-            + call.flag("events", "8"));
+            + call.flag(Flag.EVENTS));
   }
 
   private void watchLatency() {
     operation(Operation.PUT);
-    number(ScenarioKey.KEY_SIZE, "key-size", 32);
-    number(ScenarioKey.VALUE_SIZE, "val-size", 32);
+    number(ScenarioKey.KEY_SIZE, Flag.KEY_SIZE);
+    number(ScenarioKey.VALUE_SIZE, Flag.VAL_SIZE);
     scenario.addVariant(
         "watch-latency, put-rate "
-            + call.flag("put-rate", "100")
+            + call.flag(Flag.PUT_RATE)
             + ", streams "
-            + call.flag("streams", "10")
+            + call.flag(Flag.STREAMS)
             + ", watchers-per-stream "
-            + call.flag("watchers-per-stream", "10")
-            + (call.isSet("prevkv") ? ", prevkv" : ""));
+            + call.flag(Flag.WATCHERS_PER_STREAM)
+            + (call.isSet(Flag.PREVKV) ? ", prevkv" : ""));
   }
 }

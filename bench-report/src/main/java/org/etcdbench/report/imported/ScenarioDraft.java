@@ -131,6 +131,8 @@ final class ScenarioDraft {
             whole(ScenarioKey.KEY_SPACE, 1),
             keyOrder,
             0,
+            null,
+            null,
             null),
         new Iterations(0, ANY_LENGTH),
         new Iterations(1, ANY_LENGTH),
@@ -190,7 +192,7 @@ final class ScenarioDraft {
 
   /** Creates a placeholder mix: a table gives only the name, and lists the calls as rows. */
   private static Mix mix(String name) {
-    Data any = new Data(ANY_KEY_SIZE, 0, 1, KeyOrder.SEQUENTIAL, 0, null);
+    Data any = new Data(ANY_KEY_SIZE, 0, 1, KeyOrder.SEQUENTIAL, 0, null, null, null);
     return new Mix(List.of(new Call(Operation.PUT, null, null, any, null, 1, null)), name);
   }
 

@@ -3,6 +3,7 @@ package org.etcdbench.core.cluster.existing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Allowance;
@@ -21,7 +22,7 @@ import org.etcdbench.core.driver.Endpoint;
 /** One run's connection to an existing cluster. */
 final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   private final ExistingSettings settings;
-  private final RunLease lease;
+  private final Optional<RunLease> lease;
   private final KeyCleanup cleanup;
   private final SpaceReclaimer reclaimer;
   private final Map<String, Long> limitsWithoutQuota;
@@ -33,7 +34,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
       Access access,
       GrpcControlPlane control,
       Snapshots snapshots,
-      RunLease lease,
+      Optional<RunLease> lease,
       KeyCleanup cleanup,
       SpaceReclaimer reclaimer,
       Map<String, Long> limitsWithoutQuota) {
@@ -58,6 +59,11 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   @Override
   public String keyPrefix() {
     return settings.prefix();
+  }
+
+  @Override
+  public String probeKey() {
+    return Objects.requireNonNullElseGet(settings.readOnlyKey(), super::probeKey);
   }
 
   @Override
@@ -96,6 +102,9 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
 
   @Override
   public List<String> tidy(boolean hurry) throws ClusterException, InterruptedException {
+    if (settings.readOnly()) {
+      return List.of();
+    }
     if (settings.keepData()) {
       return reclaimer.run(control()::compact);
     }
@@ -136,7 +145,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
 
   @Override
   public void close() throws ClusterException {
-    lease.close();
+    lease.ifPresent(RunLease::close);
     super.close();
   }
 }

@@ -156,11 +156,9 @@ public final class ExistingClusters implements ClusterProvider {
       control.keys().paceDeletions(true);
       Snapshots snapshots = new Snapshots(endpoints, access, time, facts, settings.hashUpToBytes());
       requireFit(control, endpoints, snapshots);
-      // after the health check, because a full or unavailable member fails this check too
-      requirePermission(control);
-      requireNoForeignKeys(control);
       RunPrefix prefix = new RunPrefix(settings.prefix());
-      RunLease lease = RunLease.take(control.keys().leases(), prefix, time);
+      Optional<RunLease> lease =
+          settings.readOnly() ? Optional.empty() : Optional.of(claim(control, prefix));
       fit = true;
       return new ExistingCluster(
           settings,
@@ -182,6 +180,13 @@ public final class ExistingClusters implements ClusterProvider {
         control.close();
       }
     }
+  }
+
+  /** Call after the health check, because a full or unavailable member fails these checks too. */
+  private RunLease claim(GrpcControlPlane control, RunPrefix prefix) throws ClusterException {
+    requirePermission(control);
+    requireNoForeignKeys(control);
+    return RunLease.take(control.keys().leases(), prefix, time);
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.internal.Require;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoints of an existing cluster and the actions allowed on it.
@@ -18,6 +19,7 @@ import org.etcdbench.core.internal.Require;
  * @param hashUpToBytes the largest database for which hashes are compared
  * @param growthBytes the minimum expected database growth over all runs; 0 if unknown
  * @param version the etcd version that all members must run
+ * @param readOnlyKey a key that the user may read, if the run writes nothing; otherwise null
  */
 public record ExistingSettings(
     List<URI> urls,
@@ -26,7 +28,8 @@ public record ExistingSettings(
     Set<Allowance> allowed,
     long hashUpToBytes,
     long growthBytes,
-    VersionPrefix version) {
+    VersionPrefix version,
+    @Nullable String readOnlyKey) {
   /**
    * Hashing this much takes about a second and may delay writes, so larger databases are hashed
    * only on request.
@@ -43,6 +46,18 @@ public record ExistingSettings(
     Require.atLeast("growth", growthBytes, 0);
   }
 
+  /** For a run that may write. */
+  public ExistingSettings(
+      List<URI> urls,
+      String runId,
+      boolean keepData,
+      Set<Allowance> allowed,
+      long hashUpToBytes,
+      long growthBytes,
+      VersionPrefix version) {
+    this(urls, runId, keepData, allowed, hashUpToBytes, growthBytes, version, null);
+  }
+
   /** Accepts any etcd version. */
   public ExistingSettings(
       List<URI> urls,
@@ -57,7 +72,11 @@ public record ExistingSettings(
   /** Returns default settings: no extra actions allowed, and unknown database growth. */
   public static ExistingSettings of(List<URI> urls, String runId) {
     return new ExistingSettings(
-        urls, runId, false, Set.of(), DEFAULT_HASH_UP_TO_BYTES, 0, VersionPrefix.ANY);
+        urls, runId, false, Set.of(), DEFAULT_HASH_UP_TO_BYTES, 0, VersionPrefix.ANY, null);
+  }
+
+  boolean readOnly() {
+    return readOnlyKey != null;
   }
 
   /** Returns the prefix of all keys that the run writes. */

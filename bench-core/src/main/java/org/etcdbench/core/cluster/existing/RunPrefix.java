@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.existing;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -29,7 +30,7 @@ public record RunPrefix(String text) {
    * @param keep whether the keys are kept after the run
    */
   public static String runId(String result, int mark, boolean keep) {
-    return result + (keep ? "-k" : "-r") + Integer.toHexString(mark);
+    return result + (keep ? "-k" : "-r") + HexFormat.of().toHexDigits(mark);
   }
 
   /** Whether the run holds a lease while it is active. */

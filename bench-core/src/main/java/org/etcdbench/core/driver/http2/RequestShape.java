@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 
 /**
  * A pre-encoded template for requests that differ only in stream ID, key and value. Holds the DATA
@@ -53,9 +54,23 @@ public final class RequestShape {
   private final int keyLength;
   private final int valueLength;
 
+  /** The distance between a request's keys in its array; 0 if it has one key. */
+  private final int keyStride;
+
   private RequestShape(
       KvMethod method, ByteBuf fields, int[] keysAt, int keyLength, int valueLength) {
+    this(method, fields, keysAt, keyLength, 0, valueLength);
+  }
+
+  private RequestShape(
+      KvMethod method,
+      ByteBuf fields,
+      int[] keysAt,
+      int keyLength,
+      int keyStride,
+      int valueLength) {
     this.method = method;
+    this.keyStride = keyStride;
     this.lastFlags = Http2Flags.END_STREAM;
     this.keysAt = Arrays.stream(keysAt).map(at -> MESSAGE_AT + GRPC_PREFIX_BYTES + at).toArray();
     this.keyLength = keyLength;
@@ -73,6 +88,7 @@ public final class RequestShape {
     this.lastFlags = 0;
     this.keysAt = new int[0];
     this.keyLength = 0;
+    this.keyStride = 0;
     this.valueLength = 0;
     ByteBuf all = Unpooled.buffer();
     FrameWriter.header(all, messages.readableBytes(), Http2FrameTypes.DATA, lastFlags, 0);
@@ -162,6 +178,30 @@ public final class RequestShape {
    */
   public static RequestShape update(int keyLength, int valueLength) {
     return change(keyLength, valueLength, NOT_EQUAL);
+  }
+
+  /**
+   * A {@code TxnRequest} that writes several keys without a comparison. The request's value is that
+   * of the last key; the others get fixed random values of the same length.
+   */
+  public static RequestShape puts(int count, int keyLength, int valueLength) {
+    SplittableRandom random = new SplittableRandom(count);
+    byte[] value = new byte[valueLength];
+    ByteBuf fields = Unpooled.buffer();
+    int[] keysAt = new int[count];
+    for (int i = 0; i < count; i++) {
+      boolean last = i == count - 1;
+      ByteBuf put = Unpooled.buffer();
+      int inPut = MessageWriter.emptyKey(put, PUT_KEY, keyLength);
+      MessageWriter.field(put, PUT_VALUE, valueLength);
+      if (!last) {
+        random.nextBytes(value);
+        put.writeBytes(value);
+      }
+      keysAt[i] =
+          MessageWriter.nested(fields, TXN_SUCCESS, OP_PUT, put, last ? valueLength : 0) + inPut;
+    }
+    return new RequestShape(KvMethod.TXN, fields, keysAt, keyLength, keyLength, valueLength);
   }
 
   /** A {@code TxnRequest} that deletes a key of this size if it exists, and reads it otherwise. */
@@ -259,8 +299,8 @@ public final class RequestShape {
   }
 
   private void writeKey(byte[] key) {
-    for (int at : keysAt) {
-      System.arraycopy(key, 0, frame, at, keyLength);
+    for (int i = 0; i < keysAt.length; i++) {
+      System.arraycopy(key, i * keyStride, frame, keysAt[i], keyLength);
     }
   }
 

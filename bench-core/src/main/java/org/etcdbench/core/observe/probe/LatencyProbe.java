@@ -52,11 +52,11 @@ public final class LatencyProbe implements AutoCloseable {
     this.limits = List.copyOf(limits);
     this.time = time;
     this.exceeded = exceeded;
-    this.request =
-        Request.linearizableRange((cluster.keyPrefix() + "probe").getBytes(StandardCharsets.UTF_8));
+    this.request = Request.linearizableRange(cluster.probeKey().getBytes(StandardCharsets.UTF_8));
     this.driver =
         Drivers.open(
-            DriverKind.LEAN, new DriverSettings(TIMEOUT, cluster.access(), cluster.tokens()));
+            DriverKind.LEAN,
+            new DriverSettings(TIMEOUT, cluster.access(), cluster.tokens(), cluster.probeKey()));
     this.connections = members.stream().map(driver::connect).toList();
     this.thread = new Thread(this::run, "latency-probe");
     thread.setDaemon(true);

@@ -102,6 +102,9 @@ final class DerivedValues extends BeanSerializerModifier {
     fields.put("requests", requests);
     fields.put("errors", requests - ok.count());
     putNumber(fields, "littlesLawPct", result.littlesLawPct());
+    if (result.runs().stream().anyMatch(run -> !run.keyPrefix().isEmpty())) {
+      result.fullKeySizeBytes().ifPresent(bytes -> fields.put("fullKeySizeBytes", bytes));
+    }
     fields.put("latency", ok);
     fields.put("service", result.okService());
     result.okStartDelay().ifPresent(delay -> fields.put("startDelay", delay));

@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.IterationLength;
  */
 final class IterationLengthMapping {
   private static final String REQUESTS = "requests";
+  private static final String EXACT = "exact";
   private static final String TIME = "time";
   private static final String WINDOW = "window";
   private static final String LIMIT = "limit";
@@ -40,6 +41,9 @@ final class IterationLengthMapping {
       json.writeStartObject();
       if (length instanceof IterationLength.Requests requests) {
         json.writeNumberField(REQUESTS, requests.count());
+        if (requests.exact()) {
+          json.writeBooleanField(EXACT, true);
+        }
       } else if (length instanceof IterationLength.Time time) {
         json.writeStringField(TIME, Durations.format(time.duration()));
       } else if (length instanceof IterationLength.Steady steady) {
@@ -70,7 +74,7 @@ final class IterationLengthMapping {
       JsonNode requests = node.path(REQUESTS);
       JsonNode time = node.path(TIME);
       if (requests.isIntegralNumber() && requests.canConvertToLong() && time.isMissingNode()) {
-        return new IterationLength.Requests(requests.longValue());
+        return new IterationLength.Requests(requests.longValue(), node.path(EXACT).asBoolean());
       }
       if (time.isTextual() && requests.isMissingNode()) {
         return new IterationLength.Time(Durations.parse(time.textValue()));

@@ -42,7 +42,8 @@ public final class RecoveryProbe {
   private static final int CLIENTS = 64;
 
   private static final String REFERENCE_KEYS = "_reference/";
-  private static final Data REFERENCE_DATA = new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1, null);
+  private static final Data REFERENCE_DATA =
+      new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1, null, null, null);
 
   private final Time time;
   private final Cluster cluster;

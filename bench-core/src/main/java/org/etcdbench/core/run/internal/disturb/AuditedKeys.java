@@ -64,6 +64,8 @@ public final class AuditedKeys {
             (long) Math.pow(10, DIGITS),
             KeyOrder.SEQUENTIAL,
             writes.data().seed(),
+            null,
+            null,
             null),
         writes.warmup(),
         writes.measurement(),

@@ -30,7 +30,8 @@ public final class ScenarioDrivers {
       Scenario scenario, Cluster cluster, boolean clusterIsReused, Time time) {
     return open(
         scenario,
-        new DriverSettings(scenario.deadline(), cluster.access(), cluster.tokens()),
+        new DriverSettings(
+            scenario.deadline(), cluster.access(), cluster.tokens(), cluster.probeKey()),
         cluster.managed(),
         clusterIsReused,
         time);

@@ -16,7 +16,7 @@ public record KeySet(Keys keys, Values values, Data data) {
 
   /** Keys that no request of a load uses. */
   public static KeySet of(String prefix, int digits, int valueSizeBytes, long count) {
-    Data data = new Data(digits, valueSizeBytes, count, KeyOrder.SEQUENTIAL, 1, null);
+    Data data = new Data(digits, valueSizeBytes, count, KeyOrder.SEQUENTIAL, 1, null, null, null);
     return new KeySet(new Keys(prefix, data), new Values(data), data);
   }
 

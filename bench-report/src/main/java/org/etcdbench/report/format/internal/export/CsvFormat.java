@@ -74,7 +74,8 @@ public final class CsvFormat {
           figure("member_resident_bytes"),
           figure("disk_bytes_per_write"),
           figure("wal_bytes_per_write"),
-          figure("peer_bytes_per_write"));
+          figure("peer_bytes_per_write"),
+          figure("full_key_size"));
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()

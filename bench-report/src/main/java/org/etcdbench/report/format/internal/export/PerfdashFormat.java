@@ -66,6 +66,18 @@ public final class PerfdashFormat {
     JsonText.write(object, out);
   }
 
+  /** Writes one row with only the label that etcd's tool writes, so that its series continue. */
+  public static void write(ScenarioResult row, String operation, Appendable out)
+      throws IOException {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    object.put("version", "v1");
+    ObjectNode item = object.putArray("dataItems").addObject();
+    item.set("data", data(Measured.of(row)));
+    item.putObject("labels").put("Operation", operation.toUpperCase(Locale.ROOT));
+    item.put("unit", "ms");
+    JsonText.write(object, out);
+  }
+
   private static ObjectNode data(Measured measured) {
     ObjectNode data = JsonNodeFactory.instance.objectNode();
     PERCENTILES.forEach(

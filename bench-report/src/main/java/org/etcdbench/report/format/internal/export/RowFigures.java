@@ -58,7 +58,15 @@ public record RowFigures(ScenarioResult row, Measured measured) {
           of("member_resident_bytes", COUNT_DIGITS, Metrics.MEMORY_RESIDENT),
           of("disk_bytes_per_write", RATE_DIGITS, Metrics.BYTES_DISK),
           of("wal_bytes_per_write", RATE_DIGITS, Metrics.BYTES_WAL),
-          of("peer_bytes_per_write", RATE_DIGITS, Metrics.BYTES_PEER));
+          of("peer_bytes_per_write", RATE_DIGITS, Metrics.BYTES_PEER),
+          new Figure(
+              "full_key_size",
+              COUNT_DIGITS,
+              f ->
+                  f.row().fullKeySizeBytes().stream()
+                      .asDoubleStream()
+                      .findFirst()
+                      .orElse(Double.NaN)));
 
   static RowFigures of(ScenarioResult row) {
     return new RowFigures(row, Measured.of(row));

@@ -8,6 +8,7 @@ import java.util.Locale;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.scenario.Data;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Tone;
@@ -66,7 +67,9 @@ public final class SummaryView {
     }
     List<Integer> sizes =
         result.scenarios().stream()
-            .map(row -> row.scenario().data().valueSizeBytes())
+            .map(row -> row.scenario().data())
+            .filter(data -> data.existing() == null)
+            .map(Data::valueSizeBytes)
             .distinct()
             .toList();
     if (sizes.size() == 1 && !result.imported()) {

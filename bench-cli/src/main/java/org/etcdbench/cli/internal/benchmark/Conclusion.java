@@ -1,0 +1,107 @@
+package org.etcdbench.cli.internal.benchmark;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.cluster.existing.RunPrefix;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.metric.Measured;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.Standing;
+import org.etcdbench.report.summary.Summary;
+
+/**
+ * What etcd-bench adds to the original's output: the verdict, and what became of the keys.
+ *
+ * @param keep whether the keys were kept
+ * @param program the program's name in a suggested command
+ */
+public record Conclusion(BenchResult result, boolean keep, String program) {
+
+  /** Returns one line for each statement. */
+  public List<String> lines() {
+    Summary summary = Summary.of(result);
+    List<String> lines = new ArrayList<>();
+    keys().ifPresent(lines::add);
+    if (result.valid()) {
+      lines.add("VALID: " + figures());
+    } else {
+      Standing standing = summary.standing();
+      lines.add("INVALID: " + standing.reason());
+      Optional.ofNullable(standing.suggestion())
+          .ifPresent(command -> lines.add("Try: " + command.text(program)));
+    }
+    result.scenarios().stream()
+        .flatMap(row -> row.verdict().findings().stream())
+        .filter(finding -> finding.code() == Finding.Code.LATENCY_WITHHELD)
+        .findFirst()
+        .ifPresent(finding -> lines.add("WARNING: " + finding.message()));
+    List<String> explanation = new ArrayList<>();
+    if (!summary.bottleneck().isEmpty()) {
+      explanation.add("Bottleneck: " + summary.bottleneck() + ".");
+    }
+    explanation.addAll(summary.caveats());
+    if (!explanation.isEmpty()) {
+      lines.add(String.join(" ", explanation));
+    }
+    return lines;
+  }
+
+  private String figures() {
+    ScenarioResult row = result.scenarios().get(0);
+    if (row.runCount() == 1) {
+      return "1 run; add --runs=5 for confidence intervals";
+    }
+    if (result.scenarios().stream().filter(one -> !one.scenario().partOfAnother()).count() > 1) {
+      return row.runCount() + " runs; the error is half of the 95% confidence interval";
+    }
+    Measured all = Measured.of(row);
+    double meanMs = Metrics.LATENCY_MEAN.ifSupported(all) / Units.NS_PER_MS;
+    return row.runCount()
+        + " runs: "
+        + Units.number(all.okPerSec())
+        + " requests/s"
+        + error(Metrics.QPS, row)
+        + (Double.isNaN(meanMs)
+            ? ""
+            : ", mean latency " + Units.time(meanMs) + error(Metrics.LATENCY_MEAN, row))
+        + " (95% confidence)";
+  }
+
+  private static String error(Metric metric, ScenarioResult row) {
+    double pct = metric.errorPct95(row);
+    return Double.isNaN(pct) ? "" : " " + Units.error(pct);
+  }
+
+  /** Empty if no key was written to an existing cluster. */
+  private Optional<String> keys() {
+    ScenarioResult row = result.scenarios().get(0);
+    if (!result.environment().existingCluster()
+        || row.fullKeySizeBytes().isEmpty()
+        || row.runs().isEmpty()) {
+      return Optional.empty();
+    }
+    RunResult run = row.runs().get(0);
+    String length =
+        "Keys were "
+            + row.fullKeySizeBytes().getAsInt()
+            + " bytes long, with the prefix "
+            + run.keyPrefix();
+    if (keep) {
+      List<URI> urls =
+          run.before().members().stream().map(member -> URI.create(member.endpoint())).toList();
+      return Optional.of(
+          length + "; they remain until you run: " + new RunPrefix(run.keyPrefix()).deletion(urls));
+    }
+    boolean left =
+        Results.runs(result).anyMatch(one -> Results.has(one.findings(), Finding.Code.LEFT_BEHIND));
+    return Optional.of(left ? length : length + "; they are deleted unless you add --keep");
+  }
+}

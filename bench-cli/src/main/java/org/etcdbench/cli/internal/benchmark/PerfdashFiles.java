@@ -1,0 +1,52 @@
+package org.etcdbench.cli.internal.benchmark;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.store.AtomicFile;
+import org.etcdbench.report.format.internal.export.PerfdashFormat;
+import org.etcdbench.report.internal.benchmark.Subcommand;
+
+/** Writes the files of {@code --report-perfdash}, with the original's names. */
+public record PerfdashFiles(Subcommand subcommand, Map<String, String> environment) {
+
+  /** Writes a valid result, and returns the files. */
+  public List<Path> write(BenchResult result) {
+    ScenarioResult first = result.scenarios().get(0);
+    if (subcommand != Subcommand.WATCH_LATENCY) {
+      return List.of(write(result, first, subcommand.label()));
+    }
+    List<Path> files = new ArrayList<>(List.of(write(result, first, "watch-latency-put")));
+    Summaries.events(result).forEach(row -> files.add(write(result, row, "watch-latency-watch")));
+    return files;
+  }
+
+  private Path write(BenchResult result, ScenarioResult row, String operation) {
+    String artifacts = environment.getOrDefault("ARTIFACTS", "");
+    Path directory = Path.of(artifacts.isEmpty() ? "_artifacts" : artifacts);
+    Path file =
+        directory.resolve(
+            "EtcdAPI_benchmark_"
+                + operation
+                + "_"
+                + result.endedAt().truncatedTo(ChronoUnit.SECONDS)
+                + ".json");
+    try {
+      StringBuilder text = new StringBuilder();
+      PerfdashFormat.write(row, operation, text);
+      Files.createDirectories(directory);
+      AtomicFile.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
+      return file;
+    } catch (IOException e) {
+      throw new FailedException("cannot write " + file + ": " + e.getMessage(), e);
+    }
+  }
+}

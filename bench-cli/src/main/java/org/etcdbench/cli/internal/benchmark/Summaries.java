@@ -1,0 +1,110 @@
+package org.etcdbench.cli.internal.benchmark;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.etcdbench.core.record.IntervalRecording;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Watcher;
+import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.report.internal.benchmark.Flag;
+import org.etcdbench.report.internal.benchmark.OriginalLayout;
+import org.etcdbench.report.internal.benchmark.Subcommand;
+
+/** Prints each run in the original's layout as soon as it is measured, before the cleanup. */
+public final class Summaries implements RunListener {
+  private final Subcommand subcommand;
+  private final OriginalLayout layout;
+  private final boolean sample;
+  private final boolean hash;
+  private final Map<Scenario, List<IntervalRecording>> samples = new HashMap<>();
+  private Consumer<String> out = text -> {};
+  private Consumer<String> warnings = text -> {};
+
+  /** Reads the flags that affect the output. */
+  public Summaries(Arguments arguments) {
+    this.subcommand = arguments.subcommand();
+    this.layout = new OriginalLayout(arguments.isSet(Flag.PRECISE));
+    this.sample = arguments.isSet(Flag.SAMPLE);
+    this.hash = subcommand == Subcommand.PUT && arguments.isSet(Flag.CHECK_HASHKV);
+  }
+
+  /** Returns this listener, which then prints to the given places. */
+  public RunListener to(Consumer<String> results, Consumer<String> warn) {
+    out = results;
+    warnings = warn;
+    return this;
+  }
+
+  /** The row of events that stands for the watchers: the median one, or the last of one or two. */
+  static List<ScenarioResult> events(BenchResult result) {
+    return result.scenarios().stream()
+        .filter(
+            row ->
+                row.scenario()
+                    .watched()
+                    .map(Watching::watcher)
+                    .filter(watcher -> watcher != Watcher.FIRST)
+                    .isPresent())
+        .limit(1)
+        .toList();
+  }
+
+  @Override
+  public void intervals(
+      Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {
+    if (sample) {
+      samples.put(scenario, intervals);
+    }
+  }
+
+  @Override
+  public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
+    if (run.measured().isEmpty()) {
+      return;
+    }
+    String report = report(scenario, run);
+    out.accept(
+        switch (subcommand) {
+          case PUT, TXN_PUT -> report + "\n";
+          case RANGE ->
+              "bench with "
+                  + scenario.readConsistency().orElseThrow().label()
+                  + " range\n"
+                  + report;
+          case WATCH_LATENCY -> "\nPut summary:\n" + report + eventReport(soFar);
+          default -> report;
+        });
+    if (hash) {
+      OriginalLayout.hash(run.after())
+          .ifPresentOrElse(
+              out,
+              () ->
+                  warnings.accept(
+                      "--check-hashkv has no hash to print: " + run.after().notHashed()));
+    }
+  }
+
+  private String eventReport(BenchResult soFar) {
+    return events(soFar).stream()
+        .map(
+            row ->
+                "\nWatch events summary:\n"
+                    + report(row.scenario(), row.runs().get(row.runs().size() - 1)))
+        .findFirst()
+        .orElse("");
+  }
+
+  private String report(Scenario scenario, RunResult run) {
+    return run.measured().stream()
+        .map(iteration -> layout.report(iteration, samples.getOrDefault(scenario, List.of())))
+        .findFirst()
+        .orElse("");
+  }
+}

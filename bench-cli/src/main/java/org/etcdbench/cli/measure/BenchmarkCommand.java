@@ -1,0 +1,232 @@
+package org.etcdbench.cli.measure;
+
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.Invocations;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.benchmark.Arguments;
+import org.etcdbench.cli.internal.benchmark.FlagOptions;
+import org.etcdbench.cli.internal.benchmark.Setup;
+import org.etcdbench.cli.internal.benchmark.Translation;
+import org.etcdbench.cli.internal.benchmark.Translator;
+import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.cli.options.Options;
+import org.etcdbench.cli.options.ResultFolder;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.internal.benchmark.Flag;
+import org.etcdbench.report.internal.benchmark.Subcommand;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs a command line of etcd's {@code benchmark} tool. */
+@Command(
+    name = "benchmark",
+    mixinStandardHelpOptions = true,
+    versionProvider = Version.class,
+    description = "Run a command of etcd's benchmark tool, with its flags and output.",
+    footer = {
+      "",
+      "Without --endpoints or --members, 127.0.0.1:2379 is used if that cluster holds no keys of other programs.",
+      "",
+      "Examples:",
+      "  etcd-bench benchmark --endpoints=10.0.0.1:2379 --conns=100 --clients=100 put",
+      "  etcd-bench benchmark --endpoints=10.0.0.1:2379 range foo --consistency=s",
+      "  etcd-bench benchmark --endpoints=10.0.0.1:2379 table",
+      "  etcd-bench benchmark --members=3,7 --conns=100 --clients=100 put",
+      "",
+      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 13 invalid result, or stopped by a guard; 130 interrupted."
+    })
+public final class BenchmarkCommand implements Callable<Integer> {
+  private static final String SUBCOMMANDS =
+      "put, range, txn-put, lease-keepalive, watch-latency or table";
+
+  /**
+   * Enough to load and compile the request path with the quick compiler alone. The optimizing
+   * compiler needs seconds, and takes CPU time from local members until it is done.
+   */
+  private static final String SHORT_WARMUP = "200ms";
+
+  private final Surroundings surroundings;
+  private final String defaultEndpoint;
+  private final FlagOptions flags = new FlagOptions();
+
+  @Spec private CommandSpec spec;
+
+  /** {@code table} has the flags of {@code put}. */
+  private @Nullable Subcommand subcommand;
+
+  private boolean table;
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "KEY",
+      description = "For range: the key to read, and optionally the end of a range.")
+  private List<String> operands = new ArrayList<>();
+
+  @Mixin private ExistingOptions existing = new ExistingOptions();
+
+  @Option(
+      names = "--members",
+      paramLabel = "N",
+      split = Options.COMMA,
+      splitSynopsisLabel = ",",
+      description =
+          "Start a local cluster of this size instead of using --endpoints. Several sizes, as in 3,7, are compared.")
+  private List<Integer> members = new ArrayList<>();
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description =
+          "Repeat the test, and print confidence intervals. Default: 1, or 5 with several sizes.")
+  private @Nullable Integer runs;
+
+  @Option(
+      names = "--print-profile",
+      description = "Print the equivalent profile for the run command, and send nothing.")
+  private boolean printProfile;
+
+  @Mixin private EtcdOptions etcd = new EtcdOptions();
+  @Mixin private ResultFolder folder;
+
+  private BenchmarkCommand(Surroundings surroundings, String defaultEndpoint) {
+    this.surroundings = surroundings;
+    this.defaultEndpoint = defaultEndpoint;
+  }
+
+  /** The command with all its options. */
+  public static CommandSpec create(Surroundings surroundings) {
+    return create(surroundings, Flag.ENDPOINTS.defaultOf(Subcommand.PUT));
+  }
+
+  /** Tests pass a member that they started, and never use the original's default address. */
+  static CommandSpec create(Surroundings surroundings, String defaultEndpoint) {
+    BenchmarkCommand command = new BenchmarkCommand(surroundings, defaultEndpoint);
+    CommandSpec spec = CommandSpec.forAnnotatedObject(command);
+    spec.remove(spec.findOption("--saturate"));
+    command.flags.addTo(spec, () -> Optional.ofNullable(command.subcommand));
+    return spec;
+  }
+
+  /** Refuses during parsing, before the flags of an unsupported subcommand are found unknown. */
+  @Parameters(
+      index = "0",
+      paramLabel = "SUBCOMMAND",
+      description =
+          "One of "
+              + SUBCOMMANDS
+              + ". table runs seven tests of writes and reads with 1 and 100 clients and 256-byte values, and prints one table.")
+  void subcommand(String word) {
+    table = word.equals(Translator.TABLE);
+    subcommand =
+        Subcommand.labelled(table ? Subcommand.PUT.label() : word)
+            .orElseThrow(
+                () ->
+                    new ParameterException(
+                        spec.commandLine(),
+                        "Unknown subcommand '" + word + "'; use " + SUBCOMMANDS));
+    Optional<String> refusal = Translator.refusal(subcommand, surroundings.screen().program());
+    if (refusal.isPresent()) {
+      throw new ParameterException(spec.commandLine(), refusal.get());
+    }
+  }
+
+  @Override
+  public Integer call() throws ClusterException, InterruptedException {
+    Arguments arguments =
+        new Arguments(Objects.requireNonNull(subcommand), operands, flags.given());
+    Setup setup = setup();
+    BenchmarkRun run = new BenchmarkRun(arguments, setup.compares(), table);
+    Translation translation =
+        table ? Translator.ofTable(arguments, setup) : Translator.of(arguments, setup);
+    if (printProfile) {
+      translation.notes().forEach(this::note);
+      spec.commandLine().getOut().print(translation.profile());
+      return ExitCode.OK;
+    }
+    ClusterOptions cluster = cluster(translation);
+    RunSession session = new RunSession(surroundings, cluster, spec, folder.path());
+    Runner runner =
+        session.prepare(
+            profile(translation, cluster),
+            new Experiment.Run(),
+            etcd,
+            false,
+            flags.recordedIn(Invocations.of(spec), arguments.subcommand()));
+    session.announce(runner);
+    translation.notes().forEach(this::note);
+    return run.execute(session, runner, existing.keep());
+  }
+
+  private void note(String line) {
+    Verbosity.always(spec.commandLine().getErr()).println("# " + line);
+  }
+
+  private Setup setup() {
+    List<Integer> sizes = members.stream().distinct().toList();
+    if (!sizes.isEmpty() && existing.given()) {
+      throw new UsageException("--members and --endpoints are mutually exclusive");
+    }
+    if (sizes.isEmpty() && etcd.given()) {
+      throw new UsageException("--etcd, --etcd-version and --work-dir require --members");
+    }
+    sizes.forEach(size -> requireFromOne("--members", size, Scenario.MAX_MEMBERS));
+    int count = Objects.requireNonNullElse(runs, sizes.size() > 1 ? ReliableResult.MIN_RUNS : 1);
+    requireFromOne("--runs", count, Plan.MAX_RUNS);
+    return new Setup(sizes, count);
+  }
+
+  private static void requireFromOne(String option, int value, int most) {
+    if (value < 1 || value > most) {
+      throw new UsageException(option + " must be 1.." + most + ", got: " + value);
+    }
+  }
+
+  private ClusterOptions cluster(Translation translation) throws InterruptedException {
+    if (members.isEmpty()) {
+      existing.dropRepeatedEndpoints();
+      if (!existing.given()) {
+        existing.useUnlessInUse(defaultEndpoint, surroundings);
+      }
+      if (translation.needsAllMembers()) {
+        existing.useAllMembers();
+      }
+    }
+    existing.check(false);
+    return new ClusterOptions(existing, spec);
+  }
+
+  private RunProfile profile(Translation translation, ClusterOptions cluster) {
+    ChosenProfile profile =
+        new ChosenProfile(new RunProfile(translation.name(), translation.profile(), List.of()));
+    profile.set(cluster);
+    boolean quickCompilerOnly =
+        ManagementFactory.getRuntimeMXBean()
+            .getInputArguments()
+            .contains("-XX:TieredStopAtLevel=1");
+    if (quickCompilerOnly) {
+      profile.set("generator-warmup", "", List.of(SHORT_WARMUP));
+    }
+    return profile.read();
+  }
+}

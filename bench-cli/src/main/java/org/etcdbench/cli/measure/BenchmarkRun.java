@@ -1,0 +1,118 @@
+package org.etcdbench.cli.measure;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.Runner;
+import org.etcdbench.cli.console.Screen;
+import org.etcdbench.cli.console.SummaryOutput;
+import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.internal.benchmark.Arguments;
+import org.etcdbench.cli.internal.benchmark.Conclusion;
+import org.etcdbench.cli.internal.benchmark.PerfdashFiles;
+import org.etcdbench.cli.internal.benchmark.Prompts;
+import org.etcdbench.cli.internal.benchmark.RequestCounter;
+import org.etcdbench.cli.internal.benchmark.Summaries;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.RunListener;
+import org.etcdbench.report.internal.benchmark.Flag;
+import org.etcdbench.report.internal.benchmark.Subcommand;
+import org.etcdbench.report.internal.benchmark.TestTable;
+import org.etcdbench.report.summary.Summary;
+
+/** Runs the plan of the {@code benchmark} command, and prints its result. */
+final class BenchmarkRun {
+  private final Subcommand subcommand;
+  private final boolean compares;
+  private final Optional<Summaries> summaries;
+  private final boolean perfdash;
+
+  /** Reads the flags of the original's output, unless a comparison or a table replaces it. */
+  BenchmarkRun(Arguments arguments, boolean compares, boolean table) {
+    this.subcommand = arguments.subcommand();
+    this.compares = compares;
+    this.summaries = compares || table ? Optional.empty() : Optional.of(new Summaries(arguments));
+    this.perfdash = summaries.isPresent() && arguments.isSet(Flag.REPORT_PERFDASH);
+  }
+
+  /**
+   * Returns the exit code.
+   *
+   * @param keep whether the keys stay in an existing cluster
+   */
+  int execute(RunSession session, Runner runner, boolean keep)
+      throws ClusterException, InterruptedException {
+    // the question refers to the announcement, which is on stderr
+    if (Prompts.visible(session.surroundings().environment())) {
+      session.confirm(runner);
+    }
+    RunOutcome outcome = measure(session, runner);
+    if (outcome.measured()) {
+      print(session, outcome, keep);
+    }
+    return session.end(outcome, RunCommand.code(outcome.result()));
+  }
+
+  private RunOutcome measure(RunSession session, Runner runner)
+      throws ClusterException, InterruptedException {
+    Surroundings with = session.surroundings();
+    Screen screen = Verbosity.quiet(session.command()) ? Screen.NONE : with.screen();
+    ProgressLine line =
+        new ProgressLine(session.err(), screen, with.time(), runner.preview().plan(), 0);
+    PrintWriter out = session.command().commandLine().getOut();
+    RunListener printing =
+        summaries
+            .map(
+                each ->
+                    RunListener.both(
+                        line,
+                        each.to(
+                            text -> {
+                              line.erase();
+                              out.print(text);
+                              out.flush();
+                            },
+                            warning -> line.say("WARNING: " + warning))))
+            .orElse(line);
+    try (RequestCounter counter = new RequestCounter(screen.live(), with.time())) {
+      List<RunListener> listeners = List.of(RunListener.both(counter, printing));
+      return session
+          .run(runner, new CommandListener(line::say, with.leftovers(), listeners, line::expect))
+          .get(0);
+    } finally {
+      line.erase();
+    }
+  }
+
+  private void print(RunSession session, RunOutcome outcome, boolean keep) {
+    BenchResult result = outcome.result();
+    Screen screen = session.surroundings().screen();
+    PrintWriter out = session.command().commandLine().getOut();
+    if (compares) {
+      Summary summary = Summary.of(result);
+      SummaryOutput output = new SummaryOutput(screen, out);
+      output.print(summary, List.of(result), outcome.directory().stream().toList());
+      outcome.directory().ifPresent(saved -> output.printPlaces(summary, saved));
+      return;
+    }
+    if (summaries.isEmpty()) {
+      out.print(TestTable.of(result));
+      out.flush();
+    }
+    PrintWriter err = Verbosity.always(session.err());
+    new Conclusion(result, keep, screen.program())
+        .lines()
+        .forEach(text -> err.println("# " + text));
+    outcome.directory().ifPresent(saved -> err.println("# Result: " + saved));
+    if (perfdash && !result.valid()) {
+      err.println("# WARNING: No perfdash file was written, because the result is not valid");
+    } else if (perfdash) {
+      new PerfdashFiles(subcommand, session.surroundings().environment())
+          .write(result)
+          .forEach(file -> err.println("# Perfdash: " + file));
+    }
+  }
+}
