@@ -44,7 +44,9 @@ final class Rehearsal {
     call("compare --full", latest);
     call("trend", out);
     try (LoopbackCluster own = LoopbackCluster.start(List.of("m1"))) {
-      call("cluster status --endpoints", own.endpoints().get(0).uri().toString());
+      String url = own.endpoints().get(0).uri().toString();
+      call("cluster status --endpoints", url);
+      call("benchmark range key --target-leader --total=100 --endpoints", url, "--out", out);
     }
     Main.main(new String[] {"--version"});
   }

@@ -1,7 +1,10 @@
 package org.etcdbench.api.runner;
 
+import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +24,8 @@ import org.etcdbench.core.cluster.existing.RunPrefix;
 import org.etcdbench.core.cluster.operate.MemberUrls;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.result.MemberStatus;
@@ -44,6 +49,7 @@ record ExistingMembers(
     List<String> names,
     List<MemberStatus> statuses,
     Time time) {
+  private static final String WAL_SYNC = "etcd_disk_wal_fsync_duration_seconds";
 
   /** Reads the members' status, unless the experiment cannot run on an existing cluster. */
   static ExistingMembers ask(
@@ -133,6 +139,25 @@ record ExistingMembers(
       }
     }
     return unknown;
+  }
+
+  /** The mean time of a WAL sync on the median member so far; zero if none reports it. */
+  Duration typicalSync(MemberPages pages) throws InterruptedException {
+    List<Double> seconds = new ArrayList<>();
+    for (int i = 0; i < urls.size(); i++) {
+      try {
+        new LifetimeReader(access, time)
+            .read(pages.of(endpoint(i)))
+            .histogram(WAL_SYNC)
+            .ifPresent(syncs -> syncs.mean().ifPresent(seconds::add));
+      } catch (IOException e) {
+        // the run reports missing metrics
+      }
+    }
+    Collections.sort(seconds);
+    return seconds.isEmpty()
+        ? Duration.ZERO
+        : Duration.ofNanos(Math.round(seconds.get(seconds.size() / 2) * Units.NS_PER_S));
   }
 
   ClusterProvider provider(Job job, String resultId, RunnerListener listener)

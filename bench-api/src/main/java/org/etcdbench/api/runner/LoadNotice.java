@@ -13,6 +13,7 @@ import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.WriteForecast;
@@ -27,8 +28,12 @@ import org.etcdbench.core.scenario.Scenario;
  */
 record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
 
-  /** Returns the notice for tests that run sequentially. */
-  List<String> ofRuns() {
+  /**
+   * Returns the notice for tests that run sequentially.
+   *
+   * @param sync how long the members' disks take for a sync; zero if that is unknown
+   */
+  List<String> ofRuns(Duration sync) {
     int tests = plan.scenarios().size();
     Plan most = plan.withAllReplacements();
     LoadNotice worstCase = new LoadNotice(cluster, most, LoadFootprint.of(most));
@@ -36,7 +41,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         plan.maxReplacements() == 0
             ? ""
             : ", or "
-                + worstCase.time()
+                + worstCase.time(sync)
                 + " if "
                 + Units.count(plan.maxReplacements(), "spoiled run")
                 + " of every test must be replaced";
@@ -47,7 +52,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + ", "
             + rate()
             + "; about "
-            + time()
+            + time(sync)
             + " in total"
             + replacing,
         stops());
@@ -167,8 +172,9 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     return String.join(", and ", rates);
   }
 
-  private String time() {
-    long seconds = footprint.duration().toSeconds();
+  private String time(Duration sync) {
+    Duration time = footprint.duration().plus(Estimate.addedBySyncs(plan, sync));
+    long seconds = Math.round(time.toMillis() / Units.MS_PER_S);
     return seconds < 120 ? seconds + " s" : (seconds + 59) / 60 + " min";
   }
 

@@ -184,7 +184,8 @@ record Planner(
       throws ClusterException, InterruptedException {
     Plan plan = job.plan();
     LoadFootprint footprint = LoadFootprint.of(plan);
-    List<String> notice = new ArrayList<>(notice(plan, footprint, LoadNotice::ofRuns));
+    Duration sync = typicalSync(plan);
+    List<String> notice = new ArrayList<>(notice(plan, footprint, loads -> loads.ofRuns(sync)));
     if (!notice.isEmpty()) {
       notice.addAll(1, new ExistingRanges(existing.orElseThrow()).check(plan));
     }
@@ -200,10 +201,20 @@ record Planner(
     }
     return planned(
         List.of(job),
-        existing.isPresent() ? footprint.duration() : Estimate.of(plan),
+        existing.isPresent()
+            ? footprint.duration().plus(Estimate.addedBySyncs(plan, sync))
+            : Estimate.of(plan),
         notice,
         warnings,
         body);
+  }
+
+  /** Zero unless the duration depends on an existing cluster's disks. */
+  private Duration typicalSync(Plan plan) throws InterruptedException {
+    boolean matters = !Estimate.addedBySyncs(plan, Duration.ofSeconds(1)).isZero();
+    return existing.isPresent() && matters
+        ? existing.get().typicalSync(existing.get().pages(plan))
+        : Duration.ZERO;
   }
 
   private void requireNoEvents(Plan plan) {

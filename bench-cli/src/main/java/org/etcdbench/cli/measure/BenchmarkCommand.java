@@ -155,6 +155,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   public Integer call() throws ClusterException, InterruptedException {
     Arguments arguments =
         new Arguments(Objects.requireNonNull(subcommand), operands, flags.given());
+    existing.dropRepeatedEndpoints();
     Setup setup = setup();
     BenchmarkRun run = new BenchmarkRun(arguments, setup.compares(), table);
     Translation translation =
@@ -193,7 +194,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
     sizes.forEach(size -> requireFromOne("--members", size, Scenario.MAX_MEMBERS));
     int count = Objects.requireNonNullElse(runs, sizes.size() > 1 ? ReliableResult.MIN_RUNS : 1);
     requireFromOne("--runs", count, Plan.MAX_RUNS);
-    return new Setup(sizes, count);
+    return new Setup(sizes, Math.max(1, existing.endpointCount()), count);
   }
 
   private static void requireFromOne(String option, int value, int most) {
@@ -204,7 +205,6 @@ public final class BenchmarkCommand implements Callable<Integer> {
 
   private ClusterOptions cluster(Translation translation) throws InterruptedException {
     if (members.isEmpty()) {
-      existing.dropRepeatedEndpoints();
       if (!existing.given()) {
         existing.useUnlessInUse(defaultEndpoint, surroundings);
       }
@@ -220,13 +220,18 @@ public final class BenchmarkCommand implements Callable<Integer> {
     ChosenProfile profile =
         new ChosenProfile(new RunProfile(translation.name(), translation.profile(), List.of()));
     profile.set(cluster);
-    boolean quickCompilerOnly =
-        ManagementFactory.getRuntimeMXBean()
-            .getInputArguments()
-            .contains("-XX:TieredStopAtLevel=1");
-    if (quickCompilerOnly) {
+    if (usesOnlyQuickCompiler()) {
       profile.set("generator-warmup", "", List.of(SHORT_WARMUP));
     }
     return profile.read();
+  }
+
+  /** The launcher chooses this, unless the user's options override it. */
+  private static boolean usesOnlyQuickCompiler() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.startsWith("-XX:TieredStopAtLevel="))
+        .reduce((earlier, later) -> later)
+        .filter(option -> option.endsWith("=1"))
+        .isPresent();
   }
 }

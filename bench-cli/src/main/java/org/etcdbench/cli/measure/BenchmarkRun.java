@@ -62,6 +62,7 @@ final class BenchmarkRun {
     Screen screen = Verbosity.quiet(session.command()) ? Screen.NONE : with.screen();
     ProgressLine line =
         new ProgressLine(session.err(), screen, with.time(), runner.preview().plan(), 0);
+    summaries.ifPresent(each -> line.omitFigures());
     PrintWriter out = session.command().commandLine().getOut();
     RunListener printing =
         summaries

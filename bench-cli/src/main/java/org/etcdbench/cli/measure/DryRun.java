@@ -43,7 +43,7 @@ final class DryRun {
 
   private DryRun() {}
 
-  static void print(Plan plan, Duration expected, PrintWriter out) {
+  static void print(Plan plan, Duration expected, boolean existing, PrintWriter out) {
     out.printf(
         Locale.ROOT,
         "%s: %s = %s, about %s%n%n",
@@ -52,7 +52,7 @@ final class DryRun {
         Units.count(new PlannedRuns(plan, false).runs(0, plan.repetitions()), "run"),
         Units.clock(expected));
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
-    plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario)));
+    plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario, existing)));
     printAligned(rows, out);
     printDatabases(plan, out);
     printPhases(plan, out);
@@ -70,7 +70,7 @@ final class DryRun {
     return Units.count(tests, "test") + " x " + Units.count(runs, "run");
   }
 
-  private static List<String> row(Plan plan, Scenario scenario) {
+  private static List<String> row(Plan plan, Scenario scenario, boolean existing) {
     return List.of(
         Integer.toString(scenario.members()),
         scenario.driver().label(),
@@ -86,7 +86,8 @@ final class DryRun {
         scenario.data().existing() == null ? scenario.data().valueSizes() : "-",
         text(scenario.warmup()),
         measurement(scenario),
-        Units.clock(Estimate.ofRun(plan, scenario)));
+        Units.clock(
+            existing ? Estimate.ofRunOnExistingCluster(scenario) : Estimate.ofRun(plan, scenario)));
   }
 
   private static String text(Iterations iterations) {

@@ -57,6 +57,10 @@ final class ExistingOptions {
     allMembers = true;
   }
 
+  int endpointCount() {
+    return endpoints.size();
+  }
+
   boolean keep() {
     return keep;
   }

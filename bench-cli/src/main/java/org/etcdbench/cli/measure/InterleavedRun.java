@@ -97,7 +97,7 @@ final class InterleavedRun {
               err, surroundings.screen(), surroundings.time(), plan, name, variants.size()));
       if (dryRun) {
         out.println("# " + name);
-        DryRun.print(plan, Estimate.of(plan), out);
+        DryRun.print(plan, Estimate.of(plan), false, out);
       }
     }
     if (dryRun) {

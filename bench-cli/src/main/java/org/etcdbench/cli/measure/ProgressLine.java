@@ -41,6 +41,7 @@ final class ProgressLine implements RunListener {
 
   private final @Nullable InterimAnswer interim;
   private String run = "";
+  private boolean reportsFigures = true;
 
   /** Reports progress after other processes completed {@code repetitionsBefore} repetitions. */
   ProgressLine(PrintWriter err, Screen screen, Time time, Plan plan, int repetitionsBefore) {
@@ -80,6 +81,11 @@ final class ProgressLine implements RunListener {
   /** See {@link TimeLeft#expect}. */
   void expect(int before, int total) {
     timeLeft.expect(before, total);
+  }
+
+  /** Omits the line after each run, for a caller that prints the run itself. */
+  void omitFigures() {
+    reportsFigures = false;
   }
 
   /** Prints a permanent line. */
@@ -179,7 +185,7 @@ final class ProgressLine implements RunListener {
   @Override
   public void runEnded(Scenario scenario, RunResult result, BenchResult soFar) {
     timeLeft.runEnded(scenario);
-    if (live == null) {
+    if (live == null && reportsFigures) {
       say(run + figures(result));
     }
     for (Finding finding : result.findings()) {

@@ -195,7 +195,10 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (dryRun) {
       DryRun.print(
-          runner.preview().plan(), runner.preview().expected(), spec.commandLine().getOut());
+          runner.preview().plan(),
+          runner.preview().expected(),
+          cluster.existing(),
+          spec.commandLine().getOut());
       return ExitCode.OK;
     }
     session.confirm(runner);

@@ -32,7 +32,7 @@ final class LoopbackLeases {
     return List.of(new Leases(), new Locks(), new Elections());
   }
 
-  private static <R> void answer(StreamObserver<R> to, R response) {
+  static <R> void answer(StreamObserver<R> to, R response) {
     to.onNext(response);
     to.onCompleted();
   }

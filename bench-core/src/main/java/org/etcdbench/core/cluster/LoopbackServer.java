@@ -47,6 +47,7 @@ final class LoopbackServer implements AutoCloseable {
     NettyServerBuilder builder =
         NettyServerBuilder.forAddress(anyPort).directExecutor().addService(new KeyValues());
     LoopbackLeases.services().forEach(builder::addService);
+    LoopbackMembership.services(HEADER).forEach(builder::addService);
     this.server = builder.build().start();
   }
 

@@ -6,6 +6,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
+import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -32,7 +33,8 @@ public final class ScenarioWrites {
   /** Raft entries for an API server's initial keys, lease grants and expiries, and a compaction. */
   private static final int API_SERVER_START = 10;
 
-  private static final int KEYS_PER_DELETION = 1_000;
+  /** The most keys that the cleanup deletes at once. */
+  public static final int KEYS_PER_DELETION = 1_000;
 
   /** Poisson arrivals exceed their mean by this many standard deviations once in 3 million. */
   private static final double CHANCE_SIGMAS = 5;
@@ -165,10 +167,19 @@ public final class ScenarioWrites {
     double sessions = operation.hasLeases() ? 2.0 * scenario.load().conns() : 0;
     double servers = scenario.apiServers().map(ApiServers::count).orElse(0);
     load += servers * (API_SERVER_START + ApiServers.RAFT_ENTRIES_PER_SEC * seconds(scenario));
-    double keys = count(scenario);
+    double keys = keysLeft(scenario);
     // cleanup deletes up to 1,000 keys at once, and at least ten where keys are sparse
     double deletions = keys <= KEYS_PER_DELETION ? 1 : keys / 10;
-    return before(scenario) + load + CHANCE_SIGMAS * Math.sqrt(load) + sessions + deletions;
+    boolean counted = scenario.load() instanceof ClosedLoad && singleKind(scenario);
+    double chance = counted ? 0 : CHANCE_SIGMAS * Math.sqrt(load);
+    return before(scenario) + load + chance + sessions + deletions;
+  }
+
+  /** An upper bound on the keys that the predictable writes of a run leave for its cleanup. */
+  public static double keysLeft(Scenario scenario) {
+    boolean oneSet = singleKind(scenario) && !scenario.operation().hasLeases();
+    return Math.min(
+        count(scenario), oneSet ? (double) scenario.data().keySpace() : Double.POSITIVE_INFINITY);
   }
 
   /** Returns the total duration of the fixed-time iterations. */

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.quota.ScenarioWrites;
-import org.etcdbench.core.run.internal.prefill.AssumedRate;
 import org.etcdbench.core.run.internal.prefill.DatabaseTimes;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.PrefillPace;
@@ -13,6 +13,7 @@ import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -31,7 +32,19 @@ public final class Estimate {
   private static final Duration THROTTLED = Duration.ofMillis(200);
 
   /** The typical duration of an adaptive generator warm-up. */
-  private static final Duration UNTIL_STEADY = Duration.ofSeconds(4);
+  private static final Duration UNTIL_STEADY = Duration.ofSeconds(8);
+
+  /** The time to check an existing cluster before and after a run, and to save the run. */
+  private static final Duration CHECKS = Duration.ofMillis(500);
+
+  /** The time to start the stand-in for the warm-up, to load classes and to write the reports. */
+  private static final Duration ONCE = Duration.ofMillis(1200);
+
+  /** How much longer the generator's warm-up takes for an open load. */
+  private static final Duration OPEN_WARMUP = Duration.ofSeconds(1);
+
+  /** The sync time that the expected rates include. */
+  private static final Duration FAST_SYNC = Duration.ofNanos(500_000);
 
   private Estimate() {}
 
@@ -40,6 +53,48 @@ public final class Estimate {
     return ofRuns(plan)
         .plus(ofGeneratorWarmup(plan).multipliedBy(plan.forked() ? plan.runs() : 1))
         .plus(ofDatabases(plan));
+  }
+
+  /** Estimates the duration of a plan on an existing cluster, without prefill and cleanup. */
+  static Duration onExistingCluster(Plan plan) {
+    Duration runs =
+        plan.scenarios().stream()
+            .map(Estimate::ofRunOnExistingCluster)
+            .reduce(Duration.ZERO, Duration::plus)
+            .multipliedBy(plan.runs());
+    Duration warmup = plan.warmUntilSteady() ? UNTIL_STEADY : plan.generatorWarmup();
+    long openLoads =
+        plan.scenarios().stream()
+            .filter(test -> test.load() instanceof OpenLoad && !warmup.isZero())
+            .map(test -> List.of(test.operation(), test.readConsistency()))
+            .distinct()
+            .count();
+    return ONCE.plus(runs)
+        .plus(warmup.plus(OPEN_WARMUP.multipliedBy(openLoads)).multipliedBy(plan.drivers().size()));
+  }
+
+  /** Estimates the duration of one run on an existing cluster, without prefill and cleanup. */
+  public static Duration ofRunOnExistingCluster(Scenario scenario) {
+    return CHECKS.plus(of(scenario, scenario.warmup())).plus(of(scenario, scenario.measurement()));
+  }
+
+  /**
+   * Estimates how much longer a plan takes on members whose disks need this long for a sync. A
+   * write waits for its own sync and, among other writes, for the one in progress.
+   */
+  public static Duration addedBySyncs(Plan plan, Duration sync) {
+    double slowerSeconds = Math.max(0, sync.minus(FAST_SYNC).toNanos() / Units.NS_PER_S);
+    double addedSeconds = 0;
+    for (Scenario test : plan.scenarios()) {
+      int clients = test.writes() ? test.clients().orElse(0) : 0;
+      for (Iterations each : List.of(test.warmup(), test.measurement())) {
+        if (clients > 0 && each.length() instanceof IterationLength.Requests requests) {
+          double rounds = (double) each.count() * requests.count() / clients;
+          addedSeconds += rounds * Math.min(2, clients) * slowerSeconds;
+        }
+      }
+    }
+    return Duration.ofMillis(Math.round(plan.runs() * addedSeconds * Units.MS_PER_S));
   }
 
   /** Estimates the duration of a comparison in which each variant runs this plan. */
@@ -151,7 +206,7 @@ public final class Estimate {
 
   /** The rate, in requests per second, that is assumed of a scenario. */
   public static double assumedPerSec(Scenario scenario) {
-    return AssumedRate.perSec(scenario);
+    return ExpectedRate.perSec(scenario);
   }
 
   static Duration of(Scenario scenario, Iterations iterations) {

@@ -71,7 +71,7 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
 
   /** Computes the footprint of tests that run sequentially. */
   public static LoadFootprint of(Plan plan) {
-    return of(plan, Math::max, Estimate.of(plan));
+    return of(plan, Math::max, Estimate.onExistingCluster(plan));
   }
 
   /** Computes the footprint of tests that run concurrently for the given time. */
@@ -110,12 +110,13 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
 
   private static Duration setupTime(Scenario test) {
     PrefillPace pace = PrefillPace.of(test);
+    // the pause that paces deletions precedes the next one, so the last batch has none
+    double pacedKeys =
+        Math.max(0, ScenarioWrites.keysLeft(test) - ScenarioWrites.KEYS_PER_DELETION);
     return ScenarioWrites.prefilled(test)
-        .map(
-            data ->
-                pace.time(data.keySpace(), data)
-                    .plusMillis(data.keySpace() * 1000 / PrefixKeys.DELETIONS_PER_SEC))
-        .reduce(Duration.ZERO, Duration::plus);
+        .map(data -> pace.time(data.keySpace(), data))
+        .reduce(Duration.ZERO, Duration::plus)
+        .plusMillis(Math.round(pacedKeys * 1000 / PrefixKeys.DELETIONS_PER_SEC));
   }
 
   private static Setup setup(Plan plan) {

@@ -54,6 +54,14 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
           "The connection goes to the leader, because a fixed member would lead in only some runs");
       leader = true;
     }
+    if (!leader && setup.existing() && conns < setup.endpoints()) {
+      notes.accept(
+          "Only the first "
+              + (conns == 1 ? "endpoint gets" : conns + " endpoints get")
+              + " requests, as in the original before etcd 3.7; add --conns="
+              + setup.endpoints()
+              + " and as many --clients to use all");
+    }
     test.put("target", leader ? "leader" : "all");
   }
 

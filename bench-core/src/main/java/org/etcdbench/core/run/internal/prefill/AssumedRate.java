@@ -4,7 +4,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 
-/** The rate that a test is assumed to reach, for planning before anything is measured. */
+/** A rate that a test reaches even on a small cluster, and that its prefill may therefore use. */
 public final class AssumedRate {
   private static final double PUT_MS = 1.0;
   private static final double PUT_MS_PER_MEMBER = 0.3;
