@@ -220,7 +220,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
     ChosenProfile profile =
         new ChosenProfile(new RunProfile(translation.name(), translation.profile(), List.of()));
     profile.set(cluster);
-    if (usesOnlyQuickCompiler()) {
+    if (members.size() < 2 && usesOnlyQuickCompiler()) {
       profile.set("generator-warmup", "", List.of(SHORT_WARMUP));
     }
     return profile.read();

@@ -142,6 +142,12 @@ public final class Loops {
     return closed(connections, clients, new IterationLength.Time(length), limits);
   }
 
+  /** Creates a closed load of any length, regardless of the scenario's load type. */
+  public LoadLoop busy(
+      List<Connection> connections, int clients, IterationLength length, Limits limits) {
+    return closed(connections, clients, length, limits);
+  }
+
   /** Creates a warm-up with the scenario's load. A phased load uses its initial rate. */
   public LoadLoop warmup(
       List<Connection> connections, IterationLength length, int index, Limits limits) {

@@ -32,7 +32,7 @@ public final class Estimate {
   private static final Duration THROTTLED = Duration.ofMillis(200);
 
   /** The typical duration of an adaptive generator warm-up. */
-  private static final Duration UNTIL_STEADY = Duration.ofSeconds(8);
+  private static final Duration UNTIL_STEADY = Duration.ofSeconds(7);
 
   /** The time to check an existing cluster before and after a run, and to save the run. */
   private static final Duration CHECKS = Duration.ofMillis(500);

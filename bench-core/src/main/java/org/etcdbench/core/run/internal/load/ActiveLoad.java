@@ -252,6 +252,13 @@ public final class ActiveLoad implements AutoCloseable {
     return run(loops.busy(connections.all(), clients, length, limits));
   }
 
+  /** Sends this many requests at full speed, in the kind of window that the scenario measures. */
+  public LoopResult runCounted(int clients, long requests) throws InterruptedException {
+    IterationLength length =
+        new IterationLength.Requests(requests, scenario.measurement().length().exact());
+    return run(loops.busy(connections.all(), clients, length, limits));
+  }
+
   /** Runs the scenario's own load at its initial rate; each index gives other arrival times. */
   public LoopResult runAtInitialRate(Duration length, int index) throws InterruptedException {
     return run(loops.warmup(connections.all(), new IterationLength.Time(length), index, limits));

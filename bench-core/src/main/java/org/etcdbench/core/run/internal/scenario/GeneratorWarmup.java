@@ -264,7 +264,12 @@ public final class GeneratorWarmup {
 
   private static GeneratorResult runAtFullSpeed(ActiveLoad lane, Duration length)
       throws ClusterException, InterruptedException {
-    return requireHealthy(lane.runAtFullSpeed(clients(lane.scenario()), length));
+    int clients = clients(lane.scenario());
+    if (lane.scenario().measurement().length() instanceof IterationLength.Requests) {
+      // a window that counts requests is separate code, whose first use discards compiled code
+      requireHealthy(lane.runCounted(clients, 2L * clients));
+    }
+    return requireHealthy(lane.runAtFullSpeed(clients, length));
   }
 
   /** An open load's schedule and slots are separate code, which also needs compiling. */
