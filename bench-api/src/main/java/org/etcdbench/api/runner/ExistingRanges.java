@@ -1,5 +1,6 @@
 package org.etcdbench.api.runner;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.ExistingKeys;
+import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -27,6 +29,11 @@ record ExistingRanges(ExistingMembers cluster) {
 
   /** The largest response that the drivers accept. */
   private static final long MAX_RESPONSE_BYTES = 128L << 20;
+
+  /** How fast a member on 2 CPUs loads and sends values, and counts keys. */
+  private static final double BYTES_PER_SEC = 500e6;
+
+  private static final double COUNTED_KEYS_PER_SEC = 50e6;
 
   /** A key that the user may read, if the plan reads only existing keys and so writes nothing. */
   static Optional<String> readOnlyKey(Plan plan) {
@@ -50,8 +57,16 @@ record ExistingRanges(ExistingMembers cluster) {
     }
   }
 
-  /** Returns a line of the announcement for each range. */
-  List<String> check(Plan plan) throws ClusterException, InterruptedException {
+  /**
+   * The range of one test.
+   *
+   * @param line announces it
+   * @param time how much longer a run takes than with empty responses
+   */
+  record Sized(String line, Duration time) {}
+
+  /** Sizes the range of each test that has one. */
+  List<Sized> check(Plan plan) throws ClusterException, InterruptedException {
     List<Scenario> tests =
         plan.scenarios().stream().filter(test -> test.data().existing() != null).toList();
     if (tests.isEmpty()) {
@@ -61,15 +76,15 @@ record ExistingRanges(ExistingMembers cluster) {
     try (GrpcControlPlane control =
         new GrpcControlPlane(endpoints, cluster.access(), cluster.time())) {
       control.authenticate();
-      List<String> lines = new ArrayList<>();
+      List<Sized> ranges = new ArrayList<>();
       for (Scenario test : tests) {
-        lines.add(check(test, RangeSurvey.through(control.links())));
+        ranges.add(check(test, RangeSurvey.through(control.links())));
       }
-      return lines.stream().distinct().toList();
+      return ranges;
     }
   }
 
-  private String check(Scenario test, RangeSurvey survey)
+  private Sized check(Scenario test, RangeSurvey survey)
       throws ClusterException, InterruptedException {
     ExistingKeys keys = test.data().existingKeys().orElseThrow();
     // a count loads no value, whereas a read of keys alone loads them and then drops them
@@ -87,16 +102,31 @@ record ExistingRanges(ExistingMembers cluster) {
               + keys.label()
               + "; specify another user with --user");
     }
-    String range = "Range: " + keys.label() + " has " + Units.count(size.keys(), "key");
+    String line = "Range: " + keys.label() + " has " + Units.count(size.keys(), "key");
     if (size.keys() == 0) {
-      return range + ", so the responses are empty";
+      line += ", so the responses are empty";
+    } else if (limit > 0) {
+      String each = (size.estimated() ? "about " : "") + Units.bytes(size.bytes());
+      requireSmall(test, size.bytes(), "each read of " + keys.label() + " loads " + each);
+      line +=
+          (test.operation() == Operation.LIST_ALL ? "; each page" : "; each read")
+              + " loads "
+              + each;
     }
-    if (limit == 0) {
-      return range;
-    }
-    String each = (size.estimated() ? "about " : "") + Units.bytes(size.bytes());
-    requireSmall(test, size.bytes(), "each read of " + keys.label() + " loads " + each);
-    return range + "; each read loads " + each;
+    return new Sized(line, time(test, size));
+  }
+
+  private static Duration time(Scenario test, RangeSurvey.Size size) {
+    long reads =
+        test.measurement().length() instanceof IterationLength.Requests each
+            ? each.count() * test.measurement().count()
+            : 0;
+    double pages =
+        test.operation() == Operation.LIST_ALL
+            ? Math.max(1, (double) size.keys() / test.listed().orElseThrow())
+            : 1;
+    double seconds = pages * (size.bytes() / BYTES_PER_SEC + size.keys() / COUNTED_KEYS_PER_SEC);
+    return Duration.ofMillis(Math.round(reads * seconds * Units.MS_PER_S));
   }
 
   private void requireSmall(Scenario test, long bytes, String size) {

@@ -13,7 +13,6 @@ import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.WriteForecast;
@@ -31,9 +30,9 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   /**
    * Returns the notice for tests that run sequentially.
    *
-   * @param sync how long the members' disks take for a sync; zero if that is unknown
+   * @param added how much longer each repetition takes on this cluster than the footprint assumes
    */
-  List<String> ofRuns(Duration sync) {
+  List<String> ofRuns(Duration added) {
     int tests = plan.scenarios().size();
     Plan most = plan.withAllReplacements();
     LoadNotice worstCase = new LoadNotice(cluster, most, LoadFootprint.of(most));
@@ -41,7 +40,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         plan.maxReplacements() == 0
             ? ""
             : ", or "
-                + worstCase.time(sync)
+                + worstCase.time(added)
                 + " if "
                 + Units.count(plan.maxReplacements(), "spoiled run")
                 + " of every test must be replaced";
@@ -52,7 +51,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + ", "
             + rate()
             + "; about "
-            + time(sync)
+            + time(added)
             + " in total"
             + replacing,
         stops());
@@ -172,8 +171,8 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     return String.join(", and ", rates);
   }
 
-  private String time(Duration sync) {
-    Duration time = footprint.duration().plus(Estimate.addedBySyncs(plan, sync));
+  private String time(Duration added) {
+    Duration time = footprint.duration().plus(added.multipliedBy(plan.runs()));
     long seconds = Math.round(time.toMillis() / Units.MS_PER_S);
     return seconds < 120 ? seconds + " s" : (seconds + 59) / 60 + " min";
   }

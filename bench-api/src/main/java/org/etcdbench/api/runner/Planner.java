@@ -184,10 +184,15 @@ record Planner(
       throws ClusterException, InterruptedException {
     Plan plan = job.plan();
     LoadFootprint footprint = LoadFootprint.of(plan);
-    Duration sync = typicalSync(plan);
-    List<String> notice = new ArrayList<>(notice(plan, footprint, loads -> loads.ofRuns(sync)));
-    if (!notice.isEmpty()) {
-      notice.addAll(1, new ExistingRanges(existing.orElseThrow()).check(plan));
+    List<ExistingRanges.Sized> ranges =
+        existing.isPresent() && options.worker().isEmpty()
+            ? new ExistingRanges(existing.get()).check(plan)
+            : List.of();
+    Duration added =
+        ranges.stream().map(ExistingRanges.Sized::time).reduce(addedByDisks(plan), Duration::plus);
+    List<String> notice = new ArrayList<>(notice(plan, footprint, loads -> loads.ofRuns(added)));
+    if (!ranges.isEmpty()) {
+      notice.addAll(1, ranges.stream().map(ExistingRanges.Sized::line).distinct().toList());
     }
     List<String> warnings = new ArrayList<>(otherWarnings);
     if (gentle && !notice.isEmpty()) {
@@ -202,18 +207,18 @@ record Planner(
     return planned(
         List.of(job),
         existing.isPresent()
-            ? footprint.duration().plus(Estimate.addedBySyncs(plan, sync))
+            ? footprint.duration().plus(added.multipliedBy(plan.runs()))
             : Estimate.of(plan),
         notice,
         warnings,
         body);
   }
 
-  /** Zero unless the duration depends on an existing cluster's disks. */
-  private Duration typicalSync(Plan plan) throws InterruptedException {
+  /** How much longer each repetition takes because an existing cluster's disks are slow. */
+  private Duration addedByDisks(Plan plan) throws InterruptedException {
     boolean matters = !Estimate.addedBySyncs(plan, Duration.ofSeconds(1)).isZero();
     return existing.isPresent() && matters
-        ? existing.get().typicalSync(existing.get().pages(plan))
+        ? Estimate.addedBySyncs(plan, existing.get().typicalSync(existing.get().pages(plan)))
         : Duration.ZERO;
   }
 

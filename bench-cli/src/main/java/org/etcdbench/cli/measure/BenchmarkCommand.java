@@ -218,7 +218,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
 
   private RunProfile profile(Translation translation, ClusterOptions cluster) {
     ChosenProfile profile =
-        new ChosenProfile(new RunProfile(translation.name(), translation.profile(), List.of()));
+        new ChosenProfile(
+            new RunProfile("the profile of --print-profile", translation.profile(), List.of()));
     profile.set(cluster);
     if (members.size() < 2 && usesOnlyQuickCompiler()) {
       profile.set("generator-warmup", "", List.of(SHORT_WARMUP));

@@ -17,6 +17,7 @@ import org.etcdbench.cli.internal.benchmark.RequestCounter;
 import org.etcdbench.cli.internal.benchmark.Summaries;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
@@ -27,15 +28,16 @@ import org.etcdbench.report.summary.Summary;
 final class BenchmarkRun {
   private final Subcommand subcommand;
   private final boolean compares;
-  private final Optional<Summaries> summaries;
+  private final Optional<Summaries.Layout> layout;
   private final boolean perfdash;
 
   /** Reads the flags of the original's output, unless a comparison or a table replaces it. */
   BenchmarkRun(Arguments arguments, boolean compares, boolean table) {
     this.subcommand = arguments.subcommand();
     this.compares = compares;
-    this.summaries = compares || table ? Optional.empty() : Optional.of(new Summaries(arguments));
-    this.perfdash = summaries.isPresent() && arguments.isSet(Flag.REPORT_PERFDASH);
+    this.layout =
+        compares || table ? Optional.empty() : Optional.of(Summaries.Layout.of(arguments));
+    this.perfdash = layout.isPresent() && arguments.isSet(Flag.REPORT_PERFDASH);
   }
 
   /**
@@ -59,25 +61,15 @@ final class BenchmarkRun {
   private RunOutcome measure(RunSession session, Runner runner)
       throws ClusterException, InterruptedException {
     Surroundings with = session.surroundings();
-    Screen screen = Verbosity.quiet(session.command()) ? Screen.NONE : with.screen();
-    ProgressLine line =
-        new ProgressLine(session.err(), screen, with.time(), runner.preview().plan(), 0);
-    summaries.ifPresent(each -> line.omitFigures());
-    PrintWriter out = session.command().commandLine().getOut();
-    RunListener printing =
-        summaries
-            .map(
-                each ->
-                    RunListener.both(
-                        line,
-                        each.to(
-                            text -> {
-                              line.erase();
-                              out.print(text);
-                              out.flush();
-                            },
-                            warning -> line.say("WARNING: " + warning))))
-            .orElse(line);
+    Plan plan = runner.preview().plan();
+    boolean verbose = Verbosity.verbose(session.command());
+    Screen screen = verbose || Verbosity.quiet(session.command()) ? Screen.NONE : with.screen();
+    ProgressLine line = new ProgressLine(session.err(), screen, with.time(), plan, 0);
+    RunListener progress =
+        verbose
+            ? new Progress(session.err(), with.time(), plan, session.cluster().existing(), 0)
+            : line;
+    RunListener printing = RunListener.both(progress, printer(session, line));
     try (RequestCounter counter = new RequestCounter(screen.live(), with.time())) {
       List<RunListener> listeners = List.of(RunListener.both(counter, printing));
       return session
@@ -86,6 +78,22 @@ final class BenchmarkRun {
     } finally {
       line.erase();
     }
+  }
+
+  private RunListener printer(RunSession session, ProgressLine line) {
+    if (layout.isEmpty()) {
+      return new RunListener() {};
+    }
+    line.omitFigures();
+    PrintWriter out = session.command().commandLine().getOut();
+    return new Summaries(
+        layout.get(),
+        text -> {
+          line.erase();
+          out.print(text);
+          out.flush();
+        },
+        warning -> line.say("WARNING: " + warning));
   }
 
   private void print(RunSession session, RunOutcome outcome, boolean keep) {
@@ -99,7 +107,7 @@ final class BenchmarkRun {
       outcome.directory().ifPresent(saved -> output.printPlaces(summary, saved));
       return;
     }
-    if (summaries.isEmpty()) {
+    if (layout.isEmpty()) {
       out.print(TestTable.of(result));
       out.flush();
     }

@@ -83,7 +83,7 @@ final class ProgressLine implements RunListener {
     timeLeft.expect(before, total);
   }
 
-  /** Omits the line after each run, for a caller that prints the run itself. */
+  /** Omits the figures after each run, for a caller that prints the run itself. */
   void omitFigures() {
     reportsFigures = false;
   }
@@ -174,7 +174,9 @@ final class ProgressLine implements RunListener {
 
   @Override
   public void otherClients(String waited) {
-    say("Other clients: " + waited);
+    if (reportsFigures) {
+      say("Other clients: " + waited);
+    }
   }
 
   @Override

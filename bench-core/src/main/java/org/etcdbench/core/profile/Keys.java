@@ -181,7 +181,13 @@ final class Keys {
             + key
             + "' cannot be overridden; -p accepts these keys: "
             + String.join(", ", OVERRIDE)
-        : unknown(key, OVERRIDE);
+        : "unknown key '"
+            + key
+            + "'"
+            + Spelling.nearest(key, OVERRIDE)
+                .map(near -> " (did you mean '" + near + "'?)")
+                .orElse("")
+            + "; docs/reference/profile-keys.md lists all keys";
   }
 
   private static List<String> inside(String map, List<String> keys) {

@@ -79,8 +79,8 @@ public final class Estimate {
   }
 
   /**
-   * Estimates how much longer a plan takes on members whose disks need this long for a sync. A
-   * write waits for its own sync and, among other writes, for the one in progress.
+   * Estimates how much longer one repetition takes on members whose disks need this long for a
+   * sync. A write waits for its own sync and, among other writes, for the one in progress.
    */
   public static Duration addedBySyncs(Plan plan, Duration sync) {
     double slowerSeconds = Math.max(0, sync.minus(FAST_SYNC).toNanos() / Units.NS_PER_S);
@@ -94,7 +94,7 @@ public final class Estimate {
         }
       }
     }
-    return Duration.ofMillis(Math.round(plan.runs() * addedSeconds * Units.MS_PER_S));
+    return Duration.ofMillis(Math.round(addedSeconds * Units.MS_PER_S));
   }
 
   /** Estimates the duration of a comparison in which each variant runs this plan. */

@@ -77,7 +77,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
 
   private static String error(Metric metric, ScenarioResult row) {
     double pct = metric.errorPct95(row);
-    return Double.isNaN(pct) ? "" : " " + Units.error(pct);
+    return Double.isNaN(pct) ? "" : " ±" + Units.error(pct);
   }
 
   /** Empty if no key was written to an existing cluster. */

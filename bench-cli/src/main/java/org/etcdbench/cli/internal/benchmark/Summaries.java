@@ -19,27 +19,26 @@ import org.etcdbench.report.internal.benchmark.Subcommand;
 
 /** Prints each run in the original's layout as soon as it is measured, before the cleanup. */
 public final class Summaries implements RunListener {
-  private final Subcommand subcommand;
-  private final OriginalLayout layout;
-  private final boolean sample;
-  private final boolean hash;
+  private final Layout layout;
+  private final Consumer<String> out;
+  private final Consumer<String> warnings;
   private final Map<Scenario, List<IntervalRecording>> samples = new HashMap<>();
-  private Consumer<String> out = text -> {};
-  private Consumer<String> warnings = text -> {};
 
-  /** Reads the flags that affect the output. */
-  public Summaries(Arguments arguments) {
-    this.subcommand = arguments.subcommand();
-    this.layout = new OriginalLayout(arguments.isSet(Flag.PRECISE));
-    this.sample = arguments.isSet(Flag.SAMPLE);
-    this.hash = subcommand == Subcommand.PUT && arguments.isSet(Flag.CHECK_HASHKV);
+  /** The flags that affect the output. */
+  public record Layout(Subcommand subcommand, boolean precise, boolean sample, boolean hash) {
+    public static Layout of(Arguments arguments) {
+      return new Layout(
+          arguments.subcommand(),
+          arguments.isSet(Flag.PRECISE),
+          arguments.isSet(Flag.SAMPLE),
+          arguments.isSet(Flag.CHECK_HASHKV));
+    }
   }
 
-  /** Returns this listener, which then prints to the given places. */
-  public RunListener to(Consumer<String> results, Consumer<String> warn) {
-    out = results;
-    warnings = warn;
-    return this;
+  public Summaries(Layout layout, Consumer<String> out, Consumer<String> warnings) {
+    this.layout = layout;
+    this.out = out;
+    this.warnings = warnings;
   }
 
   /** The row of events that stands for the watchers: the median one, or the last of one or two. */
@@ -59,7 +58,7 @@ public final class Summaries implements RunListener {
   @Override
   public void intervals(
       Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {
-    if (sample) {
+    if (layout.sample()) {
       samples.put(scenario, intervals);
     }
   }
@@ -71,7 +70,7 @@ public final class Summaries implements RunListener {
     }
     String report = report(scenario, run);
     out.accept(
-        switch (subcommand) {
+        switch (layout.subcommand()) {
           case PUT, TXN_PUT -> report + "\n";
           case RANGE ->
               "bench with "
@@ -81,7 +80,7 @@ public final class Summaries implements RunListener {
           case WATCH_LATENCY -> "\nPut summary:\n" + report + eventReport(soFar);
           default -> report;
         });
-    if (hash) {
+    if (layout.hash()) {
       OriginalLayout.hash(run.after())
           .ifPresentOrElse(
               out,
@@ -103,7 +102,10 @@ public final class Summaries implements RunListener {
 
   private String report(Scenario scenario, RunResult run) {
     return run.measured().stream()
-        .map(iteration -> layout.report(iteration, samples.getOrDefault(scenario, List.of())))
+        .map(
+            iteration ->
+                new OriginalLayout(layout.precise())
+                    .report(iteration, samples.getOrDefault(scenario, List.of())))
         .findFirst()
         .orElse("");
   }

@@ -122,10 +122,7 @@ public final class Translator {
     }
     arguments.unread().forEach(flag -> notes.add("WARNING: " + withoutEffect(flag)));
     return new Translation(
-        name,
-        ProfileWriter.write(name, setup, tests),
-        notes.stream().distinct().toList(),
-        allMembers);
+        ProfileWriter.write(name, setup, tests), notes.stream().distinct().toList(), allMembers);
   }
 
   private static String withoutEffect(Flag flag) {
