@@ -146,6 +146,10 @@ class DocsTest {
     List<String> args = call.args().stream().map(DocsTest::resolved).toList();
     if (args.contains("--hosts")) {
       commandLine().parseArgs(HostOptions.keepingFileNames(args.toArray(String[]::new)));
+    } else if (args.get(0).equals("benchmark")) {
+      CliRun.runBare(
+              Stream.concat(args.stream(), Stream.of("--print-profile")).toArray(String[]::new))
+          .endsWith(ExitCode.OK);
     } else if (List.of("capacity", "capture", "cluster", "disturb", "preflight")
             .contains(args.get(0))
         || args.contains("--endpoints")

@@ -358,7 +358,8 @@ record Planner(
       ResourceCheck.of(job, options.environment()).require(job.plan());
       DatabaseSpaceCheck.of(job, options.environment()).require(job.plan());
     }
-    existing.ifPresent(there -> new ReachableTargets(there).require(jobs.get(0).plan()));
+    existing.ifPresent(
+        there -> new ReachableTargets(there).require(jobs.get(0).plan(), options.invocation()));
     List<String> all = new ArrayList<>(warnings);
     if (jobs.get(0).plan().machine().pairing() == Pairing.SIDE_BY_SIDE
         && !jobs.get(0).sideBySide()) {

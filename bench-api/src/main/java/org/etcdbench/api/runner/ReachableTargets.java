@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
@@ -65,7 +66,8 @@ record ReachableTargets(ExistingMembers cluster) {
   }
 
   /** Refuses a plan with a test that could not connect to its target. */
-  void require(Plan plan) {
+  void require(Plan plan, Optional<Invocation> command) {
+    boolean overridable = command.filter(Invocation::imitatesEtcdBenchmark).isEmpty();
     Optional<Target> missing = unreachable(plan);
     if (missing.isPresent()) {
       throw new RunRefusedException(
@@ -74,7 +76,9 @@ record ReachableTargets(ExistingMembers cluster) {
               + ", because "
               + roles()
               + "; "
-              + (reaches(Target.ALL) ? "set -p target=all to use these endpoints, or " : "")
+              + (overridable && reaches(Target.ALL)
+                  ? "set -p target=all to use these endpoints, or "
+                  : "")
               + addEndpoints());
     }
     Set<String> learners =

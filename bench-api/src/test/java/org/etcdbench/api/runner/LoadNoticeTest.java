@@ -2,6 +2,7 @@ package org.etcdbench.api.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -48,7 +49,7 @@ class LoadNoticeTest {
     ExistingMembers cluster =
         new ExistingMembers(
             List.of(), Access.OPEN, safety, listed(3), List.of(), members(named), Time.SYSTEM);
-    return new LoadNotice(cluster, plan, LoadFootprint.of(plan)).ofRuns();
+    return new LoadNotice(cluster, plan, LoadFootprint.of(plan)).ofRuns(Duration.ZERO);
   }
 
   @Test
@@ -65,10 +66,10 @@ class LoadNoticeTest {
     assertThat(notice(plan, 3, false))
         .containsExactly(
             "Cluster: 3 members, etcd 3.5.21, at http://etcd-1:2379, http://etcd-2:2379, http://etcd-3:2379",
-            "Load: 2 tests x 2 runs, 50 requests/s; about 63 s in total",
+            "Load: 2 tests x 2 runs, 50 requests/s; about 55 s in total",
             "Peak: 1 connection, about 12.9 KiB/s of data",
             "Prefill: 4,000 keys, 1.0 MiB, at up to 1,000 keys/s and 1.0 MiB/s",
-            "Writes: at most 6,038 under /etcd-bench/, including prefill, leases and cleanup; up to 3.3 MiB in each member's database",
+            "Writes: at most 6,036 under /etcd-bench/, including prefill, leases and cleanup; up to 3.3 MiB in each member's database",
             "Cleanup: the keys are deleted after each run, at up to 5,000 keys/s",
             "Stops if the leader changes or the probe read is too slow: --stop-if 'p99>100ms'");
   }

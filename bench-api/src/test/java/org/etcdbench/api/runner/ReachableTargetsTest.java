@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -81,7 +82,7 @@ class ReachableTargetsTest {
     Plan plan = targets.adapt(TestProfiles.builtIn(name)).plan(MemberNames.ours());
 
     assertThat(plan.scenarios()).extracting(test -> test.target().label()).containsOnly(role);
-    assertThatCode(() -> targets.require(plan)).doesNotThrowAnyException();
+    assertThatCode(() -> targets.require(plan, Optional.empty())).doesNotThrowAnyException();
     assertThat(targets.warning(TestProfiles.builtIn(name)).orElseThrow())
         .startsWith(
             "All tests use target " + role + ", because the endpoints include only " + member);
@@ -101,12 +102,12 @@ class ReachableTargetsTest {
 
   @Test
   void refusesAnUnreachableTargetWithTheEndpointsToAdd() {
-    assertThatThrownBy(() -> through(FOLLOWER).require(plan("leader")))
+    assertThatThrownBy(() -> through(FOLLOWER).require(plan("leader"), Optional.empty()))
         .isInstanceOf(RunRefusedException.class)
         .hasMessage(
             "no endpoint serves target leader, because the endpoints include only m2 (a follower); set -p target=all to use these endpoints, or list every member: --endpoints "
                 + String.join(",", url("m2"), url("m1"), url("m3")));
-    assertThatThrownBy(() -> through(LEADER).require(plan("followers")))
+    assertThatThrownBy(() -> through(LEADER).require(plan("followers"), Optional.empty()))
         .hasMessageContaining("m1 (the leader); set -p target=all");
   }
 
@@ -114,7 +115,7 @@ class ReachableTargetsTest {
   void doesNotSuggestUrlsThatAllMembersAdvertise() {
     ReachableTargets targets = through(VOTERS, name -> "https://localhost:2379", FOLLOWER);
 
-    assertThatThrownBy(() -> targets.require(plan("leader")))
+    assertThatThrownBy(() -> targets.require(plan("leader"), Optional.empty()))
         .hasMessageEndingWith("list the client URL of every member in --endpoints");
   }
 
@@ -123,9 +124,9 @@ class ReachableTargetsTest {
     ReachableTargets targets =
         through(List.of(LEADER, LEARNER), ReachableTargetsTest::url, LEARNER);
 
-    assertThatThrownBy(() -> targets.require(plan("all")))
+    assertThatThrownBy(() -> targets.require(plan("all"), Optional.empty()))
         .hasMessageContaining("only m4 (a learner); list every member");
-    assertThatThrownBy(() -> targets.require(plan(LEARNER)))
+    assertThatThrownBy(() -> targets.require(plan(LEARNER), Optional.empty()))
         .isInstanceOf(RunRefusedException.class)
         .hasMessageStartingWith("target m4 is a learner");
   }
@@ -134,6 +135,7 @@ class ReachableTargetsTest {
   void acceptsAnElectionIfEveryMemberHasAnEndpoint() {
     ReachableTargets targets = through(List.of("m2", "m3"), ReachableTargetsTest::url, "m2", "m3");
 
-    assertThatCode(() -> targets.require(plan("leader"))).doesNotThrowAnyException();
+    assertThatCode(() -> targets.require(plan("leader"), Optional.empty()))
+        .doesNotThrowAnyException();
   }
 }

@@ -21,6 +21,7 @@ import org.etcdbench.cli.internal.benchmark.Setup;
 import org.etcdbench.cli.internal.benchmark.Translation;
 import org.etcdbench.cli.internal.benchmark.Translator;
 import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ResultFolder;
 import org.etcdbench.core.cluster.ClusterException;
@@ -108,6 +109,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
 
   @Mixin private EtcdOptions etcd = new EtcdOptions();
   @Mixin private ResultFolder folder;
+  @Mixin private JsonOption json;
 
   private BenchmarkCommand(Surroundings surroundings, String defaultEndpoint) {
     this.surroundings = surroundings;
@@ -157,7 +159,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
         new Arguments(Objects.requireNonNull(subcommand), operands, flags.given());
     existing.dropRepeatedEndpoints();
     Setup setup = setup();
-    BenchmarkRun run = new BenchmarkRun(arguments, setup.compares(), table);
+    BenchmarkRun run = new BenchmarkRun(arguments, output(setup));
     Translation translation =
         table ? Translator.ofTable(arguments, setup) : Translator.of(arguments, setup);
     if (printProfile) {
@@ -177,6 +179,16 @@ public final class BenchmarkCommand implements Callable<Integer> {
     session.announce(runner);
     translation.notes().forEach(this::note);
     return run.execute(session, runner, existing.keep());
+  }
+
+  private BenchmarkRun.Output output(Setup setup) {
+    if (json.asked()) {
+      return BenchmarkRun.Output.JSON;
+    }
+    if (setup.compares()) {
+      return BenchmarkRun.Output.COMPARISON;
+    }
+    return table ? BenchmarkRun.Output.TABLE : BenchmarkRun.Output.ORIGINAL;
   }
 
   private void note(String line) {

@@ -9,6 +9,7 @@ import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.benchmark.Arguments;
 import org.etcdbench.cli.internal.benchmark.Conclusion;
 import org.etcdbench.cli.internal.benchmark.PerfdashFiles;
@@ -19,6 +20,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
 import org.etcdbench.report.internal.benchmark.TestTable;
@@ -27,16 +29,24 @@ import org.etcdbench.report.summary.Summary;
 /** Runs the plan of the {@code benchmark} command, and prints its result. */
 final class BenchmarkRun {
   private final Subcommand subcommand;
-  private final boolean compares;
+  private final Output output;
   private final Optional<Summaries.Layout> layout;
   private final boolean perfdash;
 
-  /** Reads the flags of the original's output, unless a comparison or a table replaces it. */
-  BenchmarkRun(Arguments arguments, boolean compares, boolean table) {
+  /** What is printed to stdout. */
+  enum Output {
+    ORIGINAL,
+    TABLE,
+    COMPARISON,
+    JSON
+  }
+
+  /** Reads the flags of the original's output, if that is printed. */
+  BenchmarkRun(Arguments arguments, Output output) {
     this.subcommand = arguments.subcommand();
-    this.compares = compares;
+    this.output = output;
     this.layout =
-        compares || table ? Optional.empty() : Optional.of(Summaries.Layout.of(arguments));
+        output == Output.ORIGINAL ? Optional.of(Summaries.Layout.of(arguments)) : Optional.empty();
     this.perfdash = layout.isPresent() && arguments.isSet(Flag.REPORT_PERFDASH);
   }
 
@@ -100,17 +110,19 @@ final class BenchmarkRun {
     BenchResult result = outcome.result();
     Screen screen = session.surroundings().screen();
     PrintWriter out = session.command().commandLine().getOut();
-    if (compares) {
+    if (output == Output.COMPARISON) {
       Summary summary = Summary.of(result);
-      SummaryOutput output = new SummaryOutput(screen, out);
-      output.print(summary, List.of(result), outcome.directory().stream().toList());
-      outcome.directory().ifPresent(saved -> output.printPlaces(summary, saved));
+      SummaryOutput printer = new SummaryOutput(screen, out);
+      printer.print(summary, List.of(result), outcome.directory().stream().toList());
+      outcome.directory().ifPresent(saved -> printer.printPlaces(summary, saved));
       return;
     }
-    if (layout.isEmpty()) {
+    if (output == Output.JSON) {
+      CommandOutput.print(session.command(), to -> ComparisonJson.write(result, to));
+    } else if (output == Output.TABLE) {
       out.print(TestTable.of(result));
-      out.flush();
     }
+    out.flush();
     PrintWriter err = Verbosity.always(session.err());
     new Conclusion(result, keep, screen.program())
         .lines()

@@ -19,6 +19,11 @@ public record Invocation(String command, List<Argument> arguments, List<String> 
     inputFiles = List.copyOf(inputFiles);
   }
 
+  /** Whether this is the {@code benchmark} command, which has neither a profile nor {@code -p}. */
+  public boolean imitatesEtcdBenchmark() {
+    return command.equals("benchmark");
+  }
+
   /**
    * An option or an operand.
    *

@@ -21,7 +21,7 @@ public final class ResumeLimits {
     if (result.kind() != ResultKind.RUN) {
       return Optional.of("it is " + result.kind().noun());
     }
-    if (profile.invocation() != null && profile.invocation().command().equals("benchmark")) {
+    if (profile.invocation() != null && profile.invocation().imitatesEtcdBenchmark()) {
       return Optional.of("it was measured by benchmark");
     }
     if (result.scenarios().stream()

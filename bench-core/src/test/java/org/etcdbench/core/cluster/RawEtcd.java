@@ -113,6 +113,11 @@ public final class RawEtcd implements AutoCloseable {
 
   /** Adds a user who may read and write the keys under a prefix; none if the prefix is empty. */
   public void addUser(String user, String password, String prefix) {
+    addUser(user, password, prefix, Permission.Type.READWRITE);
+  }
+
+  /** Adds a user who has this permission on the keys under a prefix. */
+  public void addUser(String user, String password, String prefix, Permission.Type permission) {
     auth().userAdd(AuthUserAddRequest.newBuilder().setName(user).setPassword(password).build());
     if (!prefix.isEmpty()) {
       byte[] end = prefix.getBytes(StandardCharsets.UTF_8);
@@ -124,7 +129,7 @@ public final class RawEtcd implements AutoCloseable {
                   .setName(user)
                   .setPerm(
                       Permission.newBuilder()
-                          .setPermType(Permission.Type.READWRITE)
+                          .setPermType(permission)
                           .setKey(ByteString.copyFromUtf8(prefix))
                           .setRangeEnd(ByteString.copyFrom(end)))
                   .build());

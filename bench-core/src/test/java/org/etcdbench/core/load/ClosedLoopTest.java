@@ -22,6 +22,8 @@ import org.etcdbench.core.time.SimulatedTime;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClosedLoopTest {
   private static final int CLIENTS = 4;
@@ -285,5 +287,41 @@ class ClosedLoopTest {
     assertThat(looksMs).filteredOn(ms -> ms >= 2000 && ms < 5000).hasSize(30);
     assertThat(time.passed()).isLessThan(Duration.ofMillis(5110));
     assertThat(result.generator().inFlight().mean()).isEqualTo(CLIENTS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 4, 101})
+  void sendsAndMeasuresExactlyTheTotal(int total) {
+    AtomicInteger sent = new AtomicInteger();
+    FakeDriver driver =
+        new FakeDriver(
+            FakeDriver.loopOf(time),
+            (request, completion) -> {
+              sent.incrementAndGet();
+              time.after(LATENCY, completion::succeeded);
+            });
+
+    LoopResult result = run(driver, new IterationLength.Requests(total, true));
+
+    assertThat(sent).hasValue(total);
+    assertThat(ok(result).count()).isEqualTo(total);
+    assertThat(result.windowNs())
+        .isEqualTo(LATENCY.multipliedBy((total + CLIENTS - 1) / CLIENTS).toNanos());
+    assertThat(result.unanswered()).isZero();
+    assertThat(result.stopped()).isEmpty();
+  }
+
+  @Test
+  void countsFailedRequestsTowardTheTotal() {
+    FakeDriver failing =
+        new FakeDriver(
+            FakeDriver.loopOf(time),
+            (request, completion) ->
+                time.after(LATENCY, () -> completion.failed(Outcome.UNAVAILABLE, "down")));
+
+    LoopResult result = run(failing, new IterationLength.Requests(10, true));
+
+    assertThat(result.recording().errorTexts()).containsExactly(Map.entry("down", 10L));
+    assertThat(result.unanswered()).isZero();
   }
 }

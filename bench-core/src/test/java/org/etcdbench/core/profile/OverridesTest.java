@@ -153,9 +153,7 @@ class OverridesTest {
             "dir/p.yaml:1:7: runs must be 1..1000, got: 0",
             "-p conns=0,x: conns must be 1..100000, got: 0",
             "-p conns=0,x: conns must be a whole number, got: 'x'",
-            "-p runz=3: unknown key 'runz'; allowed here: "
-                + String.join(", ", Keys.OVERRIDE)
-                + " (did you mean 'runs'?)",
+            "-p runz=3: unknown key 'runz' (did you mean 'runs'?); docs/reference/profile-keys.md lists all keys",
             "-p load=1/1: load and conns are mutually exclusive; remove one",
             "-p name=x: 'name' cannot be overridden; -p accepts these keys: "
                 + String.join(", ", Keys.OVERRIDE));

@@ -108,7 +108,7 @@ class WriteRoomTest {
             "a database can grow by only 398.4 KiB before it reaches its size limit")
         .hasMessageContaining("the first writes may need 398.4 KiB");
     // a short load needs space only for its own requests
-    WriteRoom.require(puts(new IterationLength.Requests(10)), 4_080);
+    WriteRoom.require(puts(new IterationLength.Requests(10, true)), 4_080);
   }
 
   @Test

@@ -23,9 +23,18 @@ class GrowthTest {
 
   @Test
   void countsEachPutOfEachRun() {
-    Scenario scenario = puts(1, 2, new IterationLength.Requests(100));
+    Scenario scenario = puts(1, 2, new IterationLength.Requests(100, true));
 
     assertThat(Growth.of(Plans.of(4, scenario))).isEqualTo(new Growth(4 * 300 * 408, false));
+  }
+
+  @Test
+  void countsTheUnmeasuredPutsAroundEachWindow() {
+    Scenario scenario =
+        Scenarios.put(
+            3, Target.ALL, new ClosedLoad(1, 1000), 0, 1, new IterationLength.Requests(100));
+
+    assertThat(Growth.of(Plans.of(1, scenario))).isEqualTo(new Growth(2100 * 408, false));
   }
 
   @Test

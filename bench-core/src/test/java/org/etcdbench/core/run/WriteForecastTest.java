@@ -22,7 +22,7 @@ class WriteForecastTest {
   void countsWhatIsKnown() {
     Scenario reads =
         Scenarios.range(Consistency.LINEARIZABLE, new Data(8, 64, 40, KeyOrder.UNIFORM, 1));
-    Plan plan = Plans.of(4, puts(new IterationLength.Requests(100)), reads);
+    Plan plan = Plans.of(4, puts(new IterationLength.Requests(100, true)), reads);
 
     assertThat(WriteForecast.of(plan))
         .isEqualTo(new WriteForecast(4 * (300 + 40), Growth.of(plan).bytes(), false));

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
@@ -97,7 +98,9 @@ final class Standings {
   }
 
   private static String lowerRate(BenchResult result) {
+    Invocation invocation = result.profile().invocation();
     return ResultCommand.hasCustomCode(result)
+            || (invocation != null && invocation.imitatesEtcdBenchmark())
         ? "Set a lower rate."
         : "Set a lower rate with -p rate=N.";
   }

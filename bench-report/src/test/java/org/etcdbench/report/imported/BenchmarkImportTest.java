@@ -262,7 +262,7 @@ class BenchmarkImportTest {
   void rejectsUnsupportedSubcommands() {
     assertThatThrownBy(() -> Fixtures.fixture("stm.txt", "members=1"))
         .hasMessageEndingWith(
-            "benchmark stm cannot be imported; the supported subcommands are put, range, txn-put and txn-mixed");
+            "benchmark stm cannot be imported; the supported subcommands are put, range, txn-put, txn-mixed and lease-keepalive");
   }
 
   @Test

@@ -33,6 +33,7 @@ service_p99_ms=4.043
 littles_law_pct=-0.20
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 1/1 members=3 key_size=8 value_size=256 key_space=100000 driver=jetcd" time="12.855">
@@ -51,6 +52,7 @@ service_p99_ms=4.403
 littles_law_pct=-0.20
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 10@1000/s members=3 key_size=8 value_size=256 key_space=100000 driver=lean" time="12.000">
@@ -71,6 +73,7 @@ service_p99_ms=2.605
 start_delay_p999_ms=0.210
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 10@1000/s members=3 key_size=8 value_size=256 key_space=100000 driver=jetcd" time="12.000">
@@ -91,6 +94,7 @@ service_p99_ms=2.574
 start_delay_p999_ms=0.201
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 10@500..6000/s members=3 key_size=8 value_size=256 key_space=100000 driver=lean" time="24.000">
@@ -113,6 +117,7 @@ service_p99_ms=2.564
 start_delay_p999_ms=483.131
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
 </testsuite>

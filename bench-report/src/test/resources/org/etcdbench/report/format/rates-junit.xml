@@ -35,6 +35,7 @@ service_p99_ms=2.591
 start_delay_p999_ms=0.210
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 10@62.5/s members=3 key_size=8 value_size=256 key_space=100000 driver=lean" time="16.000">
@@ -53,6 +54,7 @@ latency_max_ms=3.254
 service_p99_ms=2.560
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 10@500/s members=3 key_size=8 value_size=256 key_space=100000 driver=lean" time="16.000">
@@ -71,6 +73,7 @@ latency_max_ms=4.066
 service_p99_ms=2.564
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 10@500/s poisson members=3 key_size=8 value_size=256 key_space=100000 driver=lean" time="16.000">
@@ -89,6 +92,7 @@ latency_max_ms=3.809
 service_p99_ms=2.550
 generator_cpu_us=24.50
 generator_busiest_thread_pct=31.00
+full_key_size=8
 </system-out>
   </testcase>
 </testsuite>

@@ -31,6 +31,7 @@ latency_p99_ms=4.104
 latency_max_ms=5.208
 service_p99_ms=4.104
 littles_law_pct=-0.20
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 1/1 members=7 key_size=8 value_size=256 key_space=100000 driver=lean" time="12.700">
@@ -50,6 +51,7 @@ latency_p99_ms=6.304
 latency_max_ms=9.494
 service_p99_ms=6.304
 littles_law_pct=-0.20
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="range serializable all 100/100 members=3 key_size=8 value_size=256 key_space=100000 driver=lean" time="3.068">
@@ -61,6 +63,7 @@ requests=6000
 errors=6000
 qps=0.0
 littles_law_pct=-0.20
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="range serializable all 100/100 members=7 key_size=8 value_size=256 key_space=100000 driver=lean" time="0.000">

@@ -31,6 +31,7 @@ latency_p99_ms=4.043
 latency_max_ms=6.076
 service_p99_ms=4.043
 littles_law_pct=-0.20
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="range linearizable all 100/100 members=3 key_size=8 value_size=256 key_space=100000 driver=lean" time="1.436">
@@ -48,6 +49,7 @@ latency_p999_ms=16.007
 latency_max_ms=22.969
 service_p99_ms=11.575
 littles_law_pct=-0.20
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="put leader 1/1 members=7 key_size=8 value_size=256 key_space=100000 driver=lean" time="18.846">
@@ -64,6 +66,7 @@ latency_p99_ms=6.197
 latency_max_ms=12.385
 service_p99_ms=6.197
 littles_law_pct=-0.20
+full_key_size=8
 </system-out>
   </testcase>
   <testcase classname="etcd-bench.quick" name="range linearizable all 100/100 members=7 key_size=8 value_size=256 key_space=100000 driver=lean" time="2.369">
@@ -81,6 +84,7 @@ latency_p999_ms=26.837
 latency_max_ms=33.467
 service_p99_ms=19.317
 littles_law_pct=-0.20
+full_key_size=8
 </system-out>
   </testcase>
 </testsuite>

@@ -30,7 +30,10 @@ public final class FlagOptions {
   public void addTo(CommandSpec command, Supplier<Optional<Subcommand>> subcommand) {
     command.parser().overwrittenOptionsAllowed(true);
     for (Flag flag : Flag.values()) {
-      if (command.findOption(flag.option()) == null) {
+      boolean used =
+          flag.subcommands().isEmpty()
+              || flag.subcommands().stream().anyMatch(Translator::supports);
+      if (used && command.findOption(flag.option()) == null) {
         command.addOption(option(flag, subcommand));
       }
     }
@@ -126,7 +129,7 @@ public final class FlagOptions {
           load(
               "TEXT",
               "With range, a switch: read all keys that start with KEY. With put: lengthen each key by this text's size.");
-      case CONSISTENCY -> load("l|s", "Linearizable or serializable reads.");
+      case CONSISTENCY -> load("LEVEL", "l for linearizable reads, or s for serializable ones.");
       case LIMIT -> load("N", "Maximum number of keys in a response, or 0 for all.");
       case COUNT_ONLY -> load("", "Count the keys without reading them.");
       case KEYS_ONLY -> load("", "Read the keys without their values.");

@@ -3,6 +3,7 @@ package org.etcdbench.core.driver.http2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.Compare;
@@ -17,6 +18,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,5 +193,25 @@ class RequestShapeTest {
     RequestShape shape = RequestShape.watch(watchers, from, end, revision, false);
 
     assertThat(written(shape, new byte[0], new byte[0])).isEqualTo(ByteBufUtil.getBytes(expected));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,8,256", "4,1,0", "128,60,127", "3,200,16384"})
+  void writesATransactionOfPutsThatProtobufReads(int count, int keyBytes, int valueBytes)
+      throws InvalidProtocolBufferException {
+    byte[] keys = bytes(count * keyBytes);
+    byte[] value = bytes(valueBytes);
+
+    byte[] frame = written(RequestShape.puts(count, keyBytes, valueBytes), keys, value);
+
+    // after the frame header and the gRPC prefix
+    TxnRequest txn = TxnRequest.parseFrom(ByteString.copyFrom(frame).substring(9 + 5));
+    assertThat(frame).isEqualTo(frame(7, txn));
+    assertThat(txn.getCompareCount() + txn.getFailureCount()).isZero();
+    List<PutRequest> puts = txn.getSuccessList().stream().map(RequestOp::getRequestPut).toList();
+    assertThat(puts).hasSize(count).allMatch(put -> put.getValue().size() == valueBytes);
+    assertThat(ByteString.copyFrom(puts.stream().map(PutRequest::getKey).toList()).toByteArray())
+        .isEqualTo(keys);
+    assertThat(puts.get(count - 1).getValue().toByteArray()).isEqualTo(value);
   }
 }

@@ -66,7 +66,11 @@ class RunJsonTest {
   @Test
   void writesTheGoldenFile() throws IOException {
     String json = new String(RunJson.write(StoreSamples.complete()), StandardCharsets.UTF_8);
-    assertThat(withoutHistograms(json)).isEqualTo(withoutHistograms(golden()));
+    // the file is also the fixture of its version, and so lacks fields that were added later
+    String added = "\n      \"fullKeySizeBytes\": \\d+,";
+    assertThat(json).containsPattern(added);
+    assertThat(withoutHistograms(json.replaceAll(added, "")))
+        .isEqualTo(withoutHistograms(golden()));
   }
 
   @Test

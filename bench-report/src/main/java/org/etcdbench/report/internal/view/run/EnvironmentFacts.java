@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
@@ -33,6 +34,7 @@ public final class EnvironmentFacts {
     add("etcd version", join(", ", environment.etcdVersion(), environment.etcdOrigin()));
     addDrivers(environment);
     add("Cluster", environment.cluster());
+    add("Key size", environment.existingCluster() ? keySizes(result) : "");
     add("What if", Objects.requireNonNullElse(environment.whatIf(), ""));
     add("Between members", peerDelay(environment.peerDelay()));
     add(environment.hosts() == null ? "Host" : "Generator host", host(environment));
@@ -45,6 +47,17 @@ public final class EnvironmentFacts {
         // imported data does not record when it was measured
         result.imported() ? "Imported at" : "Started at",
         result.startedAt().truncatedTo(ChronoUnit.SECONDS).toString());
+  }
+
+  private static String keySizes(BenchResult result) {
+    String sizes =
+        result.scenarios().stream()
+            .flatMapToInt(row -> row.fullKeySizeBytes().stream())
+            .distinct()
+            .sorted()
+            .mapToObj(Integer::toString)
+            .collect(Collectors.joining(", "));
+    return sizes.isEmpty() ? "" : sizes + " bytes, including the prefix of the run";
   }
 
   /** The facts, followed by the result's ID. */

@@ -1,0 +1,192 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.etcd.jetcd.api.Permission;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.Credentials;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.GrpcControlPlane;
+import org.etcdbench.core.cluster.RawEtcd;
+import org.etcdbench.core.cluster.local.LocalClusters;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.BusyMachine;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of etcd's tool against one member that acts as an existing cluster. */
+class BenchmarkIT {
+  @TempDir(factory = EtcdForTests.TempDirs.class)
+  private Path directory;
+
+  private LocalClusters clusters;
+  private Cluster cluster;
+  private RawEtcd raw;
+
+  @BeforeEach
+  void start() throws Exception {
+    clusters =
+        LocalClusters.prepare(EtcdForTests.settings(EtcdForTests.any(), directory), Time.SYSTEM);
+    cluster = clusters.open(1, "theirs");
+    raw = new RawEtcd(cluster.endpoints().get(0));
+  }
+
+  @AfterEach
+  void stop() throws ClusterException {
+    raw.close();
+    try (LocalClusters all = clusters) {
+      cluster.close();
+    }
+  }
+
+  private Path results() {
+    return directory.resolve("results");
+  }
+
+  /** Unless a test sets a limit, a stall of the test machine does not stop the load. */
+  private CliRun benchmark(String words) {
+    String common =
+        "benchmark --endpoints="
+            + cluster.endpoints().get(0).uri().getAuthority()
+            + (words.contains("--stop-if") ? " " : " --stop-if=max>1m ");
+    return CliRun.runWith(
+        Map.of(
+            "ETCD_BENCH_PASSWORD",
+            "secret",
+            "ARTIFACTS",
+            directory.resolve("artifacts").toString()),
+        Stream.concat(Stream.of((common + words).split(" ", -1)), Stream.of("--out=" + results()))
+            .toArray(String[]::new));
+  }
+
+  /** A busy machine may invalidate the figures, but no request may fail. */
+  private CliRun completes(String words) {
+    CliRun run = benchmark(words);
+    assertThat(run.code()).as(run.err()).isIn(ExitCode.OK, ExitCode.INVALID);
+    assertThat(latest().status()).isEqualTo(BenchResult.Status.COMPLETE);
+    assertThat(latest().scenarios()).allSatisfy(BusyMachine::isTheOnlyExcuseOf);
+    assertThat(run.code()).isEqualTo(latest().valid() ? ExitCode.OK : ExitCode.INVALID);
+    return run;
+  }
+
+  private BenchResult latest() {
+    return ResultFiles.load(results().resolve("latest"));
+  }
+
+  @Test
+  void putSendsExactlyTheTotalAndImportReadsItsOutput() throws Exception {
+    long before = raw.revision();
+    String words = "--target-leader --conns=3 --clients=20 put --total=300 --report-perfdash";
+
+    CliRun run = completes(words);
+
+    // one more revision deletes the only key
+    assertThat(raw.revision() - before).isEqualTo(301);
+    assertThat(raw.count()).isZero();
+    assertThat(run.out()).startsWith("\nSummary:\n  Total:\t").doesNotContain("#");
+    assertThat(run.err()).contains("one key", "--keep");
+    ScenarioResult measured = latest().scenarios().get(0);
+    assertThat(measured.requests()).isEqualTo(300);
+    assertThat(Files.exists(directory.resolve("artifacts"))).isEqualTo(latest().valid());
+
+    Path transcript =
+        Files.writeString(
+            directory.resolve("put.txt"),
+            "$ etcd-bench benchmark --yes " + words + "\n" + run.out());
+    CliRun.runBare(
+            "import", transcript.toString(), "-p", "members=1", "--out", results().toString())
+        .endsWith(ExitCode.OK);
+    ScenarioResult imported = latest().scenarios().get(0);
+    assertThat(imported.okPerSec()).isCloseTo(measured.okPerSec(), within(0.0001));
+    assertThat(imported.scenario().load()).isEqualTo(measured.scenario().load());
+  }
+
+  @Test
+  void keptTransactionsFillTheWholeKeySpaceWithKeysOfTheReportedLength() {
+    long before = raw.revision();
+
+    completes(
+        "--clients=8 txn-put --txn-ops=4 --key-space-size=200 --total=50 --val-size=9 --keep");
+
+    int length = latest().scenarios().get(0).fullKeySizeBytes().orElseThrow();
+    assertThat(raw.revision() - before).isEqualTo(50);
+    assertThat(raw.under("/etcd-bench/"))
+        .hasSize(200)
+        .allMatch(pair -> pair.getKey().size() == length && pair.getValue().size() == 9);
+  }
+
+  @Test
+  void rangeWorksForAReadOnlyUserAndWritesNothing() throws Exception {
+    raw.putAll(IntStream.range(0, 30).mapToObj(i -> "/app/" + i).toList(), "x".repeat(10_000));
+    raw.addUser("reader", "secret", "/app/", Permission.Type.READ);
+    long revision = raw.revision();
+    try (GrpcControlPlane control =
+        new GrpcControlPlane(cluster.endpoints(), Access.OPEN, Time.SYSTEM)) {
+      control.enableAuth(new Credentials("root", "secret"));
+    }
+
+    assertThat(completes("--user=reader range /app/none --consistency=s --total=20").out())
+        .startsWith("bench with serializable range\n\nSummary:");
+    assertThat(completes("--user=reader range /app/ --prefix --paginate --total=5").err())
+        .contains("has 30 keys");
+    assertThat(latest().scenarios().get(0).runs().get(0).after().members())
+        .allMatch(member -> member.revision() == revision);
+    assertThat(raw.counter("etcd_debugging_lease_granted_total")).isZero();
+
+    String large = "--user=reader range /app/ /app0 --clients=1000 --total=1";
+    assertThat(benchmark(large + " --yes").endsWith(ExitCode.USAGE).err())
+        .contains("--allow-large-range");
+    completes(large + " --allow-large-range");
+    assertThat(benchmark("--user=reader range /other").endsWith(ExitCode.FAILED).err())
+        .contains("not permitted to read /other");
+  }
+
+  @Test
+  void aGuardStopsTheLoadAndTheSummarySoFarIsPrinted() {
+    CliRun run = benchmark("--clients=1000 put --total=3000000 --stop-if=max>1ms");
+
+    run.endsWith(ExitCode.INVALID);
+    ScenarioResult row = latest().scenarios().get(0);
+    assertThat(row.verdict().findings())
+        .extracting(Finding::code)
+        .contains(Finding.Code.PROBE_LATENCY);
+    assertThat(run.out().contains("Requests/sec:")).isEqualTo(row.ok().count() > 0);
+    assertThat(run.err()).contains("INVALID PROBE_LATENCY");
+    assertThat(raw.count()).isZero();
+  }
+
+  @Test
+  void leasesAndWatchesPrintTheirSummaries() throws Exception {
+    assertThat(completes("--clients=4 lease-keepalive --total=40").out()).contains("Requests/sec:");
+    assertThat(latest().scenarios().get(0).requests()).isEqualTo(40);
+
+    assertThat(completes("watch-latency --put-total=10 --put-rate=20 --streams=2").out())
+        .containsSubsequence(
+            "Put summary:", "Requests/sec:", "Watch events summary:", "Requests/sec:");
+  }
+
+  @Test
+  void theTableHasTheColumnsOfAHandMadeOne() {
+    List<String> lines = completes("table --total=20").out().lines().toList();
+
+    assertThat(lines).hasSize(2 + 7);
+    assertThat(lines.get(0)).contains("Requests", "Clients", "Mean latency (ms)", "QPS");
+    assertThat(latest().scenarios()).hasSize(7).allMatch(row -> row.requests() == 20);
+  }
+}
