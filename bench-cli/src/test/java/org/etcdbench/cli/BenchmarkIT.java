@@ -50,8 +50,10 @@ class BenchmarkIT {
   @AfterEach
   void stop() throws ClusterException {
     raw.close();
-    try (LocalClusters all = clusters) {
+    try {
       cluster.close();
+    } finally {
+      clusters.close();
     }
   }
 

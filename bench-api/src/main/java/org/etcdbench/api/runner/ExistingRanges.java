@@ -94,7 +94,7 @@ record ExistingRanges(ExistingMembers cluster) {
             : test.listed().map(Integer::longValue).orElse(Long.MAX_VALUE);
     RangeSurvey.Size size;
     try {
-      size = survey.size(keys, limit);
+      size = survey.size(keys.from(), keys.rangeEnd(), limit);
     } catch (NotPermittedException e) {
       throw new NotPermittedException(
           cluster.access().describeUser()

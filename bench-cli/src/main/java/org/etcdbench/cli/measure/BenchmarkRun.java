@@ -20,7 +20,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
-import org.etcdbench.report.format.ComparisonJson;
+import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
 import org.etcdbench.report.internal.benchmark.TestTable;
@@ -118,7 +118,7 @@ final class BenchmarkRun {
       return;
     }
     if (output == Output.JSON) {
-      CommandOutput.print(session.command(), to -> ComparisonJson.write(result, to));
+      CommandOutput.print(session.command(), to -> ReportFormats.byName("json").write(result, to));
     } else if (output == Output.TABLE) {
       out.print(TestTable.of(result));
     }

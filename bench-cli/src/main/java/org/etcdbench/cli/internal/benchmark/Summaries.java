@@ -1,15 +1,20 @@
 package org.etcdbench.cli.internal.benchmark;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
@@ -22,7 +27,7 @@ public final class Summaries implements RunListener {
   private final Layout layout;
   private final Consumer<String> out;
   private final Consumer<String> warnings;
-  private final Map<Scenario, List<IntervalRecording>> samples = new HashMap<>();
+  private final Map<Scenario, NavigableMap<Long, Latency>> samples = new HashMap<>();
 
   /** The flags that affect the output. */
   public record Layout(Subcommand subcommand, boolean precise, boolean sample, boolean hash) {
@@ -59,7 +64,11 @@ public final class Summaries implements RunListener {
   public void intervals(
       Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {
     if (layout.sample()) {
-      samples.put(scenario, intervals);
+      NavigableMap<Long, Latency> bySecond = new TreeMap<>();
+      intervals.stream()
+          .filter(interval -> interval.outcome() == Outcome.OK)
+          .forEach(interval -> bySecond.put(interval.second(), interval.response()));
+      samples.put(scenario, bySecond);
     }
   }
 
@@ -105,7 +114,8 @@ public final class Summaries implements RunListener {
         .map(
             iteration ->
                 new OriginalLayout(layout.precise())
-                    .report(iteration, samples.getOrDefault(scenario, List.of())))
+                    .report(
+                        iteration, samples.getOrDefault(scenario, Collections.emptyNavigableMap())))
         .findFirst()
         .orElse("");
   }

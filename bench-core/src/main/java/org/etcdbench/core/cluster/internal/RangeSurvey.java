@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
-import org.etcdbench.core.scenario.ExistingKeys;
 
 /**
  * Counts the keys of a range and estimates their size, without listing them. Each read returns the
@@ -87,11 +86,15 @@ public final class RangeSurvey {
         + reader.first(endOfPrefix(inside).orElseThrow(), UNBOUNDED).getCount();
   }
 
-  /** Counts the keys, and estimates the size of the first {@code limit} of them. */
-  public Size size(ExistingKeys keys, long limit) throws ClusterException, InterruptedException {
+  /**
+   * Counts the keys of a range, and estimates the size of the first {@code limit} of them.
+   *
+   * @param end exclusive; empty for one key, and a zero byte for no upper bound
+   */
+  public Size size(String from, byte[] end, long limit)
+      throws ClusterException, InterruptedException {
     List<Part> parts = new ArrayList<>();
-    read(ByteString.copyFromUtf8(keys.from()), ByteString.copyFrom(keys.rangeEnd()), 0)
-        .ifPresent(parts::add);
+    read(ByteString.copyFromUtf8(from), ByteString.copyFrom(end), 0).ifPresent(parts::add);
     long count = parts.stream().mapToLong(Part::keys).sum();
     for (int reads = 1; reads < MAX_READS && parts.size() < MAX_SAMPLES; reads++) {
       Optional<Integer> largest = largest(keysWithin(parts, limit));

@@ -39,6 +39,10 @@ class RangeSurveyTest {
     return response.build();
   }
 
+  private RangeSurvey.Size size(ExistingKeys keys, long limit) throws Exception {
+    return survey.size(keys.from(), keys.rangeEnd(), limit);
+  }
+
   private void put(ByteString key, int valueBytes) {
     ByteString value = ByteString.copyFrom(new byte[valueBytes]);
     store.put(key, KeyValue.newBuilder().setKey(key).setValue(value).build());
@@ -66,7 +70,7 @@ class RangeSurveyTest {
     }
 
     for (long limit : new long[] {0, 1, 7, Long.MAX_VALUE}) {
-      assertThat(survey.size(ALL, limit))
+      assertThat(size(ALL, limit))
           .isEqualTo(new RangeSurvey.Size(store.size(), bytesOfFirst(limit), false));
     }
   }
@@ -85,7 +89,7 @@ class RangeSurveyTest {
               }
             });
 
-    RangeSurvey.Size size = survey.size(new ExistingKeys("/registry/", null, true), Long.MAX_VALUE);
+    RangeSurvey.Size size = size(new ExistingKeys("/registry/", null, true), Long.MAX_VALUE);
 
     assertThat(size.keys()).isEqualTo(store.size());
     assertThat(size.estimated()).isTrue();
@@ -98,8 +102,7 @@ class RangeSurveyTest {
     put("x".repeat(2000) + "a", 10);
     put("x".repeat(2000) + "b", 10);
 
-    assertThat(survey.size(ALL, Long.MAX_VALUE))
-        .isEqualTo(new RangeSurvey.Size(2, bytesOfFirst(2), true));
+    assertThat(size(ALL, Long.MAX_VALUE)).isEqualTo(new RangeSurvey.Size(2, bytesOfFirst(2), true));
     assertThat(reads).isLessThanOrEqualTo(400);
   }
 
@@ -108,9 +111,9 @@ class RangeSurveyTest {
     put("foo", 100);
     put("foo2", 5000);
 
-    assertThat(survey.size(new ExistingKeys("foo", null, false), Long.MAX_VALUE))
+    assertThat(size(new ExistingKeys("foo", null, false), Long.MAX_VALUE))
         .isEqualTo(new RangeSurvey.Size(1, bytesOfFirst(1), false));
-    assertThat(survey.size(new ExistingKeys("bar", null, false), Long.MAX_VALUE))
+    assertThat(size(new ExistingKeys("bar", null, false), Long.MAX_VALUE))
         .isEqualTo(new RangeSurvey.Size(0, 0, false));
   }
 

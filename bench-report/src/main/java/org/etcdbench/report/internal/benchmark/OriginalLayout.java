@@ -3,18 +3,17 @@ package org.etcdbench.report.internal.benchmark;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.core.scenario.Outcome;
 
 /**
  * Formats measurements in the layout of etcd's {@code benchmark} ({@code pkg/report}).
@@ -30,9 +29,9 @@ public record OriginalLayout(boolean precise) {
   /**
    * The report of one iteration.
    *
-   * @param samples its seconds, which are listed unless there are none
+   * @param samples the successful requests by second from the start, listed unless there are none
    */
-  public String report(IterationResult iteration, List<IntervalRecording> samples) {
+  public String report(IterationResult iteration, NavigableMap<Long, Latency> samples) {
     Latency ok = iteration.ok();
     StringBuilder text = new StringBuilder();
     if (ok.count() > 0) {
@@ -108,15 +107,11 @@ public record OriginalLayout(boolean precise) {
         .collect(Collectors.joining("", "\nLatency distribution:\n", ""));
   }
 
-  private static String samples(IterationResult iteration, List<IntervalRecording> samples) {
-    TreeMap<Long, Latency> bySecond = new TreeMap<>();
-    samples.stream()
-        .filter(sample -> sample.outcome() == Outcome.OK)
-        .forEach(sample -> bySecond.put(sample.second(), sample.response()));
+  private static String samples(IterationResult iteration, NavigableMap<Long, Latency> bySecond) {
     StringBuilder text =
         new StringBuilder("\nSample in one second (unix latency throughput):\n")
             .append("UNIX-SECOND,MIN-LATENCY-MS,AVG-LATENCY-MS,MAX-LATENCY-MS,AVG-THROUGHPUT\n");
-    for (long second = 0; !bySecond.isEmpty() && second <= bySecond.lastKey(); second++) {
+    for (long second = 0; second <= bySecond.lastKey(); second++) {
       Latency ok = bySecond.getOrDefault(second, Latency.merge(List.of()));
       text.append(
               String.join(

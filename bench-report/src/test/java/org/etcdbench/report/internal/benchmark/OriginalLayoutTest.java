@@ -6,10 +6,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
-import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
@@ -46,7 +47,7 @@ class OriginalLayoutTest {
     IterationResult ten =
         iteration(Outcome.OK, Map.of(), 1000, 1190, 1300, 1310, 1400, 1420, 1600, 1700, 3200, 3500);
 
-    assertThat(USUAL.report(ten, List.of()))
+    assertThat(USUAL.report(ten, new TreeMap<>()))
         .isEqualTo(
             """
 
@@ -85,7 +86,7 @@ class OriginalLayoutTest {
   void countsEveryRequestOnceAndShowsTheSupportedPercentiles(int count, long stepUs, int shown) {
     long[] us = LongStream.range(0, count).map(i -> 500 + i * i % 97 * stepUs).toArray();
 
-    String report = USUAL.report(iteration(Outcome.OK, Map.of(), us), List.of());
+    String report = USUAL.report(iteration(Outcome.OK, Map.of(), us), new TreeMap<>());
 
     assertThat(
             Pattern.compile("\\[(\\d+)]")
@@ -101,18 +102,14 @@ class OriginalLayoutTest {
   void listsOnlyErrorsIfNoRequestSucceeded() {
     IterationResult failed = iteration(Outcome.UNAVAILABLE, Map.of("too large", 2L), 10, 20);
 
-    assertThat(USUAL.report(failed, List.of()))
+    assertThat(USUAL.report(failed, new TreeMap<>()))
         .isEqualTo("\nError distribution:\n  [2]\ttoo large\n");
   }
 
   @Test
   void samplesIncludeSecondsWithoutRequests() {
-    Latency first = latency(900, 1100);
-    Latency third = latency(1_500_000);
-    List<IntervalRecording> seconds =
-        List.of(
-            new IntervalRecording(0, Outcome.OK, first, first, first),
-            new IntervalRecording(2, Outcome.OK, third, third, third));
+    NavigableMap<Long, Latency> seconds =
+        new TreeMap<>(Map.of(0L, latency(900, 1100), 2L, latency(1_500_000)));
 
     assertThat(USUAL.report(iteration(Outcome.OK, Map.of(), 900, 1100, 1_500_000), seconds))
         .endsWith(
