@@ -16,8 +16,6 @@ final class JvmArguments {
           "-XX:CompileCommand=quiet",
           "-XX:CompileCommand=dontinline,sun.net.www.*::*",
           "-XX:CompileCommand=dontinline,sun.nio.ch.NioSocketImpl::*",
-          "-XX:CompileCommand=dontinline,io.grpc.",
-          "-XX:CompileCommand=MaxNodeLimit,io.grpc.",
           "-Xlog:disable",
           "-Xlog:all=warning:stderr",
           "-Xlog:cds*=off",
