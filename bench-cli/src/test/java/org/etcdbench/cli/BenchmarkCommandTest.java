@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -265,5 +266,14 @@ class BenchmarkCommandTest {
                       .contains(name);
               assertThat(added || Flag.labelled(name).isPresent()).as(name).isTrue();
             });
+  }
+
+  @Test
+  void aProfileWithExistingKeysNeedsAnExistingCluster(@TempDir Path directory) throws IOException {
+    Path profile = Files.writeString(directory.resolve("p.yaml"), translate("range foo").out());
+
+    assertThat(
+            CliRun.runBare("run", profile.toString(), "--dry-run").endsWith(ExitCode.USAGE).err())
+        .contains("specify --endpoints");
   }
 }

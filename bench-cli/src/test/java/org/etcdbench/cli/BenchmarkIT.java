@@ -191,4 +191,34 @@ class BenchmarkIT {
     assertThat(lines.get(0)).contains("Requests", "Clients", "Mean latency (ms)", "QPS");
     assertThat(latest().scenarios()).hasSize(7).allMatch(row -> row.requests() == 20);
   }
+
+  @Test
+  void printedProfilesSendTheSameLoadWithJetcd() throws Exception {
+    raw.putAll(List.of("a1", "a2", "b"), "theirs");
+    for (String words :
+        List.of(
+            "range none",
+            "range a --prefix --paginate",
+            "range x y --keys-only",
+            "txn-put --txn-ops=3 --key-space-size=15")) {
+      Path profile =
+          Files.writeString(
+              directory.resolve("printed.yaml"),
+              benchmark(words + " --total=5 --print-profile").out());
+
+      CliRun.run(
+          "run",
+          profile.toString(),
+          "--driver=jetcd",
+          "--keep",
+          "--stop-if=never",
+          "-p",
+          "generator-warmup=0s",
+          "--endpoints=" + cluster.endpoints().get(0).uri(),
+          "--out=" + results());
+
+      assertThat(latest().scenarios().get(0).ok().count()).as(words).isEqualTo(5);
+    }
+    assertThat(raw.under("/etcd-bench/")).hasSize(15);
+  }
 }

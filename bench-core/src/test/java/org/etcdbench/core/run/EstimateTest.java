@@ -103,4 +103,25 @@ class EstimateTest {
     assertThat(Estimate.assumedPerSec(Scenarios.range(Consistency.LINEARIZABLE, data)))
         .isGreaterThan(Estimate.assumedPerSec(Scenarios.put(3, 1)));
   }
+
+  @Test
+  void slowSyncsLengthenOnlyAFixedNumberOfWrites() {
+    Duration sync = Duration.ofNanos(10_500_000);
+    IterationLength total = new IterationLength.Requests(1000, true);
+    Scenario alone = Scenarios.put(3, Target.ALL, new ClosedLoad(1, 1), 0, 1, total);
+    Scenario hundred = Scenarios.put(3, Target.ALL, new ClosedLoad(1, 100), 0, 1, total);
+    Scenario timed =
+        Scenarios.put(
+            3,
+            Target.ALL,
+            new ClosedLoad(1, 1),
+            0,
+            1,
+            new IterationLength.Time(Duration.ofSeconds(1)));
+
+    assertThat(Estimate.addedBySyncs(Plans.of(1, alone), sync)).hasSeconds(10);
+    assertThat(Estimate.addedBySyncs(Plans.of(1, hundred), sync)).hasMillis(200);
+    assertThat(Estimate.addedBySyncs(Plans.of(1, timed), sync)).isZero();
+    assertThat(Estimate.addedBySyncs(Plans.of(1, alone), Duration.ZERO)).isZero();
+  }
 }
