@@ -171,13 +171,16 @@ public final class BenchmarkCommand implements Callable<Integer> {
     RunSession session = new RunSession(surroundings, cluster, spec, folder.path());
     Runner runner =
         session.prepare(
-            profile(translation, cluster),
+            profile(translation, setup, cluster),
             new Experiment.Run(),
             etcd,
             false,
             flags.recordedIn(Invocations.of(spec), arguments.subcommand()));
     session.announce(runner);
     translation.notes().forEach(this::note);
+    if (subcommand == Subcommand.RANGE && existing.concernsWrittenKeys()) {
+      note("WARNING: --keep and --remove-leftovers have no effect, because range writes nothing");
+    }
     return run.execute(session, runner, existing.keep());
   }
 
@@ -206,7 +209,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
     sizes.forEach(size -> requireFromOne("--members", size, Scenario.MAX_MEMBERS));
     int count = Objects.requireNonNullElse(runs, sizes.size() > 1 ? ReliableResult.MIN_RUNS : 1);
     requireFromOne("--runs", count, Plan.MAX_RUNS);
-    return new Setup(sizes, Math.max(1, existing.endpointCount()), count);
+    return new Setup(
+        sizes, Math.max(1, existing.endpointCount()), existing.safety().stopIf(), count);
   }
 
   private static void requireFromOne(String option, int value, int most) {
@@ -228,12 +232,16 @@ public final class BenchmarkCommand implements Callable<Integer> {
     return new ClusterOptions(existing, spec);
   }
 
-  private RunProfile profile(Translation translation, ClusterOptions cluster) {
+  private RunProfile profile(Translation translation, Setup setup, ClusterOptions cluster) {
     ChosenProfile profile =
         new ChosenProfile(
             new RunProfile("the profile of --print-profile", translation.profile(), List.of()));
     profile.set(cluster);
-    if (members.size() < 2 && usesOnlyQuickCompiler()) {
+    if (cluster.existing() && cluster.safety().stopIf().isEmpty()) {
+      // the advice after a stop reads the limit from the overrides
+      profile.set("stop-if", "--stop-if", setup.stopIf());
+    }
+    if (!setup.compares() && usesOnlyQuickCompiler()) {
       profile.set("generator-warmup", "", List.of(SHORT_WARMUP));
     }
     return profile.read();

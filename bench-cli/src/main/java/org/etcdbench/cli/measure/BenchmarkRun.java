@@ -33,7 +33,7 @@ final class BenchmarkRun {
   private final Optional<Summaries.Layout> layout;
   private final boolean perfdash;
 
-  /** What is printed to stdout. */
+  /** The format of stdout. */
   enum Output {
     ORIGINAL,
     TABLE,

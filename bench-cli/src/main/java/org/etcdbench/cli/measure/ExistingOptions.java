@@ -61,6 +61,11 @@ final class ExistingOptions {
     return endpoints.size();
   }
 
+  /** Whether an option says what to do with keys that runs have written. */
+  boolean concernsWrittenKeys() {
+    return keep || leftovers.remove();
+  }
+
   boolean keep() {
     return keep;
   }

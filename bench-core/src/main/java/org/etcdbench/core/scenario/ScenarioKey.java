@@ -54,7 +54,7 @@ public enum ScenarioKey {
   DB_FREE,
   /** Bytes of a stored value. */
   DB_VALUE_SIZE,
-  /** What distinguishes a test beyond the other keys. */
+  /** A further property that distinguishes a test, such as the size of its transactions. */
   VARIANT;
 
   /** Returns whether this key was added in a later release, so older results lack it. */

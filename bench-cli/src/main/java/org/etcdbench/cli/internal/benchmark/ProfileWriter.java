@@ -3,6 +3,7 @@ package org.etcdbench.cli.internal.benchmark;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.etcdbench.report.text.JsonText;
 
 /** Writes the profile that runs a command's tests. */
 final class ProfileWriter {
@@ -16,7 +17,9 @@ final class ProfileWriter {
   static String write(String name, Setup setup, List<Map<String, String>> tests) {
     StringBuilder text = new StringBuilder("name: " + name + "\nruns: " + setup.runs() + "\n");
     if (setup.existing()) {
-      text.append("stop-if: \"" + Setup.STOP_IF + "\"\n");
+      text.append("stop-if: ")
+          .append(setup.stopIf().stream().map(JsonText::quoted).toList())
+          .append('\n');
     } else {
       text.append("members: ").append(setup.members()).append('\n');
     }

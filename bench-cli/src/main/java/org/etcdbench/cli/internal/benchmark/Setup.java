@@ -7,13 +7,15 @@ import java.util.List;
  *
  * @param members the sizes of the clusters to start; empty for an existing cluster
  * @param endpoints the number of endpoints of an existing cluster
+ * @param stopIf the latency limits on an existing cluster; empty for the default
  */
-public record Setup(List<Integer> members, int endpoints, int runs) {
-  /** The latency limit on an existing cluster, whose user asks for full speed. */
-  public static final String STOP_IF = "p99>1s";
+public record Setup(List<Integer> members, int endpoints, List<String> stopIf, int runs) {
+  /** Higher than the limit of {@code run}, because this command asks for full speed. */
+  private static final String DEFAULT_STOP_IF = "p99>1s";
 
   public Setup {
     members = List.copyOf(members);
+    stopIf = stopIf.isEmpty() ? List.of(DEFAULT_STOP_IF) : List.copyOf(stopIf);
   }
 
   /** Whether several cluster sizes are compared. */
