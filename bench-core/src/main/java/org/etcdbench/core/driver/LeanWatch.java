@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.driver.http2.Dialer;
 import org.etcdbench.core.driver.http2.Peer;
@@ -43,7 +44,10 @@ final class LeanWatch implements WatchConnection {
     this.loop = loop.eventLoop();
     this.loop.execute(
         () -> channel = WatchChannel.open(this.loop, loop.buffers(), dialer, peer, new Call(keys)));
-    this.loop.schedule(this::giveUp, settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+    Future<?> deadline =
+        this.loop.schedule(this::giveUp, settings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+    // a pending task would keep this watch and its response buffer in memory after it is closed
+    ready.whenComplete((confirmed, failure) -> deadline.cancel(false));
   }
 
   private void giveUp() {
