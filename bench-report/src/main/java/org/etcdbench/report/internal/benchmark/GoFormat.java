@@ -7,10 +7,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Formats numbers as Go does. */
 final class GoFormat {
-  /** {@code %g} uses an exponent below 10^-4 and from 10^21. */
+  /** {@code %g} uses an exponent below 10^-4 and from 10^6. */
   private static final int MIN_PLAIN_EXPONENT = -4;
 
-  private static final int MAX_PLAIN_EXPONENT = 20;
+  private static final int MAX_PLAIN_EXPONENT = 5;
   private static final long NS_PER_MINUTE = TimeUnit.MINUTES.toNanos(1);
 
   private GoFormat() {}

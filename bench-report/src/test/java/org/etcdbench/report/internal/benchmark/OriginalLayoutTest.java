@@ -129,7 +129,9 @@ class OriginalLayoutTest {
     "0.00009876,9.876e-05",
     "0.00001,1e-05",
     "7503.25,7503.25",
-    "500,500"
+    "500,500",
+    "999999.5,999999.5",
+    "1234567.25,1.23456725e+06"
   })
   void preciseNumbersAreWrittenAsGoDoes(double value, String text) {
     assertThat(GoFormat.shortest(value)).isEqualTo(text);
