@@ -18,7 +18,7 @@ record GeneratorWarmupTime(Duration longest, boolean untilSteady) {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   static GeneratorWarmupTime parse(String name, String text) {
-    return text.equals(STEADY)
+    return text.equalsIgnoreCase(STEADY)
         ? new GeneratorWarmupTime(LIMIT, true)
         : new GeneratorWarmupTime(Bounds.GENERATOR_WARMUP.parse(name, text), false);
   }

@@ -45,9 +45,9 @@ record LengthLayer(Axis<Integer> iterations, Axis<IterationLength> length) {
         section.single(
             "gate",
             (name, text) ->
-                switch (text) {
+                switch (Values.keyword(text)) {
                   case "steady" -> steady(section, plain, window, limit);
-                  case TIME, REQUESTS -> byLength(section, plain, text);
+                  case TIME, REQUESTS -> byLength(section, plain, Values.keyword(text));
                   default ->
                       throw new IllegalArgumentException(
                           name + " must be time, requests or steady, got: '" + text + "'");

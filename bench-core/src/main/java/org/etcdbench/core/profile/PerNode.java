@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param each the increase per node
  */
 record PerNode(double fixed, double each) {
-  private static final Pattern FORM = Pattern.compile("(?:([^+]+)\\+)?([^+]+?)\\s*/\\s*node");
+  private static final Pattern FORM = Pattern.compile("(?:([^+]+)\\+)?([^+]+?)\\s*/\\s*(?i:node)");
 
   /** Parses the number, rejecting terms that are not positive. */
   static PerNode parse(String name, String text) {

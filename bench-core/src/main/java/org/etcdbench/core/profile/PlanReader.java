@@ -38,7 +38,7 @@ import org.etcdbench.core.scenario.WhatIf;
 final class PlanReader {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+");
   private static final Pattern VERSION =
-      Pattern.compile("latest|v?\\d+(\\.\\d+){0,2}(-[A-Za-z0-9.]+)?");
+      Pattern.compile("(?i:latest)|[vV]?\\d+(\\.\\d+){0,2}(-[A-Za-z0-9.]+)?");
   private static final Pattern ANY = Pattern.compile("(?s).*");
   private static final Pattern NOT_BLANK = Pattern.compile("\\S.*");
 
@@ -131,11 +131,12 @@ final class PlanReader {
   }
 
   private static String version(Section etcd) {
-    return etcd.single(
-            "version",
-            Values.text(VERSION, "a full or partial version, like 3.5 or 3.5.12, or latest"))
-        .only("")
-        .replaceFirst("^v", "");
+    String version =
+        etcd.single(
+                "version",
+                Values.text(VERSION, "a full or partial version, like 3.5 or 3.5.12, or latest"))
+            .only("");
+    return version.equalsIgnoreCase("latest") ? "latest" : version.replaceFirst("^[vV]", "");
   }
 
   private Optional<ObserveSettings> observed() {

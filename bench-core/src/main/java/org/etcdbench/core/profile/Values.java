@@ -68,16 +68,23 @@ final class Values {
     }
   }
 
+  /** Normalizes one of a key's fixed choices, in which letter case does not matter. */
+  static String keyword(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+
   static boolean flag(String name, String text) {
-    if (!text.equals("true") && !text.equals("false")) {
-      throw new IllegalArgumentException(name + " must be true or false, got: '" + text + "'");
-    }
-    return text.equals("true");
+    return switch (keyword(text)) {
+      case "true" -> true;
+      case "false" -> false;
+      default ->
+          throw new IllegalArgumentException(name + " must be true or false, got: '" + text + "'");
+    };
   }
 
   static boolean onOff(String name, String text) {
     // YAML treats on and off as synonyms of true and false.
-    return switch (text) {
+    return switch (keyword(text)) {
       case "on", "true" -> true;
       case "off", "false" -> false;
       default ->
@@ -95,7 +102,7 @@ final class Values {
 
   /** Parses a case-insensitive role or a member name. */
   static Target target(String text) {
-    String role = text.toLowerCase(Locale.ROOT);
+    String role = keyword(text);
     return List.of("leader", "followers", "all").contains(role) ? Target.of(role) : Target.of(text);
   }
 

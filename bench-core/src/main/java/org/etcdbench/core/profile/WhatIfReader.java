@@ -9,7 +9,7 @@ import org.etcdbench.core.scenario.WhatIf;
 
 /** Reads the keys that make local members unequal. */
 final class WhatIfReader {
-  private static final Pattern LEADER = Pattern.compile("any|m[1-9]");
+  private static final Pattern LEADER = Pattern.compile("(?i)any|m[1-9]");
 
   private WhatIfReader() {}
 
@@ -21,7 +21,8 @@ final class WhatIfReader {
           "distance must name members, as in m4-m7=20ms; to separate all members, use peer-delay");
     }
     String leader =
-        top.single("leader", Values.text(LEADER, "a member such as m1, or any")).only("any");
+        Values.keyword(
+            top.single("leader", Values.text(LEADER, "a member such as m1, or any")).only("any"));
     return new WhatIf(delays(top, "sync-delay"), distance, leader.equals("any") ? null : leader);
   }
 

@@ -31,7 +31,7 @@ public enum FreshMembers {
    */
   public static FreshMembers parse(String text) {
     return Arrays.stream(values())
-        .filter(value -> value.label.equals(text))
+        .filter(value -> value.label.equalsIgnoreCase(text))
         .findFirst()
         .orElseThrow(
             () ->

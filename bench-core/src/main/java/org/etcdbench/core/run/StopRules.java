@@ -34,13 +34,13 @@ public record StopRules(boolean leaderChange, List<LatencyLimit> latencies) {
    * @throws IllegalArgumentException if the values are invalid
    */
   public static StopRules parse(List<String> texts) {
-    if (texts.equals(List.of(OFF))) {
+    if (texts.size() == 1 && OFF.equalsIgnoreCase(texts.get(0))) {
       return NEVER;
     }
     if (texts.isEmpty()) {
       throw new IllegalArgumentException("stop-if must have at least one value");
     }
-    if (texts.contains(OFF)) {
+    if (texts.stream().anyMatch(OFF::equalsIgnoreCase)) {
       throw new IllegalArgumentException(
           "stop-if: 'never' cannot be combined with other values, got: " + texts);
     }

@@ -60,7 +60,7 @@ public sealed interface CpuShare {
    */
   static CpuShare parse(String text) {
     for (Rule rule : Rule.values()) {
-      if (rule.label().equals(text)) {
+      if (rule.label().equalsIgnoreCase(text)) {
         return rule;
       }
     }

@@ -30,7 +30,7 @@ public enum Pairing {
    */
   public static Pairing parse(String text) {
     return Arrays.stream(values())
-        .filter(value -> value.label().equals(text))
+        .filter(value -> value.label().equalsIgnoreCase(text))
         .findFirst()
         .orElseThrow(
             () ->

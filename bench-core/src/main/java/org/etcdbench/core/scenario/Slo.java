@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Slo(
     @Nullable Operation operation, Figure figure, double limit, @Nullable String test) {
-  private static final Pattern CUSTOM = Pattern.compile("call\\((?<test>[\\w-]+)\\)(?=\\.)");
+  private static final Pattern CUSTOM = Pattern.compile("(?i)call\\((?<test>[\\w-]+)\\)(?=\\.)");
   private static final Pattern FORM =
       Pattern.compile(
           "(?:(?<operation>[a-z][a-z-]*)\\.)?(?<figure>qps|errors|mean|max|p\\d\\d(?:\\.9)?)\\s*(?<sign>[<>])=?"

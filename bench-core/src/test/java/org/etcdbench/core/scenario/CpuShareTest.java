@@ -17,7 +17,7 @@ class CpuShareTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "Equal", "0,5", "50%", "1e1", "NaN"})
+  @ValueSource(strings = {"", "even", "0,5", "50%", "1e1", "NaN"})
   void saysWhatAShareMayBe(String text) {
     assertThatThrownBy(() -> CpuShare.parse(text))
         .hasMessage(

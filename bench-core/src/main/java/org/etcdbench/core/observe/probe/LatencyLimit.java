@@ -17,7 +17,7 @@ public record LatencyLimit(int percentile, Duration limit) {
 
   private static final Duration MIN_LIMIT = Duration.ofMillis(1);
   private static final Duration MAX_LIMIT = Duration.ofMinutes(1);
-  private static final Pattern FORM = Pattern.compile("(?:p(\\d{1,2})|max)\\s*>\\s*(\\S+)");
+  private static final Pattern FORM = Pattern.compile("(?i)(?:p(\\d{1,2})|max)\\s*>\\s*(\\S+)");
 
   public LatencyLimit {
     if (percentile < 1 || percentile > MAX) {
