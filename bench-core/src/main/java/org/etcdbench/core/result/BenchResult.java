@@ -291,13 +291,15 @@ public record BenchResult(
 
   /** Returns a row's etcd version, or an empty string. Imported rows may have their own. */
   public String etcdVersion(ScenarioResult row) {
-    boolean own =
+    String own = row.importedRow().map(ImportedRow::etcdVersion).orElse("");
+    if (!own.isEmpty() || environment.etcdVersion().isEmpty()) {
+      return own;
+    }
+    boolean others =
         scenarios.stream()
             .flatMap(r -> r.importedRow().stream())
             .anyMatch(r -> r.etcdVersion() != null);
-    return own
-        ? row.importedRow().map(ImportedRow::etcdVersion).orElse("")
-        : environment.etcdVersion();
+    return others ? "" : environment.etcdVersion();
   }
 
   /** Returns whether the benchmark finished and every scenario is valid. */

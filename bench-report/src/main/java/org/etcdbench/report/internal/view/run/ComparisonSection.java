@@ -1,9 +1,11 @@
 package org.etcdbench.report.internal.view.run;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
@@ -20,7 +22,6 @@ import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.internal.view.summary.HeadlineChart;
 import org.etcdbench.report.internal.view.summary.SummaryLabels;
 import org.etcdbench.report.internal.view.summary.ValueLabels;
-import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -56,7 +57,7 @@ final class ComparisonSection {
         row -> FigureColumn.OFFERED.cell(row.measured()));
     table.compared(
         Head.figures(FigureColumn.QPS.heading()),
-        row -> checkable(context, row, FigureColumn.QPS),
+        checkable(context, FigureColumn.QPS),
         // an open load's throughput is an input, so it is not compared
         pair -> pair.base().open() ? Cell.EMPTY : change(pair, Metrics.QPS));
     table.texts(
@@ -98,30 +99,33 @@ final class ComparisonSection {
     Head head = Head.figures(column.heading());
     table.compared(
         column.equals(FigureColumn.P999) ? head.asOptional() : head,
-        row -> checkable(context, row, column),
+        checkable(context, column),
         pair -> change(pair, column.metric()));
   }
 
   /** Formats a figure with enough digits for a reader to recompute its group's changes. */
-  private static String checkable(ReportContext context, Row row, FigureColumn column) {
+  private static Function<Row, String> checkable(ReportContext context, FigureColumn column) {
     // the summary of sizes prints every change in throughput, and a figure has one spelling
     boolean inSummary =
-        column.equals(FigureColumn.QPS)
-            && !row.open()
-            && SummaryLabels.comparesSizes(context.summary());
+        column.equals(FigureColumn.QPS) && SummaryLabels.comparesSizes(context.summary());
+    Map<Row, String> texts = new IdentityHashMap<>();
     for (ReportContext.Group group : context.groups()) {
-      List<Measured> rows = group.rows().stream().map(Row::measured).toList();
-      if (rows.contains(row.measured())
-          && Differences.COMPARED.contains(column.metric())
+      if (Differences.COMPARED.contains(column.metric())
           && group.pairs().stream()
-              .anyMatch(pair -> inSummary || pair.change(column.metric()).printedAsNumber())) {
-        double[] values = rows.stream().mapToDouble(column::value).toArray();
-        List<String> texts =
+              .anyMatch(
+                  pair ->
+                      (inSummary && !pair.base().open())
+                          || pair.change(column.metric()).printedAsNumber())) {
+        double[] values =
+            group.rows().stream().map(Row::measured).mapToDouble(column::value).toArray();
+        List<String> own =
             column.isLatency() ? ComparedFigures.ms(values) : ComparedFigures.rates(values);
-        return texts.get(rows.indexOf(row.measured()));
+        for (int i = 0; i < own.size(); i++) {
+          texts.put(group.rows().get(i), own.get(i));
+        }
       }
     }
-    return column.cell(row.measured());
+    return row -> Objects.requireNonNullElseGet(texts.get(row), () -> column.cell(row.measured()));
   }
 
   static Cell change(Pair pair, Metric metric) {

@@ -8,8 +8,12 @@ import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
-/** Chooses the rows of the summary table. Each shorter variant omits the least important row. */
-record SummaryRows(Summary summary) {
+/**
+ * Chooses the rows of the summary table. Each shorter variant omits the least important row.
+ *
+ * @param hasChanges whether values are compared with a baseline; different request rates are not
+ */
+record SummaryRows(Summary summary, boolean hasChanges) {
   private static final int MIN_ROWS = 3;
   private static final int MAX_ROWS = 20;
   private static final int MAX_VALUES_SIDE_BY_SIDE = 4;
@@ -49,10 +53,11 @@ record SummaryRows(Summary summary) {
     }
   }
 
-  /** Whether values are compared with a baseline. Different request rates are not. */
-  boolean hasChanges() {
-    return summary.compares()
-        && summary.key().ofScenario().filter(ScenarioKey.RATE::equals).isEmpty();
+  SummaryRows(Summary summary) {
+    this(
+        summary,
+        summary.compares()
+            && summary.key().ofScenario().filter(ScenarioKey.RATE::equals).isEmpty());
   }
 
   /** Whether each test has a single row for all compared values. */
