@@ -87,8 +87,58 @@ class CompareCommandTest {
 
     assertThat(compare(both, one).endsWith(ExitCode.OK).out())
         .containsSubsequence(
-            "Not compared (present in only one result):",
-            "- range linearizable all 100/100 (result 20260101T000000Z)");
+            "Not compared (only in 20260101T000000Z):",
+            "- linearizable reads over all members at 100 clients");
+  }
+
+  @Test
+  void refusesAKeyThatNoTestHas() throws IOException {
+    CliRun run = compare(keep(1, ResultSamples.twoSizes()), "--by", "ttl");
+
+    assertThat(run.endsWith(ExitCode.NOT_COMPARABLE).err()).contains("--by members");
+  }
+
+  @Test
+  void comparesAnImportWithAMeasuredResultWithoutOptionsButDoesNotGateIt() throws IOException {
+    Path imported = imported("table", "members,op,clients,qps\n3,put,1,312");
+    Path ours = keep(1, result("3.6.4", 1.6));
+    CliRun run = compare(imported, ours).endsWith(ExitCode.OK);
+
+    assertThat(run.out()).contains("+100%");
+    assertThat(run.err().lines()).hasSize(1);
+    assertThat(CliRun.runBare("gate", ours.toString(), "--baseline", imported.toString()).code())
+        .isNotEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void comparesImportsOfTwoSizesByMembers() throws IOException {
+    Path three = imported("three", "members,op,clients,qps\n3,put,1,400");
+    Path seven = imported("seven", "members,op,qps\n7,put,100");
+
+    assertThat(compare(three, seven).endsWith(ExitCode.OK).out()).contains("By members", "-75%");
+  }
+
+  @Test
+  void gatesAnImportOverAllMembersAgainstAStoredOneWithoutATarget() throws IOException {
+    String table = "members,op,target,qps,p99 (ms)\n3,put,%s,400,5";
+    String stored = imported("stored", table.replace("%s", "-")).toString();
+
+    CliRun.runBare(
+            "gate", imported("all", table.replace("%s", "all")).toString(), "--baseline", stored)
+        .endsWith(ExitCode.INCONCLUSIVE);
+    CliRun.runBare(
+            "gate",
+            imported("leader", table.replace("%s", "leader")).toString(),
+            "--baseline",
+            stored)
+        .endsWith(ExitCode.NOT_COMPARABLE);
+  }
+
+  private Path imported(String name, String table) throws IOException {
+    Path file = Files.writeString(results.resolve(name + ".csv"), table);
+    Path out = results.resolve(name);
+    CliRun.runBare("import", file.toString(), "--out", out.toString()).endsWith(ExitCode.OK);
+    return Repo.list(out).get(0);
   }
 
   @Test

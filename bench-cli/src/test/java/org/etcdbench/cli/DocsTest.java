@@ -57,13 +57,6 @@ class DocsTest {
   private static final Set<String> REPLACED_KEYS =
       Set.of("runs", "load", "conns", "clients", "rate", "arrival", "generator-warmup");
 
-  /** The import arguments that the documentation gives for the sample table. */
-  private static final List<String> BY_HAND =
-      List.of(
-          Repo.root().resolve("docs/examples/hand-made-table.md").toString(),
-          "-p",
-          "key_space=10000,target=all");
-
   /** Pages whose commands illustrate options instead of performing a task. */
   private static final Pattern REFERENCE_PAGES = Pattern.compile("docs/(reference|design)/.*\\.md");
 
@@ -95,9 +88,8 @@ class DocsTest {
     result = Repo.list(results).get(1);
     newer = withAnotherEtcd(result);
     Path kept = directory.resolve("by-hand");
-    List<String> table = new ArrayList<>(List.of("import", "--out", kept.toString()));
-    table.addAll(BY_HAND);
-    CliRun.runBare(table.toArray(String[]::new)).endsWith(ExitCode.OK);
+    String table = Repo.root().resolve("docs/examples/hand-made-table.md").toString();
+    CliRun.runBare("import", table, "--out", kept.toString()).endsWith(ExitCode.OK);
     imported = Repo.list(kept).get(0);
     CliRun.runBare(
             "logs", resolved("docs/examples/large-lists.log"), "--profile", resolved("slow.yaml"))
@@ -159,6 +151,9 @@ class DocsTest {
     } else if (args.get(0).equals("predict") && !args.get(1).contains("reference")) {
       // loopback results have no member metrics to predict from
       commandLine().parseArgs(args.toArray(String[]::new));
+    } else if (args.get(0).equals("compare") && args.contains("db-size")) {
+      // loopback results have no database
+      CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.NOT_COMPARABLE);
     } else if (args.get(0).equals("import")) {
       List<String> all = new ArrayList<>(args);
       all.addAll(List.of("--out", directory.resolve("imported").toString()));

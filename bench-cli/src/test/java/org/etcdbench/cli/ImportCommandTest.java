@@ -48,7 +48,7 @@ class ImportCommandTest {
     assertThat(kept.getFileName().toString()).endsWith("-by-hand");
     assertThat(run.err())
         .contains(
-            "# Result: " + kept, "# 6 of 14 imported tests are invalid; use --full for details");
+            "# Result: " + kept, "# 4 of 14 imported tests are invalid; use --full for details");
     assertThat(run.out())
         .containsIgnoringWhitespaces(
             "Imported from: ", "etcd version: 3.5", "the latency or the throughput is off by 6.5x");

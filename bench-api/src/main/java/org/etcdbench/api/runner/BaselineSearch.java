@@ -98,7 +98,11 @@ record BaselineSearch(
                         results.stream()
                             .noneMatch(chosen -> chosen.originId().equals(of.originId())))
                 .toList();
-    return Optional.of(new GateBaseline(results, others, List.of()));
+    return Optional.of(
+        new GateBaseline(
+            results.stream().map(one -> EarlierImports.withTargetsOf(result, one)).toList(),
+            others,
+            List.of()));
   }
 
   private Optional<GateBaseline> ofFolder(Path folder) {
@@ -169,7 +173,7 @@ record BaselineSearch(
     Optional<String> reason = rejection(earlier.summary());
     if (reason.isEmpty()) {
       try {
-        BenchResult other = ResultStore.load(earlier.path());
+        BenchResult other = EarlierImports.withTargetsOf(result, ResultStore.load(earlier.path()));
         reason = rejection(other);
         if (reason.isEmpty()) {
           return Optional.of(other);

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.api.runner.ResultFiles;
@@ -22,7 +21,6 @@ import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -30,10 +28,13 @@ import org.etcdbench.report.compare.Comparability;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.compare.internal.ImportLimits;
+import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.view.run.ComparisonView;
+import org.etcdbench.report.internal.view.run.OmissionView;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "KEY",
       completionCandidates = KeyNames.class,
       description =
-          "Key to compare by: ${COMPLETION-CANDIDATES}. The last one compares whole results. Default for one result: db_size for a storage run, and otherwise the first of members, driver, the db_ keys, watchers and rate that varies. Default for several results: result, or members if each is from an existing cluster of another size.")
+          "Key to compare by: ${COMPLETION-CANDIDATES}. The last one compares whole results. Default for one result: db_size for a storage run, and otherwise the first of members, driver, the db_ keys, watchers and rate that varies. Default for several results: result, or members if each is imported or from an existing cluster, and has another size.")
   private @Nullable String by;
 
   @Option(
@@ -115,21 +116,17 @@ public final class CompareCommand implements Callable<Integer> {
     Optional<ComparedKey> asked = Optional.ofNullable(by).map(CompareCommand::key);
     List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
     Comparison comparison = comparison(asked.orElseGet(() -> defaultKey(results)), results);
-    Comparability comparability = new Comparability(results, comparison);
+    Comparability comparability = new Comparability(results, ImportLimits.measured(comparison));
     boolean capacities =
         by == null
             && results.size() > 1
             && results.stream().noneMatch(result -> result.searches().isEmpty());
     // capacity searches try different rates each time, so they need not share a test
-    List<String> nothingShared = capacities ? List.of() : comparability.nothingShared();
-    if (refused(
-            "not comparable: the results have no test in common",
-            nothingShared,
-            "Use --by with the key that differs. For imported results, set missing keys with import -p.")
-        || !check(comparability)) {
+    if ((!capacities && !hasTests(comparison, results)) || !check(comparability)) {
       return ExitCode.NOT_COMPARABLE;
     }
     comparability.notes().forEach(this::warn);
+    ImportLimits.warnings(comparison, results).forEach(this::warn);
     if (capacities) {
       return compareCapacities(results);
     }
@@ -185,11 +182,12 @@ public final class CompareCommand implements Callable<Integer> {
     new SummaryOutput(surroundings.screen(), out)
         .print(Summary.of(several ? comparison.shared() : comparison, results), results, paths);
     printChecks(checks);
-    int alone = several ? comparison.alone().size() : 0;
-    out.println();
-    if (alone > 0) {
-      out.println("Not compared: " + Units.count(alone, "test") + " found in only one result.");
+    OmissionView omissions = new OmissionView(comparison, results);
+    if (!omissions.paragraphs().isEmpty()) {
+      out.println();
+      new SummaryOutput(surroundings.screen(), out).print(omissions.summary());
     }
+    out.println();
     out.println("Details: run the same command with --full");
   }
 
@@ -221,13 +219,14 @@ public final class CompareCommand implements Callable<Integer> {
             && results.stream()
                 .allMatch(
                     result ->
-                        result.environment().existingCluster() && result.searches().isEmpty());
+                        (result.environment().existingCluster() || result.imported())
+                            && result.searches().isEmpty());
     return resized ? new ComparedKey.OfScenario(ScenarioKey.MEMBERS) : new ComparedKey.OfResult();
   }
 
   private Comparison comparison(ComparedKey key, List<BenchResult> results) {
     List<RowPattern> patterns = rows.patterns();
-    Comparison all = Options.read("--by", () -> Comparison.by(key, results));
+    Comparison all = Options.read("--by", () -> ImportMatching.by(key, results));
     Comparison chosen = Options.read(RowFilterOption.ROWS, () -> all.withRows(patterns));
     // the first result is the baseline, also after a cluster has shrunk
     boolean resized = by == null && results.size() > 1 && key.ofScenario().isPresent();
@@ -244,6 +243,23 @@ public final class CompareCommand implements Callable<Integer> {
     return value == null ? chosen : Options.read("--base", () -> chosen.withBase(value));
   }
 
+  /** Whether there is anything to show. Prints the reason if not. */
+  private boolean hasTests(Comparison comparison, List<BenchResult> results) {
+    boolean empty = comparison.groups().isEmpty();
+    if (!empty && (results.size() == 1 || !comparison.shared().groups().isEmpty())) {
+      return true;
+    }
+    OmissionView omissions = new OmissionView(comparison, results);
+    List<String> nearest =
+        omissions.ambiguous() ? List.of() : new Comparability(results, comparison).nothingShared();
+    return !refused(
+        empty
+            ? "not comparable: no test has a value for " + comparison.key().label()
+            : "not comparable: the results have no test in common",
+        nearest.isEmpty() ? omissions.paragraphs() : nearest,
+        nearest.isEmpty() ? List.of() : List.of("Use --by with the key that differs."));
+  }
+
   private boolean check(Comparability comparability) {
     List<String> mismatches = comparability.mismatches();
     if (ignoreFingerprint) {
@@ -253,20 +269,18 @@ public final class CompareCommand implements Callable<Integer> {
     return !refused(
         "not comparable: the results differ in more than the compared key",
         mismatches,
-        "Use --by with the key that differs, or --ignore-fingerprint to compare anyway.");
+        List.of("Use --by with the key that differs, or --ignore-fingerprint to compare anyway."));
   }
 
   /** Prints the reasons for refusing the comparison, and returns whether there are any. */
-  private boolean refused(String what, List<String> reasons, String advice) {
+  private boolean refused(String what, List<String> reasons, List<String> advice) {
     if (reasons.isEmpty()) {
       return false;
     }
-    spec.commandLine()
-        .getErr()
-        .println(
-            reasons.stream()
-                .map(reason -> "  " + reason)
-                .collect(Collectors.joining("\n", what + "\n", "\n" + advice)));
+    PrintWriter err = spec.commandLine().getErr();
+    err.println(what);
+    reasons.forEach(reason -> err.println("  " + reason));
+    advice.forEach(err::println);
     return true;
   }
 

@@ -23,6 +23,7 @@ import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ResultFolder;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.report.format.KeptResultJson;
@@ -33,6 +34,8 @@ import org.etcdbench.report.imported.ImportFormat;
 import org.etcdbench.report.imported.ImportedFile;
 import org.etcdbench.report.imported.ImportedResult;
 import org.etcdbench.report.imported.Importer;
+import org.etcdbench.report.internal.view.run.OmissionView;
+import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -165,6 +168,16 @@ public final class ImportCommand implements Callable<Integer> {
     return name != null ? name : dot > 0 ? first.substring(0, dot) : first;
   }
 
+  private void printVariantsCommand(Path directory) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(
+        "Compare: "
+            + ResultCommand.quoted(surroundings.screen().program())
+            + " compare --by variant "
+            + ResultCommand.quoted(directory.toString()));
+    out.flush();
+  }
+
   private int keep(BenchResult result, ResultStore store) throws IOException {
     Summary summary = Summary.of(result);
     SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
@@ -181,6 +194,9 @@ public final class ImportCommand implements Callable<Integer> {
     errors.forEach(err::println);
     if (!detail.full() && !json.asked()) {
       output.printPlaces(summary, store.directory());
+      if (OmissionView.compares(ScenarioKey.VARIANT, result)) {
+        printVariantsCommand(store.directory());
+      }
     }
     err.println("# Result: " + store.directory());
     long usable = ImportedResult.usable(result);

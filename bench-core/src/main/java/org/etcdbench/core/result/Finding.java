@@ -164,7 +164,9 @@ public record Finding(Code code, String message) {
     /** Custom code that must be asynchronous blocked, so its calls waited for each other. */
     CODE_BLOCKED(Severity.INVALID),
     /** etcd granted a longer TTL than a mass expiry requested; lateness is measured from it. */
-    LEASE_TTL_RAISED(Severity.NOTE);
+    LEASE_TTL_RAISED(Severity.NOTE),
+    /** The clients of an imported test had no request in flight for part of the time. */
+    CLIENTS_IDLE(Severity.NOTE);
 
     private final Severity severity;
 

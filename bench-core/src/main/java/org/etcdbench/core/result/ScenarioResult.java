@@ -31,7 +31,7 @@ public record ScenarioResult(
     @Nullable ImportedRow imported,
     @Nullable ScenarioResult onOneCpu) {
 
-  /** How far an imported row's throughput × mean latency may be from its clients, in percent. */
+  /** How far an imported row's throughput × mean latency may exceed its clients, in percent. */
   public static final double LITTLES_LAW_LIMIT_PCT = 2;
 
   /**
@@ -223,8 +223,18 @@ public record ScenarioResult(
     return measuredRuns().stream().flatMap(run -> run.measured().stream()).mapToLong(of).sum();
   }
 
-  /** Whether {@link #littlesLawPct} is known and beyond {@link #littlesLawLimitPct}. */
+  /**
+   * Whether {@link #littlesLawPct} is known and beyond {@link #littlesLawLimitPct}. An imported row
+   * may fall short by as much as idle clients can explain.
+   */
   public boolean breaksLittlesLaw() {
+    if (imported != null) {
+      // the verdict also covers each run, and violations that the source reported
+      return verdict.findings().stream().anyMatch(one -> one.code() == Finding.Code.LITTLES_LAW)
+          || littlesLawPct() > littlesLawLimitPct()
+          || (littlesLawPct() < -littlesLawLimitPct()
+              && !IdleClients.canExplain(imported.figures(), clients().orElseThrow()));
+    }
     // clients are idle at the start and the end of an exact number of requests
     double pct =
         scenario.measurement().length().exact() ? littlesLawPct() : Math.abs(littlesLawPct());

@@ -117,9 +117,9 @@ public final class Comparability {
   /** Differences that allow a comparison but may affect it, one sentence each. */
   public List<String> notes() {
     Set<String> notes = new LinkedHashSet<>();
-    for (BenchResult other : results.subList(1, results.size())) {
-      notes.addAll(notes(results.get(0), other));
-    }
+    // an imported result records only when and with which version it was imported
+    List<BenchResult> measured = results.stream().filter(result -> !result.imported()).toList();
+    measured.stream().skip(1).forEach(other -> notes.addAll(notes(measured.get(0), other)));
     for (BenchResult result : results) {
       if (results.size() > 1 && result.status() != BenchResult.Status.COMPLETE) {
         notes.add(result.id() + " is not complete");

@@ -86,13 +86,14 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
         .orElse(ScenarioKey.MEMBERS);
   }
 
-  /** Compares a result's scenarios by a key, omitting those that lack the key. */
+  /** Compares a result's scenarios by a key; see {@link #by(ComparedKey, List)}. */
   public static Comparison by(ScenarioKey key, BenchResult result) {
     return by(new ComparedKey.OfScenario(key), List.of(result));
   }
 
   /**
-   * Compares the scenarios of several results by a key, omitting those that lack the key.
+   * Compares the scenarios of several results by a key, omitting those that lack the key. A
+   * scenario without a variant is compared with its variants, under the value {@code (none)}.
    *
    * @throws IllegalArgumentException if two rows have the same scenario and key value
    */

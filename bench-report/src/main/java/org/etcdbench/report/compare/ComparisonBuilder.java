@@ -1,42 +1,68 @@
 package org.etcdbench.report.compare;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
+import org.etcdbench.report.compare.internal.ComparedKeys;
+import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.internal.Results;
 
 /** Builds a comparison by grouping the rows that differ in only one key. */
 final class ComparisonBuilder {
+  private static final String NO_VARIANT = "(none)";
+
   private final ComparedKey key;
   private final List<BenchResult> results;
   private final ComparedKeys keys;
+  private final Set<ScenarioResult> unvaried;
   private final List<Row> rows;
 
   ComparisonBuilder(ComparedKey key, List<BenchResult> results) {
     this.key = key;
     this.results = List.copyOf(results);
-    this.keys =
-        ComparedKeys.of(key, results.stream().flatMap(r -> having(key, r).stream()).toList());
+    List<ScenarioResult> all = Results.rows(results).toList();
+    this.keys = ComparedKeys.of(key, all.stream().filter(this::hasKey).toList());
+    this.unvaried = unvaried(all);
     this.rows = rows();
   }
 
-  /** The rows that have the key. Environment and result keys apply to every row. */
-  private static List<ScenarioResult> having(ComparedKey key, BenchResult result) {
-    return result.scenarios().stream()
-        .filter(row -> key.ofScenario().map(of -> row.key(of).isPresent()).orElse(true))
-        .toList();
+  /** Environment and result keys apply to every row. */
+  private boolean hasKey(ScenarioResult row) {
+    return key.ofScenario().map(of -> row.key(of).isPresent()).orElse(true);
+  }
+
+  /** In a comparison of variants, the rows without one that other rows are variants of. */
+  private Set<ScenarioResult> unvaried(List<ScenarioResult> all) {
+    Set<ScenarioResult> found = Sets.newIdentityHashSet();
+    if (key.equals(new ComparedKey.OfScenario(ScenarioKey.VARIANT))) {
+      for (List<ScenarioResult> alike : Groups.by(all, keys::otherValues).values()) {
+        List<ScenarioResult> without = alike.stream().filter(row -> !hasKey(row)).toList();
+        if (without.size() == 1 && alike.size() > 1) {
+          found.addAll(without);
+        }
+      }
+    }
+    return found;
   }
 
   private List<Row> rows() {
     List<String> names = ResultNames.of(results);
     List<Row> all = new ArrayList<>();
     for (int source = 0; source < results.size(); source++) {
-      for (ScenarioResult row : having(key, results.get(source))) {
-        all.add(new Row(value(row, source, names), row, source));
+      for (ScenarioResult row : results.get(source).scenarios()) {
+        if (hasKey(row)) {
+          all.add(new Row(value(row, source, names), row, source));
+        } else if (unvaried.contains(row)) {
+          all.add(new Row(NO_VARIANT, row, source));
+        }
       }
     }
     return all;

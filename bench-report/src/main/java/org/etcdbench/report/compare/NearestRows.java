@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.internal.ComparedKeys;
+import org.etcdbench.report.compare.internal.KnownKeys;
 
 /**
  * The two most similar rows of different results.
@@ -23,13 +25,29 @@ record NearestRows(
     mismatches = List.copyOf(mismatches);
   }
 
-  private record Named(String label, Comparison.Row row) {}
+  private record Named(String label, Comparison.Row row, KnownKeys known) {
+    String value(ScenarioKey key) {
+      return row.result()
+          .key(key)
+          .orElse(known.unknown().contains(key) ? EnvironmentKey.UNKNOWN : EnvironmentKey.NONE);
+    }
+  }
+
+  private record Pair(Named one, Named other) {
+    List<ScenarioKey> differing(ComparedKeys keys) {
+      return keys.others().stream()
+          .filter(key -> one.known().relation(key, other.known()) == KnownKeys.Relation.DIFFERENT)
+          .toList();
+    }
+  }
 
   /** Finds the rows that differ in the fewest keys; empty unless two results have rows. */
   static Optional<NearestRows> in(Comparison comparison) {
     List<Named> rows = new ArrayList<>();
     for (Comparison.Group group : comparison.groups()) {
-      group.rows().forEach(row -> rows.add(new Named(group.label(), row)));
+      group
+          .rows()
+          .forEach(row -> rows.add(new Named(group.label(), row, KnownKeys.of(row.result()))));
     }
     ComparedKeys keys =
         ComparedKeys.of(
@@ -39,21 +57,22 @@ record NearestRows(
             one ->
                 rows.stream()
                     .filter(other -> other.row().source() > one.row().source())
-                    .map(other -> of(one, other, keys)))
-        .min(Comparator.comparingInt(pair -> pair.mismatches().size()));
+                    .map(other -> new Pair(one, other)))
+        .min(Comparator.comparingInt(pair -> pair.differing(keys).size()))
+        .map(pair -> of(pair, keys));
   }
 
-  private static NearestRows of(Named one, Named other, ComparedKeys keys) {
-    List<Mismatch> mismatches = new ArrayList<>();
-    for (ScenarioKey key : keys.others()) {
-      Optional<String> a = one.row().result().key(key);
-      Optional<String> b = other.row().result().key(key);
-      if (!a.equals(b)) {
-        mismatches.add(
-            new Mismatch(
-                key.label(), a.orElse(EnvironmentKey.UNKNOWN), b.orElse(EnvironmentKey.UNKNOWN)));
-      }
-    }
+  /** Unknown keys are listed only if nothing else keeps the rows apart. */
+  private static NearestRows of(Pair pair, ComparedKeys keys) {
+    Named one = pair.one();
+    Named other = pair.other();
+    List<ScenarioKey> differing = pair.differing(keys);
+    List<Mismatch> mismatches =
+        (differing.isEmpty() ? keys.others() : differing)
+            .stream()
+                .map(key -> new Mismatch(key.label(), one.value(key), other.value(key)))
+                .filter(mismatch -> !mismatch.value().equals(mismatch.other()))
+                .toList();
     return new NearestRows(
         one.label(), other.label(), one.row().source(), other.row().source(), mismatches);
   }

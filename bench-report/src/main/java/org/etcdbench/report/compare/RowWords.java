@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
@@ -20,6 +21,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.report.compare.internal.ComparedKeys;
 import org.etcdbench.report.internal.StatedKeys;
 
 /**
@@ -81,12 +83,24 @@ public final class RowWords {
     return new RowWords(rows, leftOut);
   }
 
-  /** Whether the key varies within an operation family; families already differ by name. */
+  /**
+   * Whether the key varies within an operation family; families already differ by name. An unknown
+   * value tells only the rows of one operation apart.
+   */
   private static boolean varies(ScenarioKey key, List<ScenarioResult> rows) {
+    List<ScenarioResult> known =
+        rows.stream()
+            .filter(row -> row.importedRow().filter(one -> one.unknown().contains(key)).isEmpty())
+            .toList();
+    return varies(key, known, RowWords::family) || varies(key, rows, operation -> operation);
+  }
+
+  private static boolean varies(
+      ScenarioKey key, List<ScenarioResult> rows, UnaryOperator<Operation> group) {
     return rows.stream()
         .collect(
             Collectors.groupingBy(
-                row -> family(row.scenario().operation()),
+                row -> group.apply(row.scenario().operation()),
                 Collectors.mapping(row -> row.key(key), Collectors.toSet())))
         .values()
         .stream()

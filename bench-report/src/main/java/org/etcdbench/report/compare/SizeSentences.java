@@ -10,6 +10,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -24,13 +25,7 @@ public final class SizeSentences {
   private SizeSentences(Comparison comparison) {
     this.comparison = comparison;
     this.differences = Differences.of(comparison);
-    this.words =
-        RowWords.of(
-            comparison.groups().stream()
-                .flatMap(group -> group.rows().stream())
-                .map(Comparison.Row::result)
-                .toList(),
-            Set.of(ScenarioKey.MEMBERS));
+    this.words = RowWords.of(ImportMatching.naming(comparison), Set.of(ScenarioKey.MEMBERS));
   }
 
   /**

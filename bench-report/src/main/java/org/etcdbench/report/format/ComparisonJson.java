@@ -1,5 +1,6 @@
 package org.etcdbench.report.format;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -8,6 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.compare.internal.Omission;
 import org.etcdbench.report.format.internal.export.AnswerJson;
 import org.etcdbench.report.format.internal.export.JsonFormat;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
@@ -43,6 +46,14 @@ public final class ComparisonJson {
               .put("change", check.change()),
           check.predicted(),
           Optional.of(check.measured()));
+    }
+    ArrayNode omissions = object.putArray("not_compared");
+    for (Omission omission : Omission.of(comparison, results)) {
+      omissions
+          .addObject()
+          .put("result", results.get(omission.source()).id())
+          .put("name", RowLabels.ofAllKeys().of(omission.row()))
+          .put("reason", omission.reason().name().toLowerCase(Locale.ROOT));
     }
     JsonFormat.write(object, comparison, out);
   }

@@ -7,6 +7,7 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.benchmark.Flag;
 
 /** Maps a command of etcd's {@code benchmark} to scenario keys, using that tool's defaults. */
@@ -121,7 +122,7 @@ final class BenchmarkSettings {
 
   private void limit() {
     if (call.number(Flag.LIMIT).equals(OptionalInt.of(0))) {
-      scenario.addVariant("no limit");
+      scenario.addVariant(StatedKeys.NO_LIMIT);
     } else {
       number(ScenarioKey.LIMIT, Flag.LIMIT);
     }

@@ -1,5 +1,6 @@
 package org.etcdbench.report.imported;
 
+import com.google.common.base.Ascii;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,8 @@ final class BenchmarkText {
           "\\s*(Response time histogram|Latency distribution|Sample in one second.*):\\s*");
   private static final Pattern ERRORS = Pattern.compile("\\s*Error distribution:\\s*");
   private static final Pattern SAMPLE = Pattern.compile("UNIX-SECOND,.*|\\d{10},.*");
+  private static final Pattern ELLIPSIS = Pattern.compile("\\s*[(\\[]?(?:\\.{3,}|\u2026+)[)\\]]?");
+  private static final int MAX_ERROR_CHARS = 200;
   private static final Pattern READS =
       Pattern.compile("bench with (linearizable|serializable) range");
   private static final Pattern PART =
@@ -54,6 +58,9 @@ final class BenchmarkText {
   private String part = "";
   private @Nullable Summary open;
   private int openedAt;
+
+  /** The number of the last line with text, which a cut may have shortened. */
+  private int lastLine;
 
   private BenchmarkText(String file, Notes notes) {
     this.file = file;
@@ -81,6 +88,8 @@ final class BenchmarkText {
   static List<RowDraft> rows(String file, List<String> lines, Notes notes) throws ImportException {
     BenchmarkText text = new BenchmarkText(file, notes);
     List<String> shown = shown(lines);
+    text.lastLine =
+        IntStream.range(0, shown.size()).filter(i -> !shown.get(i).isBlank()).max().orElse(0) + 1;
     StringBuilder continued = new StringBuilder();
     for (int i = 0; i < shown.size(); i++) {
       // strip the shell's continuation prompt
@@ -120,7 +129,8 @@ final class BenchmarkText {
       require(number).failures();
     } else if (!takeFigure(line, number)) {
       if (!HEADING.matcher(line).matches()
-          && (SUMMARY_LINE.matcher(line).matches() || isTruncatedHeading(line))) {
+          && (SUMMARY_LINE.matcher(line).matches() || isTruncatedHeading(line))
+          && !(number == lastLine && open != null && open.interrupt())) {
         throw new ImportException(
             place(number),
             "the line is truncated or is not in the format of etcd's benchmark tool: '"
@@ -171,7 +181,8 @@ final class BenchmarkText {
     } else if (open != null && bucket.matches()) {
       open.bucket(Long.parseLong(bucket.group(2)));
     } else if (open != null && open.hasFailures() && error.matches()) {
-      open.error(Long.parseLong(error.group(1)));
+      open.error(
+          Long.parseLong(error.group(1)), Ascii.truncate(error.group(2), MAX_ERROR_CHARS, "..."));
     } else {
       return false;
     }
@@ -183,7 +194,10 @@ final class BenchmarkText {
     if (heading.matches() && open != null) {
       open.heading(heading.group(1));
     }
-    if (line.isBlank() || heading.matches() || SAMPLE.matcher(line).matches()) {
+    if (line.isBlank()
+        || heading.matches()
+        || SAMPLE.matcher(line).matches()
+        || ELLIPSIS.matcher(line).matches()) {
       return;
     }
     Optional<BenchmarkCall> called = BenchmarkCall.on(line);
@@ -244,7 +258,18 @@ final class BenchmarkText {
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new ImportException(place(openedAt), String.valueOf(e.getMessage()));
     }
-    if (!summary.counted()) {
+    if (!summary.failure().isEmpty()) {
+      row.failure(summary.failure());
+      notes.warn(place(openedAt) + ": requests failed with '" + summary.failure() + "'");
+    }
+    Optional<String> incomplete = summary.incomplete();
+    if (incomplete.isPresent()) {
+      notes.warn(
+          place(openedAt)
+              + ": this summary is cut "
+              + incomplete.get()
+              + ", so percentiles and failed requests may be missing");
+    } else if (!summary.counted()) {
       notes.warn(
           place(openedAt)
               + ": this summary has no histogram, so the numbers of total and failed requests are unknown");

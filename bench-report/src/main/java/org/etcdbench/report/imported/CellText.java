@@ -48,7 +48,12 @@ final class CellText {
    */
   static Optional<String> of(String cell) {
     String text = plain(cell);
-    return EMPTY.contains(text.toLowerCase(Locale.ROOT)) ? Optional.empty() : Optional.of(text);
+    return isEmpty(text) ? Optional.empty() : Optional.of(text);
+  }
+
+  /** Whether the cell is blank or a plain placeholder. */
+  static boolean isEmpty(String cell) {
+    return EMPTY.contains(cell.strip().toLowerCase(Locale.ROOT));
   }
 
   /** A figure without the change that follows it. */

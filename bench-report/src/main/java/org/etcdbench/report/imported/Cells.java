@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.report.imported.NumberSeparators.Kind;
 
@@ -13,38 +14,32 @@ import org.etcdbench.report.imported.NumberSeparators.Kind;
  * Its only state is the table's inferred decimal separator.
  */
 final class Cells {
-  private static final Map<String, Double> TIME_UNITS =
-      Map.ofEntries(
-          Map.entry("ns", 1.0),
-          Map.entry("nanoseconds", 1.0),
-          Map.entry("纳秒", 1.0),
-          Map.entry("us", 1e3),
-          Map.entry("usec", 1e3),
-          // the micro sign becomes the Greek letter when it is normalized
-          Map.entry("\u03bcs", 1e3),
-          Map.entry("microseconds", 1e3),
-          Map.entry("微秒", 1e3),
-          Map.entry("ms", 1e6),
-          Map.entry("msec", 1e6),
-          Map.entry("msecs", 1e6),
-          Map.entry("millis", 1e6),
-          Map.entry("milliseconds", 1e6),
-          Map.entry("毫秒", 1e6),
-          Map.entry("s", 1e9),
-          Map.entry("sec", 1e9),
-          Map.entry("secs", 1e9),
-          Map.entry("seconds", 1e9),
-          Map.entry("秒", 1e9));
+  /** Nanoseconds by the names of a unit. The micro sign becomes a Greek letter when normalized. */
+  private static final Map<String, Double> NS_BY_NAMES =
+      Map.of(
+          "ns|nsecs?|nanos|nano-?seconds?|纳秒", 1.0,
+          "[u\u03bc]s|[u\u03bc]secs?|micros|micro-?seconds?|微秒", 1e3,
+          "ms|msecs?|millis|milli-?sec(?:ond)?s?|毫秒", 1e6,
+          "s|secs?|seconds?|秒", 1e9);
+
+  /** Matches every name of a time unit, in lower case. */
+  static final String TIME_UNIT =
+      NS_BY_NAMES.keySet().stream().sorted().collect(Collectors.joining("|"));
+
+  private static final Map<Pattern, Double> TIME_UNITS =
+      NS_BY_NAMES.entrySet().stream()
+          .collect(Collectors.toMap(unit -> Pattern.compile(unit.getKey()), Map.Entry::getValue));
 
   /** Powers of ten by suffix, including the Chinese ten thousand (万 or w). */
   private static final Map<String, Integer> ZEROS =
-      Map.of("", 0, "k", 3, "千", 3, "w", 4, "万", 4, "m", 6, "百万", 6);
+      Map.of("", 0, "k", 3, "thousand", 3, "千", 3, "w", 4, "万", 4, "m", 6, "million", 6, "百万", 6);
 
-  private static final Pattern SCALE = Pattern.compile("(?<scale>k|千|w|万|m|百万|)\\s*(?<rest>.*)");
+  private static final Pattern SCALE =
+      Pattern.compile("(?<scale>thousand|million|k|千|w|万|m|百万|)\\s*(?<rest>.*)");
 
   private static final Pattern PER_SECOND =
       Pattern.compile(
-          "qps|tps|rps|ops|(?:ops?|req(?:uest)?s?|quer(?:y|ies)|txns?|writes?|reads?|次|1)?\\s*/\\s*"
+          "qps|tps|rps|ops|(?:ops?|operations?|req(?:uest)?s?|quer(?:y|ies)|txns?|transactions?|writes?|puts?|reads?|次|1)?\\s*(?:/|per)\\s*"
               + "(?:s|sec|second|秒)|");
 
   private static final Pattern COUNTED =
@@ -53,6 +48,9 @@ final class Cells {
               + "req(?:uest)?s?|keys?|threads?)|节点|成员|客户端|连接|请求|)");
 
   private static final Pattern BYTES = Pattern.compile("(?i)bytes?|字节|b");
+
+  private static final Pattern BYTES_IN_WORDS =
+      Pattern.compile("(?i)(k(?=i)|m(?=e)|g(?=i))[ie]bibytes?$");
 
   private final NumberSeparators separators;
 
@@ -63,7 +61,11 @@ final class Cells {
   /** Returns the length of a named time unit in nanoseconds. */
   static Optional<Double> timeUnit(String name) {
     String plain = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
-    return Optional.ofNullable(TIME_UNITS.get(plain.toLowerCase(Locale.ROOT)));
+    String lower = plain.toLowerCase(Locale.ROOT);
+    return TIME_UNITS.entrySet().stream()
+        .filter(unit -> unit.getKey().matcher(lower).matches())
+        .map(Map.Entry::getValue)
+        .findFirst();
   }
 
   private static Numeral numeral(String text) {
@@ -129,13 +131,16 @@ final class Cells {
         return Long.toString(number.longValueExact());
       }
     }
-    return Long.toString(ByteSizes.parse(text));
+    return Long.toString(
+        ByteSizes.parse(
+            BYTES_IN_WORDS
+                .matcher(text)
+                .replaceFirst(unit -> unit.group(1).toUpperCase(Locale.ROOT) + "iB")));
   }
 
-  /** Normalizes a number to plain decimal notation. */
+  /** Normalizes a rate to plain decimal notation. */
   String decimal(String text) {
-    Numeral numeral = numeral(text);
-    return separators.read(numeral, Kind.RATE).stripTrailingZeros().toPlainString();
+    return BigDecimal.valueOf(perSec(text, 0).value()).stripTrailingZeros().toPlainString();
   }
 
   /** Uses a cell as evidence of the table's decimal separator. */

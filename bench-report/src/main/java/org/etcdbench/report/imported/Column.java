@@ -48,6 +48,8 @@ sealed interface Column {
     /** Whether a CPU quota added to the latencies, in a table that etcd-bench wrote. */
     LATENCY_THROTTLED,
     ETCD_VERSION,
+    /** The label of the column that held the row's figures; see {@link VariantColumns}. */
+    FORMER_HEADING,
     /** An unrecognized column. */
     UNREAD
   }

@@ -72,7 +72,10 @@ final class CsvTables {
   private static Optional<List<String>> headings(TextTable.Row row) {
     List<String> cells = new ArrayList<>(row.cells());
     cells.set(0, cells.get(0).replaceFirst("^#\\s*", ""));
-    return Headings.in(cells) ? Optional.of(cells) : Optional.empty();
+    boolean numbers = cells.stream().anyMatch(cell -> NUMBER.matcher(cell).matches());
+    return Headings.in(cells) || (!numbers && VariantColumns.inHeadings(cells))
+        ? Optional.of(cells)
+        : Optional.empty();
   }
 
   /**

@@ -32,28 +32,16 @@ final class DistinctRows {
                 + keys(row)
                 + (isCopy(row, first)
                     ? ". The figures are equal too; remove the copy"
-                    : sameVersion(row, first)
-                        ? ". Specify a parameter that distinguishes the two rows, or import them"
-                            + " separately"
-                            + advice
-                        : ". The rows differ only in etcd version, and a result cannot contain the"
-                            + " same test twice. Import each version from a separate file, then"
-                            + " compare the results"));
+                    : ". Specify a parameter that distinguishes the two rows, or import them separately"
+                        + advice));
       }
     }
   }
 
   private static boolean isCopy(ScenarioResult a, ScenarioResult b) {
-    return sameVersion(a, b)
-        && a.importedRow()
-            .map(ImportedRow::figures)
-            .equals(b.importedRow().map(ImportedRow::figures));
-  }
-
-  private static boolean sameVersion(ScenarioResult a, ScenarioResult b) {
     return a.importedRow()
-        .map(ImportedRow::etcdVersion)
-        .equals(b.importedRow().map(ImportedRow::etcdVersion));
+        .map(ImportedRow::figures)
+        .equals(b.importedRow().map(ImportedRow::figures));
   }
 
   private static String source(ScenarioResult row) {

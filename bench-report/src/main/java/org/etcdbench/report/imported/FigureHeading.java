@@ -42,11 +42,9 @@ final class FigureHeading {
     THOUSANDS("thousands?|k|千"),
     TEN_THOUSANDS("w|万"),
     TOTAL("total|overall|总"),
-    UNIT(
-        "ns|nanoseconds?|us|\u03bcs|usecs?|microseconds?|ms|msecs?|millis|milliseconds?|s|secs?|seconds?"
-            + "|纳秒|微秒|毫秒|秒"),
+    UNIT(Cells.TIME_UNIT),
     FILLER(
-        "per|requests?|reqs?|operations?|each|of|the|in|for|a|etcd|client|cluster|percentiles?|%ile|pctl?|at|quantiles?|单位|每个?|请求|操作|的|个|次|值");
+        "(?:higher|lower|more|less|bigger|smaller) is better|越[高低大小]越好|approx\\.?|measured|per|requests?|reqs?|operations?|each|of|the|in|for|a|etcd|client|cluster|percentiles?|%ile|pctl?|at|quantiles?|单位|每个?|请求|操作|的|个|次|值");
 
     /** A word boundary for Latin text that also matches between Chinese characters. */
     private static final String EDGE = "(?:(?<![a-z0-9])|(?![a-z0-9]))";

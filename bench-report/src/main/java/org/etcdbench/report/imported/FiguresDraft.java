@@ -3,6 +3,7 @@ package org.etcdbench.report.imported;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,11 @@ final class FiguresDraft {
     return okPerSec == null || maxNs == null
         ? Optional.empty()
         : Optional.of(List.of(okPerSec, maxNs, Map.copyOf(quantilesNs)));
+  }
+
+  /** Returns a value that rows share if their throughput and latencies are equal. */
+  Object values() {
+    return Arrays.asList(okPerSec, meanNs, maxNs, Map.copyOf(quantilesNs));
   }
 
   /** Whether anything was measured. */

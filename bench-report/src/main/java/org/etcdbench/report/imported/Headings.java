@@ -3,6 +3,7 @@ package org.etcdbench.report.imported;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,7 @@ final class Headings {
     put(Column.Plain.ERRORS, "errors", "failed requests", "failures", "failed", "错误数", "失败数", "错误");
     put(Column.Plain.RUNS, "runs", "number of runs", "运行次数");
     put(Column.Plain.VERDICT, "verdict");
+    put(Column.Plain.FORMER_HEADING, VariantColumns.HEADING);
     put(Column.Plain.LATENCY_THROTTLED, "latency throttled");
     put(Column.Plain.ETCD_VERSION, "etcd version", "version", "etcd", "etcd版本", "版本");
   }
@@ -91,7 +93,15 @@ final class Headings {
     if (exact != null) {
       return exact;
     }
-    return FigureHeading.of(text).orElseGet(() -> counted(text));
+    return FigureHeading.of(text).or(() -> repeated(text)).orElseGet(() -> counted(text));
+  }
+
+  /** Reads a heading with a synonym or a translation in brackets, as in {@code 节点数 (nodes)}. */
+  private static Optional<Column> repeated(String text) {
+    return Remark.of(text)
+        .filter(remark -> counted(remark.value()).equals(counted(remark.text())))
+        .map(remark -> counted(remark.value()))
+        .filter(column -> column != Column.Plain.UNREAD);
   }
 
   private static Column counted(String text) {

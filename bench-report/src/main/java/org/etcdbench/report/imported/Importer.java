@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts another tool's output into result rows. Thread-safe. */
 public final class Importer {
   private static final String NO_FIGURES =
-      "no latency or throughput column found, such as 'Average latency (ms)' or 'QPS'";
+      "no latency or throughput column found, such as 'Average latency (ms)' or 'QPS'; give each figure a column of its own";
 
   private static final String AS_RUNS =
       ". To import them as runs of one test, put their command above them, with values in place of shell variables";
@@ -71,6 +71,8 @@ public final class Importer {
     }
     List<RowDraft> all = parsed.stream().flatMap(file -> file.drafts().stream()).toList();
     OutputVariants.add(all);
+    TableVariants.add(all);
+    EndpointTargets.add(all);
     Map<RowDraft, List<RowDraft>> byFirstRun = new HashMap<>();
     Repetitions.tests(all).forEach(runs -> byFirstRun.put(runs.get(0), runs));
     List<ImportedFile> imported = new ArrayList<>();
@@ -210,13 +212,18 @@ public final class Importer {
     List<RowDraft> rows = new ArrayList<>();
     Titles titles = new Titles();
     boolean any = false;
-    for (TextTable given : tables) {
-      TextTable table = TransposedTable.of(given).orElse(given);
+    TableContext context = new TableContext(name, given, notes);
+    for (TextTable written : tables) {
+      TextTable upright = TransposedTable.of(written).orElse(written);
+      TextTable table = VariantColumns.of(name, upright, notes).orElse(upright);
+      context.read(table.above());
       TableReader reader = new TableReader(name, table, notes);
       Optional<Titles.StatedSize> title = titles.of(table);
       if (reader.hasFigures()) {
         any = true;
-        rows.addAll(reader.rows(title));
+        List<RowDraft> own = reader.rows(title);
+        context.apply(own);
+        rows.addAll(own);
       } else {
         notes.warn(name + ", line " + table.headingLine() + ": table skipped: " + NO_FIGURES);
       }

@@ -1,6 +1,8 @@
 package org.etcdbench.report.imported;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,15 +19,20 @@ final class LabelColumns {
    */
   static List<Integer> take(List<Column> columns, List<String> headings, List<Labeled> rows)
       throws ImportException {
-    if (distinct(rows, List.of())) {
+    if (distinct(rows, List.of(), RowDraft::identity)) {
       return List.of();
     }
     List<Integer> candidates =
         IntStream.range(0, columns.size()).filter(i -> isLabel(columns, rows, i)).boxed().toList();
+    // TableVariants adds versions and remarks where the labels alone do not suffice
     List<Integer> chosen =
-        Stream.concat(candidates.stream().map(List::of), Stream.of(candidates))
-            .filter(some -> distinct(rows, some))
-            .findFirst()
+        choose(candidates, rows, RowDraft::identity)
+            .or(
+                () ->
+                    choose(
+                        candidates,
+                        rows,
+                        row -> List.of(row.identity(), row.statedVersion(), row.remarks())))
             .orElse(List.of());
     for (Labeled one : rows) {
       for (int column : chosen) {
@@ -33,6 +40,16 @@ final class LabelColumns {
       }
     }
     return chosen;
+  }
+
+  /** The fewest of the candidates that make the rows distinct: none, one or all. */
+  private static Optional<List<Integer>> choose(
+      List<Integer> candidates, List<Labeled> rows, Function<RowDraft, Object> identity) {
+    return Stream.of(
+            Stream.of(List.<Integer>of()), candidates.stream().map(List::of), Stream.of(candidates))
+        .flatMap(choices -> choices)
+        .filter(some -> distinct(rows, some, identity))
+        .findFirst();
   }
 
   private static void label(Labeled one, int column, String heading) throws ImportException {
@@ -56,12 +73,13 @@ final class LabelColumns {
             || rows.stream().allMatch(one -> Numeral.of(text(one, column)).isEmpty()));
   }
 
-  private static boolean distinct(List<Labeled> rows, List<Integer> labels) {
+  private static boolean distinct(
+      List<Labeled> rows, List<Integer> labels, Function<RowDraft, Object> identity) {
     return rows.stream()
             .map(
                 one ->
                     List.of(
-                        one.draft().scenario().known(),
+                        identity.apply(one.draft()),
                         labels.stream().map(column -> text(one, column)).toList()))
             .distinct()
             .count()

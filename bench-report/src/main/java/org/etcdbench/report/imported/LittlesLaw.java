@@ -14,61 +14,57 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports how far an imported row deviates from Little's law (Little 1961, L = λW). */
 final class LittlesLaw {
-  /** The shortfall that the ramp-up and ramp-down of a short run can explain. */
-  private static final double ROUGH_PCT = 10;
+  /** A smaller excess is stated in percent, and a larger one as a factor. */
+  private static final double SMALL_EXCESS_PCT = 10;
 
   private static final double TWO_DIGITS_BELOW = 10;
 
   private LittlesLaw() {}
 
-  /** Returns the violation; empty if there is none or the row lacks the data to check. */
+  /** Returns the violation or a note on idle clients; empty if there is neither, or no data. */
   static Optional<Finding> finding(ScenarioResult row, ImportedFigures figures) {
-    if (!row.breaksLittlesLaw()) {
-      return Optional.empty();
-    }
-    return Optional.of(new Finding(Finding.Code.LITTLES_LAW, words(row, figures)));
-  }
-
-  private static String words(ScenarioResult row, ImportedFigures figures) {
-    int clients = row.clients().orElseThrow();
     double pct = row.littlesLawPct();
-    String product =
-        String.format(
-            Locale.ROOT,
-            "%s/s x %s ms = %s requests in flight, but the test has %s: ",
-            plain(figures.okPerSec()),
-            plain(figures.meanNs() == null ? null : figures.meanNs() / NS_PER_MS),
-            digits(figures.underWay()),
-            Units.count(clients, "client"));
-    String size =
-        Math.abs(pct) <= ROUGH_PCT
-            ? rough(pct)
-            : "the latency or the throughput is off by "
-                + factor(figures.underWay() / clients)
-                + ", so they cannot both describe the same requests";
-    return product + size + failures(figures);
+    if (row.breaksLittlesLaw()) {
+      return Optional.of(
+          new Finding(Finding.Code.LITTLES_LAW, product(row, figures) + violation(pct)));
+    }
+    return pct < -row.littlesLawLimitPct()
+        ? Optional.of(
+            new Finding(Finding.Code.CLIENTS_IDLE, product(row, figures) + idle(-pct, figures)))
+        : Optional.empty();
   }
 
-  private static String rough(double pct) {
+  private static String product(ScenarioResult row, ImportedFigures figures) {
     return String.format(
         Locale.ROOT,
-        pct < 0
-            ? "%.1f%% fewer requests than expected, which the ramp-up and ramp-down of a short run"
-                + " may explain"
-            : "%.1f%% more requests than the clients can have in flight",
-        Math.abs(pct));
+        "%s/s x %s ms = %s requests in flight, but the test has %s: ",
+        plain(figures.okPerSec()),
+        plain(figures.meanNs() == null ? null : figures.meanNs() / NS_PER_MS),
+        digits(figures.underWay()),
+        Units.count(row.clients().orElseThrow(), "client"));
+  }
+
+  private static String violation(double pct) {
+    return pct > 0 && pct <= SMALL_EXCESS_PCT
+        ? Units.percent(pct, 1) + " more requests than the clients can have in flight"
+        : "the latency or the throughput is off by "
+            + factor(1 + pct / Units.PERCENT)
+            + (pct > 0
+                ? ", so they cannot both describe the same requests"
+                : ", which idle clients cannot explain; check the units");
+  }
+
+  private static String idle(double pct, ImportedFigures figures) {
+    Long errors = figures.errors();
+    return "clients were idle"
+        + (errors == null || errors == 0 ? "" : ", or waited for requests that failed,")
+        + " for "
+        + Units.percent(pct, 1)
+        + " of the time";
   }
 
   private static String factor(double ratio) {
     return Units.fixed(ratio < 1 ? 1 / ratio : ratio, 1) + "x";
-  }
-
-  private static String failures(ImportedFigures figures) {
-    Long errors = figures.errors();
-    return errors == null || errors == 0
-        ? ""
-        : "; failed requests were also in flight, but are not included in the throughput or"
-            + " latency";
   }
 
   private static String digits(double value) {

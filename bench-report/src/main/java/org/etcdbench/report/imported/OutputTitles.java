@@ -41,6 +41,12 @@ final class OutputTitles {
   private final Titles sizes = new Titles();
 
   OutputTitles(String file) {
+    byLevel.putAll(ofPath(file));
+  }
+
+  /** The parts of a file's path as titles, by level. */
+  static Map<Integer, String> ofPath(String file) {
+    Map<Integer, String> byLevel = new HashMap<>();
     List<String> parts =
         Lists.reverse(Splitter.on('/').splitToList(EXTENSION.matcher(file).replaceFirst("")));
     for (int i = 0; i < parts.size(); i++) {
@@ -49,6 +55,7 @@ final class OutputTitles {
       byLevel.put(
           -1 - i, size ? name : DECORATION.trimFrom(FILE_NUMBER.matcher(name).replaceFirst("")));
     }
+    return byLevel;
   }
 
   static boolean isTitle(String line) {
@@ -68,7 +75,8 @@ final class OutputTitles {
     }
   }
 
-  private static String withoutRepetition(String text) {
+  /** A title without its decoration, and without a number of a repetition or a timestamp. */
+  static String withoutRepetition(String text) {
     String plain = CharMatcher.javaIsoControl().replaceFrom(text, ' ');
     String title = REPETITION.matcher(DECORATION.trimFrom(plain)).replaceAll("");
     String trimmed = DECORATION.trimFrom(title);

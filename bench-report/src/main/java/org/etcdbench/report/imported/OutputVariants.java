@@ -46,7 +46,7 @@ final class OutputVariants {
   }
 
   /** Labels the groups that differ in a property. They are numbered if their texts are unusable. */
-  private static void label(
+  static void label(
       List<RowDraft> rows,
       Function<RowDraft, ?> property,
       Function<RowDraft, String> text,
@@ -100,7 +100,8 @@ final class OutputVariants {
     return Units.count(Splitter.on(',').splitToStream(endpoints).count(), "endpoint");
   }
 
-  private static <K extends Comparable<K>> List<K> differing(List<Map<K, String>> maps) {
+  /** The keys whose values are not the same in all maps, in order. */
+  static <K extends Comparable<K>> List<K> differing(List<Map<K, String>> maps) {
     Map<K, String> first = maps.get(0);
     TreeSet<K> keys = new TreeSet<>();
     for (Map<K, String> map : maps) {

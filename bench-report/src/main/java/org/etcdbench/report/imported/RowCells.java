@@ -1,8 +1,10 @@
 package org.etcdbench.report.imported;
 
 import com.google.common.base.Enums;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.Finding;
@@ -16,6 +18,9 @@ final class RowCells {
 
   private final Cells cells;
   private final Notes notes;
+
+  /** The columns in which a remark has been reported. */
+  private final Set<Column> remarked = new HashSet<>();
 
   RowCells(Cells cells, Notes notes) {
     this.cells = cells;
@@ -77,7 +82,59 @@ final class RowCells {
     if (said.isEmpty()) {
       return;
     }
-    String text = said.get();
+    try {
+      takeText(said.get(), column, draft, place);
+    } catch (IllegalArgumentException e) {
+      if (!takeAnnotated(said.get(), column, draft, place)) {
+        throw e;
+      }
+    }
+  }
+
+  /** Parses a cell that has more than a value. Returns false if it is invalid even so. */
+  private boolean takeAnnotated(String text, Column column, RowDraft draft, String place) {
+    if (column.equals(new Column.Key(ScenarioKey.OPERATION))) {
+      Description description = Description.ofCell(text);
+      describe(description, draft);
+      return description.keys().containsKey(ScenarioKey.OPERATION);
+    }
+    Remark remark = Remark.of(text).orElse(null);
+    if (remark == null) {
+      return false;
+    }
+    if (tryText(remark.asUnit(), column, draft, place)) {
+      return true;
+    }
+    if (!remark.isAside(column) || !tryText(remark.value(), column, draft, place)) {
+      return false;
+    }
+    if (column instanceof Column.Key) {
+      draft.remark(remark.text());
+    }
+    if (remarked.add(column)) {
+      notes.warn(
+          place + ": '" + text + "' is read as '" + remark.value() + "', without its remark");
+    }
+    return true;
+  }
+
+  private boolean tryText(String text, Column column, RowDraft draft, String place) {
+    try {
+      takeText(text, column, draft, place);
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static void describe(Description description, RowDraft draft) {
+    draft.describe(description.keys());
+    if (!description.rest().isEmpty()) {
+      draft.label(description.rest());
+    }
+  }
+
+  private void takeText(String text, Column column, RowDraft draft, String place) {
     if (column instanceof Column.Key key) {
       take(text, key.key(), draft.scenario());
     } else if (column instanceof Column.Latency latency) {
@@ -130,8 +187,14 @@ final class RowCells {
           draft.add(new Finding(Finding.Code.THROTTLED_LATENCY, "reported in the imported table"));
         }
       }
+      case FORMER_HEADING -> describe(Description.ofCell(text), draft);
       case UNREAD -> {}
     }
+  }
+
+  /** Whether the text is a version number, such as {@code etcd-v3.6.4}. */
+  static boolean isVersion(String text) {
+    return VERSION.matcher(text).matches() && text.matches("(?i)(?:etcd|v).*|3\\.\\d+(?:\\.\\d+)?");
   }
 
   private void version(String text, RowDraft draft) {

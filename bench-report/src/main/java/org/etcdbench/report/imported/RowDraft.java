@@ -32,7 +32,12 @@ final class RowDraft {
   private @Nullable String etcdVersion;
   private String mismatch = "";
   private final List<String> labels = new ArrayList<>();
+  private final List<String> remarks = new ArrayList<>();
+  private final List<Map.Entry<ScenarioKey, String>> described = new ArrayList<>();
+  private @Nullable String statedVersion;
+  private String failure = "";
   private @Nullable Origin origin;
+  private @Nullable TableOrigin tableOrigin;
   private boolean runOfSource;
   private Titles.@Nullable StatedSize titledSize;
 
@@ -64,6 +69,53 @@ final class RowDraft {
 
   void etcdVersion(String version) {
     etcdVersion = version;
+    statedVersion = version;
+  }
+
+  /** The etcd version that the file gives for this row. */
+  Optional<String> statedVersion() {
+    return Optional.ofNullable(statedVersion);
+  }
+
+  /** Records a remark on a key, which may be all that distinguishes this row from another. */
+  void remark(String text) {
+    remarks.add(text);
+  }
+
+  String remarks() {
+    return String.join(", ", remarks);
+  }
+
+  /** Records keys that a cell states in words; see {@link #applyDescription}. */
+  void describe(Map<ScenarioKey, String> keys) {
+    described.addAll(keys.entrySet());
+  }
+
+  /**
+   * Sets the described keys, once all other cells have been read.
+   *
+   * @throws ImportException if another cell contradicts one
+   */
+  void applyDescription() throws ImportException {
+    described.sort(Map.Entry.comparingByKey());
+    for (Map.Entry<ScenarioKey, String> key : described) {
+      if (!scenario.fill(key.getKey(), key.getValue())) {
+        throw new ImportException(
+            source,
+            "has two values for "
+                + key.getKey().label()
+                + ", "
+                + key.getValue()
+                + " and "
+                + scenario.get(key.getKey()).orElse("")
+                + "; remove one of them");
+      }
+    }
+  }
+
+  /** Records the most frequent error of the failed requests. */
+  void failure(String message) {
+    failure = message;
   }
 
   /** Records a blank key cell and the value above it. */
@@ -88,6 +140,20 @@ final class RowDraft {
   /** Empty for the row of a table. */
   Optional<Origin> origin() {
     return Optional.ofNullable(origin);
+  }
+
+  void tableOrigin(TableOrigin from) {
+    tableOrigin = from;
+  }
+
+  /** Empty for the output of a tool. */
+  Optional<TableOrigin> tableOrigin() {
+    return Optional.ofNullable(tableOrigin);
+  }
+
+  /** Returns a value that rows share if their keys and variants are equal so far. */
+  Object identity() {
+    return List.of(scenario.known(), List.copyOf(labels));
   }
 
   /** Marks this row as one of several runs in its line of a table. */
@@ -213,7 +279,7 @@ final class RowDraft {
     return ScenarioResult.of(known, imported, new Verdict(judged));
   }
 
-  private static void errors(ImportedFigures all, List<Finding> judged) {
+  private void errors(ImportedFigures all, List<Finding> judged) {
     Long errors = all.errors();
     Long requests = all.requests();
     boolean told =
@@ -227,9 +293,10 @@ final class RowDraft {
             pct > MAX_ERROR_PCT ? Code.ERRORS : Code.SOME_ERRORS,
             String.format(
                 Locale.ROOT,
-                "%d of %s requests failed (limit %s%%)",
+                "%d of %s requests failed (limit %s%%)%s",
                 errors,
                 requests == null ? "an unknown number of" : requests,
-                MAX_ERROR_PCT)));
+                MAX_ERROR_PCT,
+                failure.isEmpty() ? "" : ": " + failure)));
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.report.imported;
 
+import com.google.common.primitives.Longs;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -46,6 +47,7 @@ final class ScenarioDraft {
   private KeyOrder keyOrder = KeyOrder.SEQUENTIAL;
   private int maxInFlight = OpenLoad.MAX_IN_FLIGHT;
   private boolean presumedRange;
+  private boolean oversized;
 
   /**
    * Sets a key.
@@ -53,7 +55,14 @@ final class ScenarioDraft {
    * @throws IllegalArgumentException if the value is invalid
    */
   void put(ScenarioKey key, String value) {
-    known.put(key, checked(key, value));
+    // members can be configured to accept larger values than a scenario can hold
+    Long bytes = key == ScenarioKey.VALUE_SIZE ? Longs.tryParse(value) : null;
+    if (bytes != null && bytes > Data.MAX_VALUE_BYTES) {
+      oversized = true;
+      addVariant(bytes + "-byte values");
+    } else {
+      known.put(key, checked(key, value));
+    }
   }
 
   /** Appends to the variant label, which describes settings that have no key. */
@@ -93,6 +102,9 @@ final class ScenarioDraft {
 
   /** Sets a key if it is unset. Returns false if the key has a conflicting value. */
   boolean fill(ScenarioKey key, String value) {
+    if (key == ScenarioKey.VALUE_SIZE && oversized) {
+      return false;
+    }
     boolean ofRange = key == ScenarioKey.CONSISTENCY;
     if (ofRange && !reads(known.get(ScenarioKey.OPERATION))) {
       return true;

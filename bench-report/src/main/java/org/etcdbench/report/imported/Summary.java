@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Summary {
   private static final int DECIMALS = 4;
+  private static final int BUCKETS = 11;
   private static final BigDecimal TENTHS_OF_PERCENT = BigDecimal.TEN;
   private static final double[] PERCENTILES = {10, 25, 50, 75, 90, 95, 99};
 
@@ -26,6 +27,9 @@ final class Summary {
   private boolean histogram;
   private long errors;
   private boolean failed;
+  private boolean interrupted;
+  private long mostFrequent;
+  private String failure = "";
 
   void second(String name, BigDecimal value) {
     seconds.put(name, value);
@@ -64,11 +68,20 @@ final class Summary {
     return failed;
   }
 
-  void error(long count) {
+  void error(long count, String message) {
     errors += count;
+    if (count > mostFrequent) {
+      mostFrequent = count;
+      failure = message;
+    }
   }
 
-  /** Names the missing part of a truncated summary. */
+  /** The most frequent error; empty if there is none. */
+  String failure() {
+    return failure;
+  }
+
+  /** Names the missing part of a summary that is cut before its main figures are complete. */
   Optional<String> missing() {
     if (seconds.isEmpty() && perSec == null) {
       return errors > 0 ? Optional.empty() : Optional.of("error counts");
@@ -84,13 +97,24 @@ final class Summary {
     if (perSec.scale() < seconds.getOrDefault("Total", perSec).scale() && !precise()) {
       return Optional.of("complete 'Requests/sec' line");
     }
-    if (!histogram) {
-      return Optional.empty();
+    return Optional.empty();
+  }
+
+  /** Says where a summary that has its main figures is cut; empty if it is complete. */
+  Optional<String> incomplete() {
+    if (histogram && buckets != BUCKETS) {
+      return Optional.of("in its histogram");
     }
-    if (buckets != PERCENTILES.length + 4) {
-      return Optional.of("complete 'Response time histogram' section");
+    if (histogram && lacksPercentiles()) {
+      return Optional.of("before the end of its percentiles");
     }
-    return lastPercentile();
+    return interrupted ? Optional.of("in its last line") : Optional.empty();
+  }
+
+  /** Records that the output ends within a line. Returns false if the main figures are missing. */
+  boolean interrupt() {
+    interrupted = true;
+    return perSec != null && !failed;
   }
 
   /** Detects {@code --precise}, without which all numbers have four decimals. */
@@ -102,26 +126,26 @@ final class Summary {
    * Checks for missing percentiles. The tool prints a percentile only if a request ranks at or
    * above it, and at most one per request.
    */
-  private Optional<String> lastPercentile() {
+  private boolean lacksPercentiles() {
     int expected = 0;
     for (long i = 0; i < counted && expected < PERCENTILES.length; i++) {
       if (i * PERCENT / counted >= PERCENTILES[expected]) {
         expected++;
       }
     }
-    return percentiles.size() < expected
-        ? Optional.of("complete 'Latency distribution' section")
-        : Optional.empty();
+    return percentiles.size() < expected;
   }
 
   /** A lower bound on the request count; exact with a histogram. */
   long minRequests() {
-    return histogram ? counted + errors : errors + (long) Math.floor(estimatedRequests(-1));
+    return buckets == BUCKETS
+        ? counted + errors
+        : errors + (long) Math.floor(estimatedRequests(-1));
   }
 
   /** An upper bound on the request count; exact with a histogram. */
   long maxRequests() {
-    return histogram ? counted + errors : errors + (long) Math.ceil(estimatedRequests(1));
+    return buckets == BUCKETS ? counted + errors : errors + (long) Math.ceil(estimatedRequests(1));
   }
 
   /** Duration times throughput, widened by the rounding error and by 1% for hand-edited figures. */
@@ -157,9 +181,17 @@ final class Summary {
                   LatencyKind.quantile(percent.multiply(TENTHS_OF_PERCENT).intValueExact()),
                   Quantity.of(value, NS_PER_S)));
     }
-    if (counted()) {
-      figures.requestsPerRun(counted + errors);
+    if (failed) {
+      // the histogram has only successful requests
+      long ok = buckets == BUCKETS ? counted : Math.round(estimatedRequests(0));
+      figures.requestsPerRun(ok + errors);
       figures.errors(errors);
+    } else if (buckets == BUCKETS) {
+      figures.requestsPerRun(counted);
+      // errors are printed last, so a cut output may have lost them
+      if (incomplete().isEmpty()) {
+        figures.errors(0);
+      }
     }
   }
 

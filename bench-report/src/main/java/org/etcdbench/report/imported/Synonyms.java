@@ -139,11 +139,16 @@ final class Synonyms {
     scenario.put(ScenarioKey.TARGET, meaning(TARGETS, lower(text)).map(Target::label).orElse(text));
   }
 
+  /** Sets the target if the text names a role, and returns whether it does. */
+  static boolean role(String text, ScenarioDraft scenario) {
+    Optional<Target> target = meaning(TARGETS, lower(text));
+    target.ifPresent(role -> scenario.put(ScenarioKey.TARGET, role.label()));
+    return target.isPresent();
+  }
+
   /** Parses a consistency cell. Hand-made tables may have a target here instead. */
   static void consistency(String text, ScenarioDraft scenario) {
-    Optional<Target> target = meaning(TARGETS, lower(text));
-    if (target.isPresent()) {
-      scenario.put(ScenarioKey.TARGET, target.get().label());
+    if (role(text, scenario)) {
       return;
     }
     read(

@@ -14,7 +14,9 @@ final class TableBuilder {
 
   private static final Pattern UNIT =
       Pattern.compile(
-          "[(\\[]?(?:[nuµ\u03bcm]?s|secs?|bytes?|(?:(?:req|ops?|1)\\s*)?/\\s*s(?:ec)?)[)\\]]?",
+          "[(\\[]?(?:µs|"
+              + Cells.TIME_UNIT
+              + "|bytes?|(?:(?:req(?:uest)?s?|ops?|1)\\s*)?(?:/|per)\\s*s(?:ec(?:ond)?)?)[)\\]]?",
           Pattern.CASE_INSENSITIVE);
   private static final Pattern UNIT_OR_NONE =
       Pattern.compile(UNIT.pattern() + "|[(\\[]?(?:-|#|1|count)[)\\]]?", Pattern.CASE_INSENSITIVE);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.imported.Column.Subject;
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** Converts one table to result rows, using its headings. Not thread-safe. */
 final class TableReader {
   private static final Pattern SIZE = Pattern.compile(Synonyms.NUMBER_OF_MEMBERS);
+
+  /** The headings of a column that may describe each test, as in {@code Put 64 B}. */
+  private static final Pattern TEST =
+      Pattern.compile(
+          "|scenarios?|tests?(?: case| name)?|cases?|benchmarks?|name|load|(?:测试)?(?:场景|用例|项目?)");
 
   private final String file;
   private final TextTable table;
@@ -35,27 +41,45 @@ final class TableReader {
         .forEach(subjects::add);
   }
 
-  /**
-   * Classifies columns by heading, or as the cluster size if all cells are like {@code 3 nodes}.
-   */
+  /** Classifies columns by heading, or else by what all of their cells say. */
   private static List<Column> columns(TextTable table) {
     Column members = new Column.Key(ScenarioKey.MEMBERS);
+    Column operation = new Column.Key(ScenarioKey.OPERATION);
     List<Column> columns = new ArrayList<>(table.headings().stream().map(Headings::of).toList());
-    for (int i = 0; i < columns.size() && !columns.contains(members); i++) {
-      int column = i;
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i) != Column.Plain.UNREAD) {
+        continue;
+      }
       List<String> cells =
-          table.rows().stream()
-              .filter(row -> column < row.cells().size())
-              .map(row -> CellText.heading(row.cells().get(column)))
-              .filter(cell -> !cell.isEmpty())
-              .toList();
-      if (columns.get(i) == Column.Plain.UNREAD
-          && !cells.isEmpty()
-          && cells.stream().allMatch(cell -> SIZE.matcher(cell).matches())) {
+          table.column(i).stream().filter(cell -> !CellText.heading(cell).isEmpty()).toList();
+      if (cells.isEmpty()) {
+        continue;
+      }
+      if (!columns.contains(members) && cells.stream().allMatch(TableReader::isSize)) {
         columns.set(i, members);
+      } else if (!columns.contains(operation)
+          && TEST.matcher(CellText.heading(table.headings().get(i))).matches()
+          && nameOperations(cells)) {
+        columns.set(i, operation);
       }
     }
     return List.copyOf(columns);
+  }
+
+  /** With several operations, the cells are no mere labels, even if some name none. */
+  private static boolean nameOperations(List<String> cells) {
+    List<String> operations =
+        cells.stream()
+            .flatMap(
+                cell ->
+                    Stream.ofNullable(Description.ofCell(cell).keys().get(ScenarioKey.OPERATION)))
+            .toList();
+    return operations.size() == cells.size() || Set.copyOf(operations).size() > 1;
+  }
+
+  private static boolean isSize(String cell) {
+    String text = CellText.heading(cell);
+    return SIZE.matcher(Remark.of(text).map(Remark::value).orElse(text)).matches();
   }
 
   /** Whether the table has a latency or throughput column. */
@@ -73,7 +97,7 @@ final class TableReader {
     checkHeadings();
     List<TextTable.Row> whole = new MergedCells(file, table, columns, notes).filled();
     for (TextTable.Row row : whole) {
-      checkCells(row);
+      table.checkCells(file, row);
       for (int i = 0; i < columns.size(); i++) {
         cells.learn(row.cells().get(i), columns.get(i));
       }
@@ -143,8 +167,7 @@ final class TableReader {
   }
 
   private boolean hasValues(int column) {
-    return table.rows().stream()
-        .anyMatch(row -> column < row.cells().size() && !row.cells().get(column).isBlank());
+    return table.column(column).stream().anyMatch(cell -> !cell.isBlank());
   }
 
   /** Returns a key for detecting duplicate columns, which ignores their units. */
@@ -157,21 +180,6 @@ final class TableReader {
 
   private String place(int line, int column) {
     return file + ", line " + line + ", column '" + table.headings().get(column) + "'";
-  }
-
-  private void checkCells(TextTable.Row row) throws ImportException {
-    int got = row.cells().size();
-    if (got != columns.size()) {
-      throw new ImportException(
-          file + ", line " + row.line(),
-          "must have "
-              + columns.size()
-              + " cells to match the header row, got: "
-              + got
-              + (got > columns.size() && table.separator() == ','
-                  ? "; a number with a comma needs quotes, as in \"10,000\""
-                  : ""));
-    }
   }
 
   /** Parses the row's figures for one subject, or all of them for {@code Subject.ANY}. */
@@ -201,6 +209,7 @@ final class TableReader {
         throw new ImportException(place(row.line(), i), String.valueOf(e.getMessage()));
       }
     }
+    draft.applyDescription();
     applySubject(one && !subjects.isEmpty() ? subjects.iterator().next() : subject, draft);
     return draft;
   }

@@ -17,6 +17,34 @@ record TextTable(
     rows = List.copyOf(rows);
   }
 
+  /** The cells of a column, in the rows that have it. */
+  List<String> column(int index) {
+    return rows.stream()
+        .filter(row -> index < row.cells().size())
+        .map(row -> row.cells().get(index))
+        .toList();
+  }
+
+  /**
+   * Checks that a row has a cell for each heading.
+   *
+   * @throws ImportException otherwise
+   */
+  void checkCells(String file, Row row) throws ImportException {
+    int got = row.cells().size();
+    if (got != headings.size()) {
+      throw new ImportException(
+          file + ", line " + row.line(),
+          "must have "
+              + headings.size()
+              + " cells to match the header row, got: "
+              + got
+              + (got > headings.size() && separator == ','
+                  ? "; a number with a comma needs quotes, as in \"10,000\""
+                  : ""));
+    }
+  }
+
   record Row(int line, List<String> cells) {
     Row {
       cells = List.copyOf(cells);

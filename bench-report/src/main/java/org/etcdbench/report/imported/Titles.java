@@ -14,7 +14,9 @@ final class Titles {
   /** Longer lines are prose, which may mention an unrelated cluster size. */
   private static final int MAX_TITLE_CHARS = 80;
 
-  private static final int NO_HEADING = 7;
+  /** The level of a line that is not a heading. */
+  static final int NO_HEADING = 7;
+
   private static final String NUMBERS = "[1-9]|one|three|five|seven|nine|一|三|五|七|九|单";
   private static final Pattern COUNTED =
       Pattern.compile(

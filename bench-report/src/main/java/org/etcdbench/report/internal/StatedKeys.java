@@ -6,6 +6,9 @@ import org.etcdbench.core.scenario.ScenarioKey;
 
 /** The keys of a row that reports may state as facts. */
 public final class StatedKeys {
+  /** The variant of an imported list without a limit, which a scenario cannot express. */
+  public static final String NO_LIMIT = "no limit";
+
   private StatedKeys() {}
 
   /**

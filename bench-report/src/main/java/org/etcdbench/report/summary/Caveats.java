@@ -2,6 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -124,6 +125,7 @@ final class Caveats {
       caveats.add("The machine was nearly saturated, so the clusters may have slowed each other.");
     }
     withheld().ifPresent(caveats::add);
+    idleClients(comparison).ifPresent(caveats::add);
     otherPrograms().ifPresent(caveats::add);
     replaced().ifPresent(caveats::add);
     caveats.addAll(workers());
@@ -178,6 +180,28 @@ final class Caveats {
                 + " because of load generator delays: "
                 + figures
                 + ".");
+  }
+
+  private static Optional<String> idleClients(Comparison comparison) {
+    DoubleSummaryStatistics idlePct =
+        Results.rows(comparison)
+            .map(Comparison.Row::result)
+            .filter(
+                row ->
+                    row.verdict().valid()
+                        && Results.has(row.verdict().findings(), Finding.Code.CLIENTS_IDLE))
+            .mapToDouble(row -> -row.littlesLawPct())
+            .filter(pct -> pct > ScenarioResult.LITTLES_LAW_LIMIT_PCT)
+            .summaryStatistics();
+    return idlePct.getCount() == 0
+        ? Optional.empty()
+        : Optional.of(
+            "In "
+                + Units.count(idlePct.getCount(), "imported test")
+                + ", clients were idle for "
+                + (idlePct.getCount() > 1 ? "up to " : "")
+                + Units.percent(idlePct.getMax(), 0)
+                + " of the time, so the cluster may sustain more.");
   }
 
   /** Reports outlying workers, and each worker's latency if there are few tests. */

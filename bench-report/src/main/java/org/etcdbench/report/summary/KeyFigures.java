@@ -20,6 +20,7 @@ import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.RunPairs;
+import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -40,7 +41,7 @@ final class KeyFigures {
     this.effects = new MachineEffects(results, comparison);
     this.estimates = new SizeEstimates(effects);
     Optional<ScenarioKey> key = comparison.key().ofScenario();
-    this.words = RowWords.of(rows().toList(), key.map(Set::of).orElse(Set.of()));
+    this.words = RowWords.of(ImportMatching.naming(comparison), key.map(Set::of).orElse(Set.of()));
     this.ratios =
         key.filter(ScenarioKey.RATE::equals).isEmpty()
             && comparison.groups().stream().anyMatch(group -> group.rows().size() > 1);

@@ -26,6 +26,7 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.Texts;
@@ -60,7 +61,7 @@ final class Summarizer {
     this.comparison = comparison;
     this.slos = List.copyOf(slos);
     this.differences = Differences.of(comparison);
-    List<ScenarioResult> rows = rows().toList();
+    List<ScenarioResult> rows = ImportMatching.naming(comparison);
     this.words = RowWords.of(rows, comparison.key().ofScenario().map(Set::of).orElse(Set.of()));
     this.effects = new MachineEffects(results, comparison);
     this.keyFigures = new KeyFigures(results, comparison);

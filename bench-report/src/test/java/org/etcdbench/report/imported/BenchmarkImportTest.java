@@ -98,14 +98,8 @@ class BenchmarkImportTest {
 
     assertThat(Fixtures.figures(some).errors()).isEqualTo(18_142);
     assertThat(Fixtures.figures(some).requests()).isEqualTo(20_000);
-    assertThat(some.verdict().label()).isEqualTo("ERRORS+LITTLES_LAW");
-    assertThat(some.verdict().findings())
-        .extracting(Finding::message)
-        .anyMatch(
-            text ->
-                text.endsWith(
-                    "failed requests were also in flight, but are not included in the throughput"
-                        + " or latency"));
+    assertThat(Fixtures.codes(some))
+        .containsExactly(Finding.Code.ERRORS, Finding.Code.CLIENTS_IDLE);
     assertThat(Fixtures.figures(all).errors()).isEqualTo(100);
     assertThat(Fixtures.figures(all).okPerSec()).isNull();
     assertThat(all.verdict().label()).isEqualTo("ERRORS");
@@ -189,21 +183,36 @@ class BenchmarkImportTest {
   }
 
   @Test
-  void refusesOutputThatIsCutOffWhereverItEnds() {
+  void refusesOutputThatIsCutBeforeItsThroughput() {
     String text = Fixtures.text("put-1-1.txt");
     int start = text.indexOf("Summary:") + "Summary:".length() + 1;
-    int end = text.indexOf("  99% in");
 
-    for (int at = start; at < end; at += 7) {
+    for (int at = start; at < text.indexOf("835.0859") + "835.0859".length(); at++) {
       String part = text.substring(0, at);
-      if (part.stripTrailing().endsWith("835.0859")) {
-        // users often copy just this part on purpose
-        continue;
-      }
       assertThatThrownBy(() -> Fixtures.read("put.txt", part, "members=1"))
           .as(part)
           .isInstanceOf(ImportException.class)
           .hasMessageMatching("(?s)put.txt, line \\d+: .*(truncated).*");
+    }
+  }
+
+  @Test
+  void readsOnlyCompleteFiguresAndWarnsIfOutputIsCutLater() throws ImportException {
+    String text = Fixtures.text("put-1-1.txt");
+    ImportedFigures whole = Fixtures.figures(Fixtures.read("p", text, "members=1").rows().get(0));
+
+    for (int at = text.indexOf("Response time"); at < text.indexOf("  99% in"); at += 3) {
+      String part = text.substring(0, at);
+      ImportedFile file = Fixtures.read("p", part, "members=1");
+      ImportedFigures figures = Fixtures.figures(file.rows().get(0));
+
+      assertThat(figures.okPerSec()).as(part).isEqualTo(whole.okPerSec());
+      assertThat(whole.quantilesNs().entrySet())
+          .as(part)
+          .containsAll(figures.quantilesNs().entrySet());
+      assertThat(figures.requests()).as(part).isIn(null, whole.requests());
+      assertThat(figures.errors()).as(part).isNull();
+      assertThat(file.warnings()).as(part).hasSize(1);
     }
   }
 

@@ -93,7 +93,7 @@ class RepetitionsTest {
 
   @Test
   void oneInvalidRunMakesTheTestInvalid() throws ImportException {
-    ScenarioResult row = rows(PUT + output(1000) + PUT + output(2000, 50)).get(0);
+    ScenarioResult row = rows(PUT + output(1000) + PUT + output(2000, 150)).get(0);
 
     assertThat(Fixtures.codes(row)).containsExactly(Finding.Code.LITTLES_LAW);
   }

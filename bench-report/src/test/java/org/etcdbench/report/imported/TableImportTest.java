@@ -106,23 +106,14 @@ class TableImportTest {
             .toList();
 
     String wrong = ", so they cannot both describe the same requests";
-    String rough = ", which the ramp-up and ramp-down of a short run may explain";
     assertThat(broken)
         .containsExactly(
-            "7 LITTLES_LAW 6184/s x 15.8 ms = 97.7 requests in flight, but the test has 100"
-                + " clients:"
-                + " 2.3% fewer requests than expected"
-                + rough,
             "7 LITTLES_LAW 1443/s x 4.5 ms = 6.49 requests in flight, but the test has 1 client:"
                 + " the latency or the throughput is off by 6.5x"
                 + wrong,
             "7 LITTLES_LAW 10608/s x 83 ms = 880.5 requests in flight, but the test has 100"
                 + " clients: the latency or the throughput is off by 8.8x"
                 + wrong,
-            "3 LITTLES_LAW 3474/s x 27.2 ms = 94.5 requests in flight, but the test has 100"
-                + " clients:"
-                + " 5.5% fewer requests than expected"
-                + rough,
             "3 LITTLES_LAW 2450/s x 3.7 ms = 9.07 requests in flight, but the test has 1 client:"
                 + " the latency or the throughput is off by 9.1x"
                 + wrong,
@@ -187,7 +178,9 @@ class TableImportTest {
     assertThat(rows.get(4).littlesLawLimitPct()).isCloseTo(16.7, within(0.1));
     assertThat(rows.get(4).verdict().valid()).isTrue();
     // 5.5 ms is 5.45 to 5.55, which cannot explain 779 in flight with 1000 clients
-    assertThat(rows.get(5).verdict().label()).isEqualTo("LITTLES_LAW");
+    assertThat(Fixtures.codes(rows.get(4))).isEmpty();
+    assertThat(Fixtures.codes(rows.get(5))).containsExactly(Finding.Code.CLIENTS_IDLE);
+    assertThat(rows).allMatch(row -> row.verdict().valid());
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.etcdbench.report.imported;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -10,10 +11,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ImportedFigures;
+import org.etcdbench.core.result.ImportedRow;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.text.TextFile;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,10 +143,77 @@ class UserFilesTest {
   }
 
   @Test
-  void saysHowToImportRowsThatOnlyTheirVersionTellsApart() {
-    assertThatThrownBy(() -> read("versions-as-rows.csv", "members=3"))
-        .hasMessageContaining("The rows differ only in etcd version")
-        .hasMessageContaining("Import each version from a separate file");
+  void makesVariantsOfRowsThatOnlyTheirVersionTellsApart() throws Exception {
+    assertThat(read("versions-as-rows.csv", "members=3").rows())
+        .hasSize(2)
+        .allMatch(
+            row ->
+                row.key(ScenarioKey.VARIANT)
+                    .equals(row.importedRow().map(ImportedRow::etcdVersion)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          command-above-table.md | members=3 | 3 put 16 512 12 48 local qps=5200.0; 3 put 16 512 12 48 network qps=1900.0
+          unit-second.md | members=3 operation=put | 3 put 4 p990=21.0 qps=610.25; 3 put 40 p990=37.0 qps=4920.5
+          version-column.md | members=3 operation=put | 3 put 16 旧 p990=19.0 qps=2400.0; 3 put 16 新 p990=13.0 qps=3100.0
+          flags-in-titles.md | members=3 operation=put | 3 put 16 64 8 p990=11.0 qps=1900.0; 3 put 16 8192 8 p990=24.0 qps=1150.0
+          annotated-size.md | target=leader | 1 put leader mean=0.9 p990=2.0; 3 put leader mean=2.2 p990=7.0; 7 put leader mean=3.0 p990=11.0
+          builds-as-columns.md | members=3 | 3 put 64 Stock qps=12400.0; 3 put 64 Tuned qps=13020.0; 3 range Stock qps=30000.0; 3 range Tuned qps=29700.0
+          figures-in-one-cell.md | target=all | 3 put all 1 etcd-v3.5.20 p990=12.5 qps=210.0; 3 put all 1 etcd-v3.6.4 p990=11.0 qps=225.0; 3 put all 200 etcd-v3.5.20 p990=88.0 qps=6100.0; 3 put all 200 etcd-v3.6.4 p990=74.5 qps=6900.0
+          """)
+  void readsEveryRowOfATable(String file, String settings, String rows) throws Exception {
+    assertThat(read(file, settings.split(" ", -1)).rows())
+        .extracting(UserFilesTest::said)
+        .containsExactly(rows.split("; ", -1));
+  }
+
+  @Test
+  void comparesASummaryWithoutATitleWithItsVariant() throws Exception {
+    BenchResult result = Fixtures.result(List.of(read("unnamed-baseline.md", "members=3")));
+    List<Comparison.Row> rows = Comparison.by(ScenarioKey.VARIANT, result).groups().get(0).rows();
+
+    assertThat(rows).extracting(row -> row.result().okPerSec()).containsExactly(20_000.0, 12_500.0);
+    assertThat(
+            Summary.of(Comparison.by(ScenarioKey.VARIANT, result), List.of(result))
+                .headline()
+                .changes())
+        .singleElement()
+        .satisfies(change -> assertThat(change.ratio()).isEqualTo(0.625));
+  }
+
+  @Test
+  void usesRowsWithIdleClientsInTheAnswer() throws Exception {
+    ImportedFile file = read("idle-clients.txt", "members=3");
+
+    assertThat(file.rows())
+        .extracting(Fixtures::codes)
+        .containsExactly(
+            List.of(), List.of(Finding.Code.CLIENTS_IDLE), List.of(Finding.Code.CLIENTS_IDLE));
+    assertThat(Summary.of(Fixtures.result(List.of(file))).answer()).contains("14,000");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, all", "5,"})
+  void targetsAllMembersOnlyIfEachHasAnEndpoint(int members, @Nullable String target)
+      throws Exception {
+    assertThat(read("all-endpoints.txt", "members=" + members).rows())
+        .extracting(row -> row.key(ScenarioKey.TARGET).orElse(null), ScenarioResult::okPerSec)
+        .containsExactly(tuple("leader", 7500.0), tuple(target, 10_000.0));
+  }
+
+  @Test
+  void readsAllSummariesIfOneEndsAfterItsHistogram() throws Exception {
+    ImportedFile file = read("one-cut-summary.txt", "members=3");
+
+    assertThat(file.rows().get(0).importedRow().map(ImportedRow::runs).orElseThrow())
+        .extracting(ImportedFigures::okPerSec, run -> run.quantilesNs().size())
+        .containsExactly(tuple(2500.0, 0), tuple(2600.0026, 8));
+    assertThat(file.rows().get(1).okPerSec()).isEqualTo(4000);
+    assertThat(file.warnings()).anyMatch(text -> text.startsWith("one-cut-summary.txt, line 3:"));
   }
 
   @Test

@@ -51,9 +51,9 @@ final class ComparisonNotes {
       notes.add(
           "! marks a violation of Little's law: throughput and latency were not measured on the same requests.");
     }
-    if (context.rows().map(Row::result).anyMatch(ComparisonNotes::deviatesByRounding)) {
+    if (context.rows().map(Row::result).anyMatch(ComparisonNotes::deviatesHarmlessly)) {
       notes.add(
-          "A deviation above 2% without ! can be explained by rounding in the imported values.");
+          "A deviation above 2% without ! can be explained by idle clients or by rounding in the imported values.");
     }
     return String.join(" ", notes);
   }
@@ -105,7 +105,7 @@ final class ComparisonNotes {
             metric -> Double.isNaN(row.value(metric)) && !Double.isNaN(metric.of(row.measured())));
   }
 
-  private static boolean deviatesByRounding(ScenarioResult row) {
+  private static boolean deviatesHarmlessly(ScenarioResult row) {
     return row.importedRow().isPresent()
         && !row.breaksLittlesLaw()
         && Math.abs(row.littlesLawPct()) > ScenarioResult.LITTLES_LAW_LIMIT_PCT;

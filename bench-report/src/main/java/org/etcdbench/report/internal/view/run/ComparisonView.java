@@ -35,25 +35,13 @@ public final class ComparisonView {
     if (shown.groups().isEmpty()) {
       opening.add(new Block.Prose("There is nothing to compare."));
     }
-    if (several) {
-      opening.add(unmatched(comparison));
-    }
+    opening.addAll(new OmissionView(comparison, results).full());
     return Document.of("", opening).plus(() -> sections(ReportContext.of(shown, summary), results));
   }
 
   private static Block step(String title, List<SizeSentence> sentences) {
     List<String> items = sentences.stream().map(SizeSentence::item).toList();
     return new Block.Group(title + ":", List.of(new Block.Items(items)));
-  }
-
-  private static Block unmatched(Comparison comparison) {
-    String key = comparison.key().label();
-    List<String> tests =
-        comparison.alone().stream()
-            .map(group -> group.label() + " (" + key + " " + group.rows().get(0).value() + ")")
-            .toList();
-    return new Block.Group(
-        "Not compared (present in only one result):", List.of(new Block.Items(tests)));
   }
 
   private static List<Section> sections(ReportContext context, List<BenchResult> results) {

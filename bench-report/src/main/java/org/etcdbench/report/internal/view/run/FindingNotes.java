@@ -36,7 +36,8 @@ public final class FindingNotes {
           Finding.Code.SENT_LATE,
           Finding.Code.WAITED_FOR_SLOTS,
           Finding.Code.SLOW_APPLY,
-          Finding.Code.MEMBER_STALLED);
+          Finding.Code.MEMBER_STALLED,
+          Finding.Code.CLIENTS_IDLE);
 
   private final BenchResult result;
   private final RowWords words;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.compare.RowWords;
@@ -111,7 +112,7 @@ final class SummaryTable {
     if (isShared(TestRow::target)) {
       notes.add("Target: " + (first.target().equals("all") ? "all members" : first.target()) + ".");
     } else if (any(test -> !test.target().isEmpty())) {
-      add(Head.text("target"), row -> Cell.of(row.test().target()));
+      add(Head.text("target"), row -> SummaryLabels.figure(row.test().target()));
     }
     // each phase shows its own rate, and the rates of a mix would fill a third of the line
     boolean phasedMix = any(TestRow::part) && shown.stream().anyMatch(Row::phase);
@@ -138,8 +139,10 @@ final class SummaryTable {
     notes.add(SummaryLabels.legend(summary));
     boolean allOpen = !any(test -> !test.open());
     boolean means = allOpen && summary.latency().equals(Metrics.LATENCY_P99);
-    String first = (means ? "mean (ms)" : "requests/s") + " by " + SummaryLabels.key(summary);
-    for (String value : summary.values()) {
+    String byKey = " by " + SummaryLabels.key(summary);
+    String first = (means ? "mean (ms)" : "requests/s") + byKey;
+    boolean hasFirst = any(TestRow::open) || !allLack(Figures::perSec);
+    for (String value : hasFirst ? summary.values() : List.<String>of()) {
       add(
           Head.figures(SummaryLabels.heading(summary, value)).under(first),
           row ->
@@ -154,15 +157,16 @@ final class SummaryTable {
         addChange(value, Head.figures("change").under(first), TestRow::telling);
       }
     }
-    String second = SummaryLabels.latency(summary) + " (ms)";
-    for (String value : summary.values()) {
+    String second = SummaryLabels.latency(summary) + " (ms)" + (hasFirst ? "" : byKey);
+    boolean hasSecond = !hasFirst || any(TestRow::open) || !allLack(Figures::latencyMs);
+    for (String value : hasSecond ? summary.values() : List.<String>of()) {
       add(
           Head.figures(SummaryLabels.heading(summary, value)).under(second),
           row -> SummaryLabels.latencyCell(summary, row.test(), value));
       if (any(TestRow::open)) {
         String group = allOpen || summary.values().size() > 2 ? second : "";
         addChange(value, Head.figures("change").under(group), TestRow::telling);
-      } else if (SummaryLabels.comparesSizes(summary)) {
+      } else if (SummaryLabels.comparesSizes(summary) || !hasFirst) {
         addChange(
             value, Head.figures("change").under(second).asOptional(), (test, one) -> one.latency());
       }
@@ -210,9 +214,11 @@ final class SummaryTable {
     if (shown.stream().anyMatch(row -> Double.isFinite(row.figures().medianMs()))) {
       addLatency("median", row -> Units.ms(row.figures().medianMs()));
     }
-    addLatency(
-        SummaryLabels.latency(summary),
-        row -> SummaryLabels.latencyText(summary, row.test(), row.figures()));
+    if (!allLack(Figures::latencyMs)) {
+      addLatency(
+          SummaryLabels.latency(summary),
+          row -> SummaryLabels.latencyText(summary, row.test(), row.figures()));
+    }
     if (shown.stream().anyMatch(Row::rare)) {
       addLatency("max", row -> Units.ms(row.figures().longestMs()));
     }
@@ -220,6 +226,13 @@ final class SummaryTable {
       addChange(Head.figures("change"), row -> row.test().telling(row.figures()));
     }
     add(Head.text(""), row -> problem(row.figures().problem()));
+  }
+
+  /** Whether all tests are valid and none has the figure, as in an imported table without it. */
+  private boolean allLack(ToDoubleFunction<Figures> figure) {
+    return summary.tests().stream()
+        .flatMap(test -> test.figures().stream())
+        .allMatch(one -> one.usable() && Double.isNaN(figure.applyAsDouble(one)));
   }
 
   private void addLatency(String name, Function<Row, String> text) {

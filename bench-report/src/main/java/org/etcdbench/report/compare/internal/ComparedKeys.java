@@ -1,4 +1,4 @@
-package org.etcdbench.report.compare;
+package org.etcdbench.report.compare.internal;
 
 import java.util.Collections;
 import java.util.EnumSet;
@@ -9,9 +9,10 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.ComparedKey;
 
 /** The scenario keys in which compared rows may differ. */
-final class ComparedKeys {
+public final class ComparedKeys {
   private final Set<ScenarioKey> compared;
   private final Set<ScenarioKey> others;
 
@@ -21,7 +22,7 @@ final class ComparedKeys {
   }
 
   /** Returns the compared key together with the keys that necessarily vary with it. */
-  static ComparedKeys of(ComparedKey key, List<ScenarioResult> rows) {
+  public static ComparedKeys of(ComparedKey key, List<ScenarioResult> rows) {
     return key.ofScenario()
         .map(of -> ofScenarios(of, rows))
         .orElseGet(() -> new ComparedKeys(EnumSet.noneOf(ScenarioKey.class)));
@@ -71,7 +72,7 @@ final class ComparedKeys {
     };
   }
 
-  static boolean connectsOncePerMember(ScenarioResult row) {
+  public static boolean connectsOncePerMember(ScenarioResult row) {
     return row.importedRow().isEmpty()
         && row.scenario().load() instanceof OpenLoad load
         && load.conns() == row.scenario().members();
@@ -82,22 +83,22 @@ final class ComparedKeys {
     return rows.stream().map(this::otherValues).distinct().count() < rows.size();
   }
 
-  Set<ScenarioKey> compared() {
+  public Set<ScenarioKey> compared() {
     return compared;
   }
 
   /** The keys that must be equal within a group. */
-  Set<ScenarioKey> others() {
+  public Set<ScenarioKey> others() {
     return others;
   }
 
   /** The row's values of {@link #others}, each empty if absent or unknown. */
-  List<Optional<String>> otherValues(ScenarioResult row) {
+  public List<Optional<String>> otherValues(ScenarioResult row) {
     return others.stream().map(row::key).toList();
   }
 
   /** The row's value of the compared keys; a conns/clients pair if both are compared. */
-  String value(ScenarioResult row) {
+  public String value(ScenarioResult row) {
     if (compared.contains(ScenarioKey.MEMBERS)) {
       return row.key(ScenarioKey.MEMBERS).orElse("");
     }
