@@ -3,7 +3,6 @@ package org.etcdbench.report.compare.internal;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,7 +22,7 @@ final class Counterparts {
   /** The keys that must agree. */
   private final Set<ScenarioKey> keys;
 
-  private final Map<Row, KnownKeys> known = new IdentityHashMap<>();
+  private final IdentityHashMap<Row, KnownKeys> known = new IdentityHashMap<>();
 
   /**
    * The keys that must be equal in any match, which spare comparing each group with every other.

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -47,7 +46,7 @@ public final class ImportMatching {
       Groups.by(bucket, ImportMatching::firstSource).values().forEach(next -> add(next, joined));
       groups.addAll(joined);
     }
-    Map<Row, Integer> positions = new IdentityHashMap<>();
+    IdentityHashMap<Row, Integer> positions = new IdentityHashMap<>();
     Results.rows(exact).forEach(row -> positions.put(row, positions.size()));
     groups.sort(
         Comparator.comparingInt(
@@ -66,7 +65,7 @@ public final class ImportMatching {
   /** Adds the groups that begin in one result to those of the earlier results. */
   private void add(List<Group> next, List<Group> joined) {
     List<Group> earlier = List.copyOf(joined);
-    Map<Group, Group> additions = new IdentityHashMap<>();
+    IdentityHashMap<Group, Group> additions = new IdentityHashMap<>();
     for (Group group : next) {
       List<Group> closest = counterparts.closest(group, earlier);
       List<Group> back =

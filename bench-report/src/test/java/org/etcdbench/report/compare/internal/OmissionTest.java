@@ -3,6 +3,7 @@ package org.etcdbench.report.compare.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,9 +73,11 @@ class OmissionTest {
                 Results.rows(comparison.shared()).map(Comparison.Row::result),
                 omissions.stream().map(Omission::row))
             .toList();
-    assertThat(accounted).hasSize((int) Results.rows(results).count());
-    Results.rows(results)
-        .forEach(row -> assertThat(accounted.stream().anyMatch(one -> one == row)).isTrue());
+    Set<ScenarioResult> missing = Sets.newIdentityHashSet();
+    Results.rows(results).forEach(missing::add);
+    assertThat(accounted).hasSameSizeAs(missing);
+    accounted.forEach(missing::remove);
+    assertThat(missing).isEmpty();
 
     assertThat(new OmissionView(comparison, results).paragraphs().isEmpty())
         .isEqualTo(omissions.isEmpty());

@@ -108,7 +108,7 @@ final class ComparisonSection {
     // the summary of sizes prints every change in throughput, and a figure has one spelling
     boolean inSummary =
         column.equals(FigureColumn.QPS) && SummaryLabels.comparesSizes(context.summary());
-    Map<Row, String> texts = new IdentityHashMap<>();
+    IdentityHashMap<Row, String> texts = new IdentityHashMap<>();
     for (ReportContext.Group group : context.groups()) {
       if (Differences.COMPARED.contains(column.metric())
           && group.pairs().stream()
