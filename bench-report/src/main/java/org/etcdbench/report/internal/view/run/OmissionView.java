@@ -41,16 +41,23 @@ public final class OmissionView {
     return omissions.stream().anyMatch(one -> one.reason() == Omission.Reason.AMBIGUOUS);
   }
 
-  /** One paragraph for each reason, with the first of its tests. */
+  /** One paragraph for each reason, with all of its tests. */
   public List<String> paragraphs() {
-    List<String> paragraphs =
-        new ArrayList<>(Groups.map(omissions, this::heading, this::paragraph));
-    otherKeys().ifPresent(paragraphs::add);
-    return paragraphs;
+    return paragraphs(Integer.MAX_VALUE);
   }
 
+  /** One paragraph for each reason, with the first of its tests. */
   public Document summary() {
-    return Document.of("", paragraphs().stream().<Block>map(Block.Prose::new).toList());
+    return Document.of("", paragraphs(MAX_NAMED).stream().<Block>map(Block.Prose::new).toList());
+  }
+
+  private List<String> paragraphs(int maxNamed) {
+    List<String> paragraphs =
+        new ArrayList<>(
+            Groups.map(
+                omissions, this::heading, (heading, some) -> paragraph(heading, some, maxNamed)));
+    otherKeys().ifPresent(paragraphs::add);
+    return paragraphs;
   }
 
   /** A list of all tests for each reason. */
@@ -66,8 +73,8 @@ public final class OmissionView {
     return blocks;
   }
 
-  private String paragraph(String heading, List<Omission> some) {
-    int named = some.size() > MAX_NAMED ? MAX_NAMED - 1 : some.size();
+  private String paragraph(String heading, List<Omission> some, int maxNamed) {
+    int named = some.size() > maxNamed ? maxNamed - 1 : some.size();
     return heading
         + " "
         + String.join("; ", names(some.subList(0, named)))
