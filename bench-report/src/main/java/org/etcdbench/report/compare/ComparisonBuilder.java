@@ -45,7 +45,8 @@ final class ComparisonBuilder {
     if (key.equals(new ComparedKey.OfScenario(ScenarioKey.VARIANT))) {
       for (List<ScenarioResult> alike : Groups.by(all, keys::otherValues).values()) {
         List<ScenarioResult> without = alike.stream().filter(row -> !hasKey(row)).toList();
-        if (without.size() == 1 && alike.size() > 1) {
+        boolean nameTaken = alike.stream().map(keys::value).anyMatch(NO_VARIANT::equals);
+        if (without.size() == 1 && alike.size() > 1 && !nameTaken) {
           found.addAll(without);
         }
       }

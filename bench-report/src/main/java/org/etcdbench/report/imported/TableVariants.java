@@ -27,6 +27,15 @@ final class TableVariants {
     add(rows, row -> origin(row).titles(), Map.Entry::getValue, "section");
   }
 
+  /** Rows with equal cells are not other tests, whatever their titles or files are called. */
+  private static boolean isCopy(List<RowDraft> alike) {
+    return alike.stream()
+            .map(row -> List.of(row.figures().values(), row.remarks(), row.statedVersion()))
+            .distinct()
+            .count()
+        == 1;
+  }
+
   private static TableOrigin origin(RowDraft row) {
     return row.tableOrigin().orElseThrow();
   }
@@ -40,9 +49,7 @@ final class TableVariants {
     Set<String> tables = new HashSet<>();
     for (List<RowDraft> alike : OutputVariants.groups(rows, RowDraft::identity)) {
       List<K> keys = OutputVariants.differing(alike.stream().map(property).toList());
-      // a copy of a table is not another test, whatever its file is called
-      if (!keys.isEmpty()
-          && alike.stream().map(row -> row.figures().values()).distinct().count() > 1) {
+      if (!keys.isEmpty() && !isCopy(alike)) {
         differing.addAll(keys);
         alike.forEach(row -> tables.add(origin(row).table()));
       }

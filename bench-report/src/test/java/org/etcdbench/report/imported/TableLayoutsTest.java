@@ -118,6 +118,7 @@ class TableLayoutsTest {
           | clients | old QPS | new QPS | ~ | 1 | 10 | - | ~ | 2 | 20 | 22 | => put clients=1 variant=old 10/s; put clients=2 variant=old 20/s; put clients=2 variant=new 22/s
           | disk | old QPS | new QPS | ~ | ssd | 9 | 8 | ~ | hdd | 2 | 1 | => put variant=ssd, old 9/s; put variant=ssd, new 8/s; put variant=hdd, old 2/s; put variant=hdd, new 1/s
           | test | result | ~ | writes to the leader, 8 clients | 1.2k req/s; avg 6.5 ms; p99: 0.1 s | => put target=leader clients=8 1200/s mean 6.5 p990 100.0
+          | version | qps | ~ | 3.5 | 9 | ~ | 3.6 | 9 | => put variant=3.5 9/s; put variant=3.6 9/s
           | version | clients | qps | ~ | 3.5 | 1 | 9 | ~ | 3.6 | 1 | 8 | ~ | 3.6 | 2 | 7 | => put clients=1 variant=3.5 9/s; put clients=1 variant=3.6 8/s; put clients=2 variant=3.6 7/s
           """)
   void makesARowOfEachVariant(String table, String rows) throws ImportException {

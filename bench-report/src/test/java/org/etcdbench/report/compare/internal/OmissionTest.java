@@ -26,6 +26,7 @@ import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.view.run.ComparisonView;
 import org.etcdbench.report.internal.view.run.OmissionView;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,6 +59,16 @@ class OmissionTest {
     }
 
     assertThat(checked).isGreaterThan(SEEDS / 3);
+  }
+
+  @Test
+  void namesARowWithoutAVariantIfAVariantIsCalledNone() {
+    BenchResult result =
+        ImportedSamples.result("op,variant,qps\nput,(none),9\nput,-,8", "members=3");
+
+    assertThat(Omission.of(Comparison.by(ScenarioKey.VARIANT, result), List.of(result)))
+        .extracting(Omission::reason)
+        .containsExactly(Omission.Reason.NO_VALUE, Omission.Reason.NO_COUNTERPART);
   }
 
   private static final List<List<BenchResult>> SAMPLES =
