@@ -6,7 +6,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
-import org.etcdbench.core.internal.evidence.EvidenceFormat;
+import org.etcdbench.core.diagnosis.internal.evidence.EvidenceFormat;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.summary.ResultCommand;
 import picocli.CommandLine;

@@ -74,7 +74,7 @@ class ArchitectureTest {
                     resideInAnyPackage(
                             REPORT,
                             "org.etcdbench.core.internal",
-                            "org.etcdbench.core.internal.diagnosis",
+                            "org.etcdbench.core.diagnosis.internal",
                             "org.etcdbench.core.result",
                             "org.etcdbench.core.result.internal",
                             "org.etcdbench.core.result.log",
@@ -165,7 +165,7 @@ class ArchitectureTest {
     onlyIn(
         "com.fasterxml.jackson..",
         "org.etcdbench.core.capture",
-        "org.etcdbench.core.internal.evidence",
+        "org.etcdbench.core.diagnosis.internal.evidence",
         "org.etcdbench.core.profile",
         "org.etcdbench.core.result..",
         "org.etcdbench.core.cluster.local",

@@ -109,11 +109,11 @@ class ArchitectureTest {
         knows("result.member.."),
         knows("result.log.."),
         knows("result.internal", "result", "scenario"),
-        knows("cause..", "internal.diagnosis", "result", "result.member..", "scenario.."),
+        knows("cause..", "diagnosis.internal", "result", "result.member..", "scenario.."),
         knows("record..", "result", "scenario.."),
         knows(
             "observe",
-            "internal.diagnosis",
+            "diagnosis.internal",
             "result.member..",
             "scenario..",
             "observe.metrics..",
@@ -127,10 +127,10 @@ class ArchitectureTest {
             "time.."),
         knows("observe.metrics..", "access..", "cluster", "driver..", "result", "time.."),
         knows("observe.probe..", "cluster", "driver..", "scenario..", "time..", "workload.."),
-        knows("observe.logs..", "internal.diagnosis", "result", "result.log.."),
+        knows("observe.logs..", "diagnosis.internal", "result", "result.log.."),
         knows(
             "preflight..",
-            "internal.diagnosis",
+            "diagnosis.internal",
             "access..",
             "cluster",
             "cluster.existing..",
@@ -165,14 +165,14 @@ class ArchitectureTest {
 
   private static Stream<ArchRule> diagnosisArrows() {
     return Stream.of(
-        knows("internal.diagnosis", "result", "result.log", "result.member"),
+        knows("diagnosis.internal", "result", "result.log", "result.member"),
         knows(
-            "internal.evidence",
+            "diagnosis.internal.evidence",
             "access",
             "cluster",
             "cluster.operate",
             "driver",
-            "internal.diagnosis",
+            "diagnosis.internal",
             "observe.logs",
             "observe.metrics.internal",
             "result..",
@@ -331,7 +331,7 @@ class ArchitectureTest {
                 "result..",
                 "cluster.local..",
                 "cluster.ssh..",
-                "internal.evidence",
+                "diagnosis.internal.evidence",
                 "observe.logs.."),
             "com.fasterxml.jackson.."),
         only(List.of("record..", "result.."), "org.HdrHistogram.."),
@@ -445,7 +445,7 @@ class ArchitectureTest {
         .isSubsetOf(
             "",
             ".internal",
-            ".internal.diagnosis",
+            ".diagnosis.internal",
             ".internal.evidence",
             ".time",
             ".text",

@@ -13,7 +13,7 @@ import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.MemberCoverage;
 import org.etcdbench.core.cluster.operate.Operator;
-import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
 import org.etcdbench.report.internal.doc.Document;

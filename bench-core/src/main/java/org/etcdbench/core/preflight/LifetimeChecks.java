@@ -3,8 +3,8 @@ package org.etcdbench.core.preflight;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 import java.util.Optional;
+import org.etcdbench.core.diagnosis.internal.LatencyMetric;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.internal.diagnosis.LatencyMetric;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.preflight.internal.MemberFiles;
 import org.etcdbench.core.result.MetricReading.Histogram;

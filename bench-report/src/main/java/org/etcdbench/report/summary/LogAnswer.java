@@ -2,11 +2,8 @@ package org.etcdbench.report.summary;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +14,9 @@ import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.core.result.log.SlowRequest.Cost;
 import org.etcdbench.core.result.log.SlowRequests;
-import org.etcdbench.report.internal.view.logs.LogProblems;
+import org.etcdbench.report.internal.logs.CauseText;
+import org.etcdbench.report.internal.logs.LogProblems;
+import org.etcdbench.report.internal.logs.LogTimes;
 
 /**
  * The diagnosis of a log analysis, as text that all formats share.
@@ -29,9 +28,6 @@ import org.etcdbench.report.internal.view.logs.LogProblems;
  */
 public record LogAnswer(
     String headline, List<Diagnosis> diagnoses, String counts, List<String> coverage) {
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
-
   public LogAnswer {
     diagnoses = List.copyOf(diagnoses);
     coverage = List.copyOf(coverage);
@@ -42,9 +38,12 @@ public record LogAnswer(
 
   public static LogAnswer of(LogAnalysis logs) {
     List<Diagnosis> diagnoses =
-        logs.causes().stream().map(cause -> LogDiagnoses.of(cause, logs)).toList();
+        logs.causes().stream()
+            .map(cause -> CauseText.of(cause, logs))
+            .map(text -> new Diagnosis(text.cause(), text.title(), text.evidence(), text.advice()))
+            .toList();
     return new LogAnswer(
-        LogProblems.headline(logs, diagnoses).orElseGet(() -> nothingFound(logs)),
+        LogProblems.headline(logs).orElseGet(() -> nothingFound(logs)),
         diagnoses,
         counts(logs),
         coverage(logs));
@@ -52,20 +51,18 @@ public record LogAnswer(
 
   /** A time in UTC, without the zone. */
   public static String time(Instant at) {
-    return TIME.format(at);
+    return LogTimes.time(at);
   }
 
   /** Formats a duration in milliseconds, seconds or minutes. */
   public static String time(Duration time) {
-    return time.toMinutes() >= 10
-        ? Units.number(time.toMinutes()) + " min"
-        : Units.time(time.toNanos() / Units.NS_PER_MS);
+    return LogTimes.time(time);
   }
 
   private static String nothingFound(LogAnalysis logs) {
     boolean errors = logs.unusualWarnings().stream().anyMatch(LogAnalysis.Warning::error);
     return "No known fault or slow request in "
-        + LogDiagnoses.count(logs.lines() - logs.unknownLines(), "etcd line")
+        + CauseText.count(logs.lines() - logs.unknownLines(), "etcd line")
         + (errors
             ? ", but errors"
             : logs.unusualWarnings().isEmpty() ? "" : ", but other warnings");
@@ -90,7 +87,7 @@ public record LogAnswer(
     }
     return events
         + " Of "
-        + LogDiagnoses.count(requests.count(), "slow request")
+        + CauseText.count(requests.count(), "slow request")
         + ": "
         + Stream.of(Cost.values())
             .filter(cost -> requests.count(cost) > 0)
@@ -117,17 +114,17 @@ public record LogAnswer(
     LogTimeline timeline = logs.timeline();
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        LogDiagnoses.count(logs.lines(), "line")
+        CauseText.count(logs.lines(), "line")
             + " of "
-            + LogDiagnoses.count(logs.members().size(), "member")
+            + CauseText.count(logs.members().size(), "member")
             + (timeline == null
                 ? ", without times."
                 : ", "
-                    + LogProblems.period(timeline.first(), timeline.last())
+                    + LogTimes.period(timeline.first(), timeline.last())
                     + (logs.assumedUtc() ? " (times without a zone are read as UTC)." : " UTC.")));
     sentences.add(
         "Not understood: "
-            + LogDiagnoses.count(logs.unknownLines(), "line")
+            + CauseText.count(logs.unknownLines(), "line")
             + logs.sources().stream()
                 .filter(source -> source.firstUnknownLine() != null)
                 .findFirst()
@@ -142,7 +139,7 @@ public record LogAnswer(
             + ".");
     if (logs.cutLines() > 0) {
       sentences.add(
-          "Cut short and read in part: " + LogDiagnoses.count(logs.cutLines(), "line") + ".");
+          "Cut short and read in part: " + CauseText.count(logs.cutLines(), "line") + ".");
     }
     logs.sources().stream()
         .filter(source -> source.failure() != null)

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.internal.diagnosis.Fault;
+import org.etcdbench.core.diagnosis.internal.Fault;
 
 /** Tells which fault, if any, one log entry reports. */
 final class FaultLines {

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
+import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.internal.TextStream;
-import org.etcdbench.core.internal.diagnosis.Fault;
 import org.etcdbench.core.result.log.LogSource;
 import org.jspecify.annotations.Nullable;
 

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.internal.diagnosis.Fault;
-import org.etcdbench.core.internal.diagnosis.Severity;
+import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.observe.logs.FaultTally.Ending;
 import org.jspecify.annotations.Nullable;
 

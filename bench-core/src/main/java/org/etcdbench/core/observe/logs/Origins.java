@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.internal.diagnosis.Fault;
+import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.result.LogEvents;
 
 /** Tells the lines of the etcd server from those of its clients and of other programs. */

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.etcdbench.core.internal.diagnosis.Fault;
+import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package org.etcdbench.report.internal.view.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.etcdbench.core.internal.diagnosis.Problem;
+import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;

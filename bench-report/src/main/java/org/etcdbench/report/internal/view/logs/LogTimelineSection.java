@@ -25,7 +25,7 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
-import org.etcdbench.report.summary.LogAnswer;
+import org.etcdbench.report.internal.logs.LogTimes;
 
 /** The timeline of a log analysis, as a chart and as a table. */
 final class LogTimelineSection {
@@ -113,9 +113,7 @@ final class LogTimelineSection {
                         (double) (step * stepSec), clock(startSec + step * stepSec)))
             .toList();
     return new TimeChart(
-        "Slow requests and events since "
-            + LogAnswer.time(Instant.ofEpochSecond(startSec))
-            + " UTC",
+        "Slow requests and events since " + LogTimes.time(Instant.ofEpochSecond(startSec)) + " UTC",
         panels,
         clock,
         marks(),
@@ -169,7 +167,7 @@ final class LogTimelineSection {
                           (double) offsetSec(one),
                           mark.marker(),
                           mark.kind().noun(1),
-                          one.count(mark.kind()) + " at " + LogAnswer.time(one.from()))));
+                          one.count(mark.kind()) + " at " + LogTimes.time(one.from()))));
     }
     return events;
   }
@@ -191,9 +189,9 @@ final class LogTimelineSection {
   }
 
   private static List<String> row(Interval interval, List<LogCount> kinds) {
-    List<String> cells = new ArrayList<>(List.of(LogAnswer.time(interval.from())));
+    List<String> cells = new ArrayList<>(List.of(LogTimes.time(interval.from())));
     Stream.of(interval.longestExpensive(), interval.longestOther(), interval.longestSync())
-        .forEach(time -> cells.add(time.isZero() ? "" : LogAnswer.time(time)));
+        .forEach(time -> cells.add(time.isZero() ? "" : LogTimes.time(time)));
     kinds.forEach(
         kind -> cells.add(interval.count(kind) == 0 ? "" : Units.number(interval.count(kind))));
     return cells;

@@ -1,0 +1,365 @@
+package org.etcdbench.core.diagnosis.internal;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.etcdbench.core.result.log.LogCause;
+
+/**
+ * The known faults, in the order of their rank within a severity. Each has its title, its advice,
+ * and the phrases by which the logs of etcd 3.3 to 3.7 report it. A line belongs to the first fault
+ * that has one of its phrases.
+ */
+public enum Fault {
+  CORRUPTION(
+      Severity.CRITICAL,
+      "CORRUPT alarm or differing data",
+      "Find the member whose data differs with etcdctl endpoint hashkv --cluster. Remove it, delete its data and add it again, and only then run etcdctl alarm disarm.",
+      // not the word within the name of an environment variable
+      " CORRUPT",
+      ":CORRUPT",
+      "corrupt cluster",
+      "hashes must match",
+      ", expected hash ",
+      ", peer revision ",
+      "found different hash values",
+      "found hash mismatch",
+      "compaction hash mismatch",
+      "mismatched hashes",
+      "found data inconsistency"),
+  DISK_FULL(
+      Severity.CRITICAL,
+      "the disk is full",
+      "Free space on the disk of the data directory, without deleting WAL files, and restart the member.",
+      "no space left on device",
+      "disk quota exceeded"),
+  DISK_ERROR(
+      Severity.CRITICAL,
+      "the disk failed or became read-only",
+      "Check the kernel log and the device. Replace the member if the disk is faulty.",
+      "input/output error",
+      "read-only file system"),
+  DAMAGED_DATA(
+      Severity.CRITICAL,
+      "damaged or missing data files",
+      "If the other members have a quorum, remove this member, delete its data and add it again. Otherwise restore a snapshot.",
+      "freepages: failed",
+      "crc mismatch",
+      "snap file is corrupt",
+      "corrupted snapshot file",
+      "cannot be repaired",
+      "Was the raft log corrupted",
+      "failed to recover v3 backend",
+      "recovering backend from snapshot error",
+      "failed to find database snapshot file",
+      "invalid database",
+      "checksum error",
+      "Page expected to be",
+      "wal: file not found",
+      "wal: max entry size limit exceeded",
+      "wal: snapshot not found",
+      "wal: snapshot mismatch",
+      "wal: slice bounds out of range",
+      "failed to repair WAL",
+      "failed to recover from snapshot",
+      "recovered store from snapshot error",
+      "range failed to find revision pair",
+      "range cannot find rev",
+      "unexpected smaller revision",
+      "invalid page type",
+      "invalid freelist page",
+      "already freed",
+      "file size too small",
+      "signal SIGBUS"),
+  CLUSTER_MISMATCH(
+      Severity.CRITICAL,
+      "a peer belongs to another cluster",
+      "One member started with an old or empty data directory and formed its own cluster. Remove it, delete its data directory, add it again, and start it with --initial-cluster-state=existing.",
+      "cluster ID mismatch"),
+  MEMBERSHIP_REJECTED(
+      Severity.CRITICAL,
+      "a member was removed, or lost its data directory",
+      "If the removal was planned, leave it stopped. Otherwise remove the member if it is still listed, and add it again. Start it with an empty data directory and --initial-cluster-state=existing.",
+      "permanently removed from the cluster",
+      "has already been bootstrapped",
+      "member count is unequal"),
+  CERTIFICATE_EXPIRED(
+      Severity.CRITICAL,
+      "a certificate is expired or not yet valid",
+      "Renew the certificate, as with kubeadm certs renew, and check the clocks. Show its dates with openssl x509 -noout -dates -in FILE.",
+      "certificate has expired",
+      "tls: expired certificate"),
+  /** Has the phrases of {@link #TLS_REJECTED}, in a line about a peer. */
+  PEER_TLS(
+      Severity.CRITICAL,
+      "members cannot connect to each other over TLS",
+      "Check that all peer URLs use the same scheme, that --peer-trusted-ca-file has the CA of every peer certificate, and that each certificate lists its member's address."),
+  OUT_OF_FILES(
+      Severity.CRITICAL,
+      "out of file descriptors",
+      "Raise the limit on open files (LimitNOFILE in systemd), and look for clients that leak connections.",
+      "too many open files",
+      "of etcd process is too low"),
+  OUT_OF_MEMORY(
+      Severity.CRITICAL,
+      "out of memory",
+      "Raise its memory limit, and look for large lists and slow watchers.",
+      "out of memory",
+      "cannot allocate memory",
+      "oom-kill",
+      "OOM killer",
+      "Out of memory: Kill"),
+  DATA_LOCKED(
+      Severity.CRITICAL,
+      "another process holds the data directory",
+      "Stop the other etcd process, or give each its own --data-dir. If there is none, the database is still loading.",
+      "flocked by another process",
+      "holds the file lock"),
+  UNRESOLVED_NAME(
+      Severity.CRITICAL,
+      "a member cannot start because a peer URL does not resolve",
+      "Correct the name in --initial-cluster or --initial-advertise-peer-urls, or its DNS record. A headless service needs publishNotReadyAddresses.",
+      "failed to resolve URL Host",
+      "failed resolving host",
+      "could not resolve host"),
+
+  BAD_CONFIGURATION(
+      Severity.CRITICAL,
+      "a flag, port or file is not usable",
+      "Correct the flag, free the port or fix the file that the error names, and start the member again.",
+      "failed to verify flags",
+      "error verifying flags",
+      "conflicting environment variable",
+      "bind: address already in use",
+      "bind: cannot assign requested address",
+      "cannot access data directory",
+      "couldn't find local name",
+      "missing from --initial-cluster",
+      "but --initial-cluster has",
+      "error setting up initial cluster"),
+  CRASH(
+      Severity.CRITICAL,
+      "fatal error",
+      "Correct what the error names, and restart the member. If its data is damaged, replace the member or restore a snapshot."),
+  QUORUM_LOST(
+      Severity.CRITICAL,
+      "a majority of the members is down",
+      "The cluster accepts no writes. Restart the members with their data; restore a snapshot only if a majority is lost for good."),
+  QUOTA(
+      Severity.CRITICAL,
+      "the database reached its quota",
+      "Compact the history, defragment each member, and then run etcdctl alarm disarm. If the live data fills the quota, delete keys or raise --quota-backend-bytes.",
+      "NOSPACE",
+      "exceeded backend quota",
+      "etcdserver: no space",
+      "database space exceeded"),
+  NO_LEADER(
+      Severity.CRITICAL,
+      "a member had no leader",
+      "Either a majority of the members was down, or this member could not reach the leader. Pass the logs of all members, and check them and their network: etcd-bench cluster health --endpoints URLS"),
+  KILLED(
+      Severity.WARNING,
+      "a member restarted without shutting down",
+      "It was killed, or its host failed. Look for the OOM killer in the kernel log, and for OOMKilled or a failed liveness probe in kubectl describe pod."),
+  PEERS(
+      Severity.WARNING,
+      "an unreachable or overloaded peer",
+      "Check that every member is running, and check the network between them: etcd-bench cluster health --endpoints URLS"),
+  MEMBER_DOWN(
+      Severity.WARNING,
+      "a member was down or unhealthy",
+      "Read that member's log. Check the URL, the certificates and the network if it is running."),
+  SNAPSHOT_FAILED(
+      Severity.WARNING,
+      "a snapshot failed to reach a follower",
+      "The follower cannot catch up without it. Check its log, its disk and the network, and defragment the leader so that the snapshot is smaller.",
+      "failed to send database snapshot",
+      "failed to save incoming database snapshot",
+      "failed to be sent out"),
+  FEW_FILES(
+      Severity.WARNING,
+      "over 80% of a member's file descriptors are used",
+      "Raise the limit on open files (LimitNOFILE in systemd), and look for clients that leak connections.",
+      "80% of file descriptors",
+      "80% of the file descriptor limit"),
+  VERSION_MISMATCH(
+      Severity.WARNING,
+      "members have incompatible versions",
+      "Upgrade one minor version at a time, and finish on all members before the next.",
+      "version incompatibility",
+      "version of remote member is not compatible",
+      "failed version compatibility check",
+      "server version incompatible",
+      "the running cluster version",
+      "lower than determined cluster version",
+      "illegal v2store content"),
+  NEAR_QUOTA(
+      Severity.WARNING,
+      "a database is near its quota",
+      "Compact the history and defragment each member, one at a time. If the live data is that large, raise --quota-backend-bytes."),
+  APPLY_LAG(
+      Severity.WARNING,
+      "a member is behind",
+      "etcd refuses writes on a member that has more than 5,000 entries to apply. Check that member's disk, CPU and log.",
+      "etcdserver: too many requests"),
+  DATA_BUG(
+      Severity.WARNING,
+      "this etcd version has a known data inconsistency bug",
+      "Upgrade to the latest patch release, and compare the members' data with etcdctl endpoint hashkv --cluster."),
+  MAINTENANCE_FAILED(
+      Severity.WARNING,
+      "a compaction or defragmentation failed",
+      "The database grows until it succeeds. Correct the cause, and repeat it.",
+      "failed to defragment",
+      "Failed compaction",
+      "compaction encountered error",
+      "failed auto periodic compaction",
+      "failed auto revision compaction"),
+  /** The first of the causes of slow requests, which {@link Ranking} orders by their delay. */
+  SLOW_DISK(
+      Severity.WARNING,
+      "slow disk",
+      "Give the data directory its own SSD, and check for other writers and for IOPS limits."),
+  ELECTIONS(
+      Severity.WARNING,
+      "leader elections",
+      "Look at the former leader just before each election: a restart, a slow disk, CPU starvation or packet loss. Pass the logs of all members."),
+  DEFRAGMENTATION(
+      Severity.WARNING,
+      "defragmentation",
+      "A member serves nothing while it is defragmented. Defragment one member at a time, the leader last, and move its clients away first."),
+  LARGE_LISTS(
+      Severity.WARNING,
+      "large lists",
+      "Page large reads with a limit, or replace repeated lists with a watch."),
+  LARGE_WRITES(
+      Severity.WARNING,
+      "large writes",
+      "Members apply writes one at a time, so all later requests wait. Split large transactions and range deletions, and store large values elsewhere."),
+  AUTHENTICATION(
+      Severity.WARNING,
+      "authentication of many clients",
+      "Each login hashes a password, which takes much CPU time. Have clients reuse their connections and tokens, or use client certificates."),
+  LEASE_REVOCATIONS(
+      Severity.WARNING,
+      "revocation of leases with many keys",
+      "A lease deletes all its keys at once. Attach fewer keys to each; in Kubernetes, lower --lease-reuse-duration-seconds or store events in their own cluster."),
+  COMPACTION(
+      Severity.WARNING,
+      "compaction",
+      "Compact more often, so that each compaction has less to delete, and use the latest patch release: earlier ones block longer between batches (etcd#19406)."),
+  LATE_HEARTBEATS(
+      Severity.WARNING,
+      "the leader stalled and sent heartbeats late",
+      "The leader syncs its WAL between heartbeats, and logs only syncs over 1 s. Check its disk first, then its CPU limit and competing processes."),
+  MEMBER_STALLED(
+      Severity.WARNING,
+      "a member itself stalled, as with CPU starvation",
+      "Check the member's CPU limit, competing processes, steal time and swapping. A slow backend commit also blocks reads at this step."),
+  SLOW_NETWORK(
+      Severity.WARNING,
+      "slow network between members",
+      "Check the latency and packet loss between the members, and whether they lack CPU time."),
+  SLOW_REQUESTS(
+      Severity.WARNING,
+      "requests were slow",
+      "The members' logs name the requests and what they waited for. Add the logs of that time."),
+  FAILED_REQUESTS(
+      Severity.WARNING,
+      "requests or proposals failed",
+      "They usually fail during elections or without a quorum. The members' logs show the errors."),
+  UNEQUAL_SIZES(
+      Severity.WARNING,
+      "one database is much larger than another",
+      "Defragment the larger members, one at a time and the leader last: etcd-bench cluster defrag --endpoints URLS"),
+  FRAGMENTED(
+      Severity.WARNING,
+      "a database is mostly free space",
+      "Defragment the members, one at a time and the leader last: etcd-bench cluster defrag --endpoints URLS"),
+  TLS_REJECTED(
+      Severity.WARNING,
+      "TLS connections were rejected",
+      "Check that both sides use https and trust the other's CA, and that each certificate lists the address in use.",
+      "x509: ",
+      "tls: "),
+  CLOCK_DRIFT(
+      Severity.WARNING,
+      "the clock of a peer differs",
+      "Synchronize the clocks with NTP. Drift does not make requests slow, but it affects certificates and log times.",
+      "high clock drift",
+      "clock difference against peer"),
+  MEMBERSHIP(
+      Severity.WARNING,
+      "the membership is incomplete or uneven",
+      "Finish the change of membership, so that an odd number of voters runs the same version."),
+  UNEXPLAINED(
+      Severity.WARNING,
+      "requests waited for something that etcd does not log",
+      "The usual causes are WAL syncs under 1 s, slow backend commits, CPU starvation, or a slow leader. Pass the logs of all members."),
+  RESTARTS(
+      Severity.NOTE,
+      "members restarted",
+      "If that was not planned, read the end of each member's previous log."),
+  MIXED_LOGS(
+      Severity.NOTE,
+      "one log has lines of several members",
+      "Pass each member's log as its own file, or keep the pod or host name in front of each line.");
+
+  private final Severity severity;
+  private final String title;
+  private final String advice;
+
+  @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
+  private final List<String> phrases;
+
+  Fault(Severity severity, String title, String advice, String... phrases) {
+    this.severity = severity;
+    this.title = title;
+    this.advice = advice;
+    this.phrases = List.of(phrases);
+  }
+
+  private static final List<Fault> ALL = List.of(values());
+
+  /** The fault that a log message or an error reports. The text must not contain users' keys. */
+  public static Optional<Fault> reportedBy(String text) {
+    for (Fault fault : ALL) {
+      for (String phrase : fault.phrases) {
+        if (text.contains(phrase)) {
+          return Optional.of(fault);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  public static Fault of(LogCause.Kind kind) {
+    return valueOf(kind.name());
+  }
+
+  public static Optional<Fault> withCode(String code) {
+    return ALL.stream().filter(fault -> fault.code().equals(code)).findFirst();
+  }
+
+  /** The name used in JSON, such as {@code disk-full}. */
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  public Severity severity() {
+    return severity;
+  }
+
+  public String title() {
+    return title;
+  }
+
+  public String advice() {
+    return advice;
+  }
+
+  /** An occurrence with the usual severity and title. */
+  public Problem shownBy(Evidence evidence) {
+    return Problem.of(this, List.of(evidence));
+  }
+}

@@ -1,0 +1,129 @@
+package org.etcdbench.core.diagnosis.internal;
+
+import com.google.common.primitives.Doubles;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+
+/**
+ * One member's metrics at one time, or their increase between two times.
+ *
+ * @param source names the member if nothing else does
+ */
+public record MetricsDump(String source, Map<Series, Double> values) {
+  private static final String STARTED = "process_start_time_seconds";
+
+  /** A metric with its labels. */
+  public record Series(String name, Map<String, String> labels) {}
+
+  private Stream<Map.Entry<Series, Double>> named(String name) {
+    return values.entrySet().stream().filter(one -> one.getKey().name().equals(name));
+  }
+
+  /** The sum of a metric's series; empty if it has none. */
+  OptionalDouble sum(String name) {
+    return sum(name, labels -> true);
+  }
+
+  OptionalDouble sum(String name, Predicate<Map<String, String>> selected) {
+    return named(name)
+        .filter(one -> selected.test(one.getKey().labels()))
+        .mapToDouble(Map.Entry::getValue)
+        .reduce(Double::sum);
+  }
+
+  Optional<String> label(String name, String label) {
+    return named(name)
+        .flatMap(one -> Stream.ofNullable(one.getKey().labels().get(label)))
+        .findFirst();
+  }
+
+  public Optional<Long> quotaBytes() {
+    return Optional.ofNullable(
+        MemberState.ifSet((long) sum("etcd_server_quota_backend_bytes").orElse(0)));
+  }
+
+  /** A value that is equal for all dumps of one member. */
+  public String identity() {
+    return label("etcd_server_id", "server_id")
+        .or(() -> sum(STARTED).stream().mapToObj(Double::toString).findFirst())
+        .orElse(source);
+  }
+
+  /** Orders the dumps of one member: by its start, and then by counters that only grow. */
+  static Comparator<MetricsDump> byAge() {
+    return Comparator.comparingDouble((MetricsDump dump) -> dump.sum(STARTED).orElse(0))
+        .thenComparingDouble(dump -> dump.sum("process_cpu_seconds_total").orElse(0))
+        .thenComparingDouble(
+            dump -> dump.sum(LatencyMetric.WAL_SYNC.metric() + "_bucket").orElse(0));
+  }
+
+  /** The increase since an earlier dump; empty if the member restarted in between. */
+  Optional<MetricsDump> since(MetricsDump earlier) {
+    if (!sum(STARTED).equals(earlier.sum(STARTED))) {
+      return Optional.empty();
+    }
+    Map<Series, Double> increases = new HashMap<>();
+    values.forEach(
+        (series, value) ->
+            increases.put(series, Math.max(0, value - earlier.values.getOrDefault(series, 0.0))));
+    return Optional.of(new MetricsDump(source, increases));
+  }
+
+  /** The p99 of the slowest series of a histogram; empty if none has enough observations. */
+  Optional<LatencyMetric.Range> p99(LatencyMetric metric) {
+    Map<Map<String, String>, NavigableMap<Double, Double>> histograms = new HashMap<>();
+    named(metric.metric() + "_bucket")
+        .filter(one -> metric != LatencyMetric.REQUEST || ofClients(one.getKey().labels()))
+        .forEach(
+            one -> {
+              Map<String, String> labels = new HashMap<>(one.getKey().labels());
+              Double bound =
+                  Doubles.tryParse(String.valueOf(labels.remove("le")).replace("+Inf", "Infinity"));
+              if (bound != null) {
+                histograms
+                    .computeIfAbsent(labels, first -> new TreeMap<>())
+                    .put(bound, one.getValue());
+              }
+            });
+    return histograms.values().stream()
+        .flatMap(buckets -> p99(buckets).stream())
+        .max(Comparator.comparingDouble(LatencyMetric.Range::toMs));
+  }
+
+  static boolean ofClients(Map<String, String> labels) {
+    return LatencyMetric.CLIENT_METHODS.contains(labels.getOrDefault("grpc_method", ""));
+  }
+
+  private static Optional<LatencyMetric.Range> p99(NavigableMap<Double, Double> buckets) {
+    // without the last bucket, as in a dump that is cut short, the total is unknown
+    double count = buckets.getOrDefault(Double.POSITIVE_INFINITY, 0.0);
+    double fromSec = 0;
+    for (Map.Entry<Double, Double> bucket : buckets.entrySet()) {
+      if (count >= LatencyMetric.MIN_SAMPLES && bucket.getValue() >= 0.99 * count) {
+        return Optional.of(
+            new LatencyMetric.Range(fromSec * Units.MS_PER_S, bucket.getKey() * Units.MS_PER_S));
+      }
+      fromSec = bucket.getKey();
+    }
+    return Optional.empty();
+  }
+
+  /** The time since the start, up to the last garbage collection, which Go runs every 2 minutes. */
+  Optional<Duration> uptime() {
+    double sec =
+        sum("go_memstats_last_gc_time_seconds").orElse(Double.NaN)
+            - sum(STARTED).orElse(Double.NaN);
+    return sec > 0 && sec < Integer.MAX_VALUE
+        ? Optional.of(Duration.ofSeconds(Math.round(sec)))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,68 @@
+package org.etcdbench.core.diagnosis.internal;
+
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+
+/** A quantity that evidence gives for a member, whatever its source. */
+public enum Signal {
+  UP,
+  HAS_LEADER,
+  IS_LEADER,
+  LEADER_CHANGES,
+  START_TIME,
+  WAL_SYNC_P99_MS,
+  COMMIT_P99_MS,
+  ROUND_TRIP_P99_MS,
+  REQUEST_P99_MS,
+  /** The share of requests that took over 100 ms to apply. */
+  SLOW_APPLY_SHARE,
+  /** The messages that the other members failed to send to a member. */
+  PEER_FAILURES_PER_SEC,
+  WRITES_PER_SEC,
+  READS_PER_SEC,
+  FAILED_PROPOSALS_PER_SEC,
+  FAILED_REQUEST_SHARE,
+  FILES_SHARE,
+  DB_BYTES,
+  IN_USE_BYTES,
+  QUOTA_BYTES,
+  /** The lines of a log that report a fault. */
+  LOG_LINES,
+  /** How long a cause of slow requests affected a member. */
+  AFFECTED_MS,
+  ERRORS,
+  ALARMS,
+  HASHES,
+  REVISIONS,
+  FAILED_PROPOSALS,
+  UNAPPLIED_ENTRIES,
+  QUOTA_SHARE,
+  GROWTH_BYTES_PER_DAY,
+  RESTARTS,
+  VOTERS,
+  VOTERS_DOWN,
+  LEADERS,
+  CLUSTER_IDS,
+  VERSIONS,
+  KNOWN_BUGS;
+
+  /** The name used in JSON. */
+  public String code() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** The signals of a {@link History}. */
+  public static Set<Signal> timeSeries() {
+    return EnumSet.range(UP, QUOTA_BYTES);
+  }
+
+  public static Signal of(LatencyMetric metric) {
+    return switch (metric) {
+      case WAL_SYNC -> WAL_SYNC_P99_MS;
+      case COMMIT -> COMMIT_P99_MS;
+      case ROUND_TRIP -> ROUND_TRIP_P99_MS;
+      case REQUEST -> REQUEST_P99_MS;
+    };
+  }
+}

@@ -1,0 +1,94 @@
+package org.etcdbench.core.diagnosis.internal;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import org.etcdbench.core.internal.Units;
+import org.jspecify.annotations.Nullable;
+
+/** Judges database sizes, by the thresholds of etcd's alerts ({@code contrib/mixin}). */
+final class SpaceRules {
+  private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
+  private static final double WARNING_SHARE = 0.8;
+  static final double CRITICAL_SHARE = 0.95;
+
+  /** Less free space than this is not worth a defragmentation. */
+  private static final long NOTABLE_BYTES = 100L << 20;
+
+  private final Source source;
+  private final Conclusions found;
+
+  SpaceRules(Source source, Conclusions found) {
+    this.source = source;
+    this.found = found;
+  }
+
+  void check(String member, long dbBytes, @Nullable Long inUseBytes, @Nullable Long quotaBytes) {
+    long quota = Objects.requireNonNullElse(quotaBytes, DEFAULT_QUOTA_BYTES);
+    double share = (double) dbBytes / quota;
+    if (quotaBytes == null && share > 1) {
+      found.missing(
+          "the quota, which is above the default if no alarm is active",
+          "Add a dump of /metrics, which states it.");
+    } else if (share > WARNING_SHARE) {
+      String evidence =
+          "%s has %s, which is %s of %s quota of %s."
+              .formatted(
+                  member,
+                  Units.decimalBytes(dbBytes),
+                  Units.percent(100 * share, 0),
+                  quotaBytes == null ? "the default" : "its",
+                  Units.decimalBytes(quota));
+      boolean critical = quotaBytes != null && share > CRITICAL_SHARE;
+      found.add(
+          Fault.NEAR_QUOTA
+              .shownBy(source.on(member, Signal.QUOTA_SHARE, share, evidence))
+              .as(critical ? Severity.CRITICAL : Severity.WARNING)
+              .titled(share >= 1 ? "a database exceeds its quota" : Fault.NEAR_QUOTA.title()));
+    }
+    if (inUseBytes != null && 2 * inUseBytes < dbBytes && dbBytes - inUseBytes > NOTABLE_BYTES) {
+      found.add(
+          Fault.FRAGMENTED.shownBy(
+              source.on(
+                  member,
+                  Signal.IN_USE_BYTES,
+                  inUseBytes.doubleValue(),
+                  "%s uses %s of its %s."
+                      .formatted(
+                          member, Units.decimalBytes(inUseBytes), Units.decimalBytes(dbBytes)))));
+    }
+  }
+
+  /** Compares the database sizes of several members, given by name. */
+  void compare(Map<String, Long> dbBytes) {
+    if (dbBytes.size() < 2) {
+      return;
+    }
+    Map.Entry<String, Long> most =
+        Collections.max(dbBytes.entrySet(), Map.Entry.comparingByValue());
+    Map.Entry<String, Long> least =
+        Collections.min(dbBytes.entrySet(), Map.Entry.comparingByValue());
+    long small = Math.max(1, least.getValue());
+    long extra = most.getValue() - small;
+    if ((extra >= small && extra > NOTABLE_BYTES)
+        || (extra >= 9 * small && extra > NOTABLE_BYTES / 10)) {
+      found.add(
+          Fault.UNEQUAL_SIZES.shownBy(
+              source.on(
+                  most.getKey(),
+                  Signal.DB_BYTES,
+                  most.getValue().doubleValue(),
+                  "%s has %s, which is %s times the %s of %s."
+                      .formatted(
+                          most.getKey(),
+                          Units.decimalBytes(most.getValue()),
+                          Math.round((double) most.getValue() / small),
+                          Units.decimalBytes(small),
+                          least.getKey()))));
+    } else if (!Units.decimalBytes(small).equals(Units.decimalBytes(most.getValue()))) {
+      found.fact(
+          "The databases have %s to %s. Such differences are normal fragmentation, because each member reuses its own free pages."
+              .formatted(Units.decimalBytes(small), Units.decimalBytes(most.getValue())));
+    }
+  }
+}

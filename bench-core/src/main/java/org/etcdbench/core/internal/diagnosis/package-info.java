@@ -1,5 +1,0 @@
-/** Internal. The known faults of a cluster, and the rules that find them in evidence. */
-@NullMarked
-package org.etcdbench.core.internal.diagnosis;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,133 @@
+package org.etcdbench.report.internal.logs;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.diagnosis.internal.Evidence;
+import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.Problem;
+import org.etcdbench.core.diagnosis.internal.Ranking;
+import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.diagnosis.internal.Signal;
+import org.etcdbench.core.diagnosis.internal.Source;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.log.LogAnalysis;
+import org.etcdbench.core.result.log.LogCause;
+import org.etcdbench.core.result.log.LogCount;
+import org.etcdbench.core.result.log.LogFault;
+import org.etcdbench.core.result.log.LogTimeline;
+
+/** Turns the faults and the causes of slowness in logs into problems. */
+public final class LogProblems {
+  private LogProblems() {}
+
+  /** The problems, most serious first. */
+  public static List<Problem> of(LogAnalysis logs) {
+    List<Problem> faults = logs.faults().stream().map(LogProblems::of).toList();
+    List<Problem> causes =
+        logs.causes().stream()
+            .map(cause -> of(CauseText.of(cause, logs), logs))
+            // both rest on the same lines
+            .filter(one -> !isLogged(one, logs))
+            .toList();
+    return Ranking.of(
+        Stream.concat(faults.stream(), Ranking.keepingOrder(causes).stream()).toList());
+  }
+
+  private static boolean isLogged(Problem problem, LogAnalysis logs) {
+    return logs.faults().stream().anyMatch(fault -> fault.code().equals(problem.code()));
+  }
+
+  /** Names the first problem, and says "cause" only of what explains slowness. */
+  public static Optional<String> headline(LogAnalysis logs) {
+    return of(logs).stream()
+        .filter(one -> one.severity() != Severity.NOTE)
+        .findFirst()
+        .map(first -> label(first, logs) + ": " + first.title());
+  }
+
+  private static String label(Problem problem, LogAnalysis logs) {
+    if (isLogged(problem, logs)) {
+      return problem.severity() == Severity.CRITICAL ? "Critical" : "Warning";
+    }
+    return problem.fault() == Fault.UNEXPLAINED ? "No cause in the logs" : "Likely cause";
+  }
+
+  private static Problem of(LogFault logged) {
+    Fault fault = Fault.withCode(logged.code()).orElseThrow();
+    String sentence = sentence(fault, logged);
+    List<Evidence> evidence =
+        logged.members().stream().map(member -> evidence(member, sentence)).toList();
+    return Problem.of(fault, evidence)
+        .titled(logged.summary())
+        .as(logged.fatal() ? Severity.CRITICAL : fault.severity());
+  }
+
+  private static Evidence evidence(LogFault.Member member, String sentence) {
+    Evidence lines =
+        Source.LOG.on(member.name(), Signal.LOG_LINES, (double) member.lines(), sentence);
+    Instant first = member.first();
+    Instant last = member.last();
+    return first == null || last == null ? lines : lines.during(first, last);
+  }
+
+  private static String sentence(Fault fault, LogFault logged) {
+    String members =
+        logged.members().stream().map(LogFault.Member::name).collect(Collectors.joining(", "));
+    return switch (fault) {
+      case KILLED -> members + " started" + when(logged) + ", and logged no shutdown before.";
+      case MIXED_LOGS -> "The member ID changes within " + members + ".";
+      default ->
+          members
+              + " logged"
+              + (logged.lines() == 1
+                  ? when(logged) + ":"
+                  : " " + Units.count(logged.lines(), "line") + when(logged) + ", such as")
+              + " \""
+              + logged.example()
+              + "\".";
+    };
+  }
+
+  private static String when(LogFault logged) {
+    List<Instant> times =
+        logged.members().stream()
+            .flatMap(member -> Stream.of(member.first(), member.last()))
+            .filter(Objects::nonNull)
+            .sorted()
+            .toList();
+    if (times.isEmpty()) {
+      return "";
+    }
+    Instant first = times.get(0);
+    Instant last = times.get(times.size() - 1);
+    return (first.getEpochSecond() == last.getEpochSecond() ? " at " : " from ")
+        + LogTimes.period(first, last);
+  }
+
+  private static Problem of(CauseText text, LogAnalysis logs) {
+    LogCause cause = text.cause();
+    Evidence held =
+        Source.LOG.on(
+            cause.member(), Signal.AFFECTED_MS, (double) cause.held().toMillis(), text.evidence());
+    LogTimeline timeline = logs.timeline();
+
+    Fault fault = Fault.of(cause.kind());
+    return fault
+        .shownBy(timeline == null ? held : held.during(timeline.first(), timeline.last()))
+        .advising(text.advice())
+        .as(isOrdinary(cause, logs) ? Severity.NOTE : fault.severity());
+  }
+
+  /** One election that delayed no request, and after which no member stayed away. */
+  private static boolean isOrdinary(LogCause cause, LogAnalysis logs) {
+    return cause.kind() == LogCause.Kind.ELECTIONS
+        && logs.lostLeaders() == 1
+        && cause.waitingRequests() + cause.lateHeartbeats() == 0
+        && logs.count(LogCount.SLOW_READ_INDEXES) == 0
+        && logs.causes().stream().noneMatch(other -> other.kind() == LogCause.Kind.PEERS);
+  }
+}
