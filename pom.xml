@@ -76,6 +76,7 @@
     <protobuf.version>3.25.9</protobuf.version>
     <errorprone-annotations.version>2.50.0</errorprone-annotations.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <commons-math3.version>3.6.1</commons-math3.version>
     <jte.version>3.2.4</jte.version>
     <picocli.version>4.7.7</picocli.version>
@@ -197,6 +198,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-math3</artifactId>
         <version>${commons-math3.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

@@ -6,6 +6,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
 import org.etcdbench.core.diagnosis.internal.evidence.EvidenceFormat;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.summary.ResultCommand;
@@ -48,7 +49,7 @@ final class DiagnoseHint {
       return Set.of();
     }
     try (BufferedInputStream in = new BufferedInputStream(new FileInputStream(file))) {
-      return EvidenceFormat.in(in);
+      return Diagnoser.formatsIn(in);
     } catch (IOException e) {
       return Set.of();
     }

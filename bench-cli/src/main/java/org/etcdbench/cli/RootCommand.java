@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
       "  etcd-bench capacity quick --slo 'put.p99<20ms' --quick",
       "  etcd-bench help run",
       "",
-      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 regression or missed target; 11 inconclusive; 12 not comparable, or no baseline; 13 invalid result; 70 internal error; 130 interrupted."
+      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 regression or missed target; 11 inconclusive; 12 not comparable, or no baseline; 13 invalid result; 14 and 15 see diagnose; 70 internal error; 130 interrupted."
     })
 final class RootCommand implements Runnable {
   @Spec private CommandSpec spec;

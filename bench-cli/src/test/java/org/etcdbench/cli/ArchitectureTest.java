@@ -166,6 +166,7 @@ class ArchitectureTest {
         "com.fasterxml.jackson..",
         "org.etcdbench.core.capture",
         "org.etcdbench.core.diagnosis.internal.evidence",
+        "org.etcdbench.core.diagnosis.internal.prometheus",
         "org.etcdbench.core.profile",
         "org.etcdbench.core.result..",
         "org.etcdbench.core.cluster.local",

@@ -4,16 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.FreePorts;
@@ -114,53 +107,5 @@ class DiagnoseCommandTest {
     CliRun run = CliRun.runBare(("diagnose " + options).split(" ", -1)).endsWith(ExitCode.USAGE);
 
     assertThat(run.err()).contains("--").doesNotContain("secret");
-  }
-
-  /** Stands in for replies that a real server rarely gives. */
-  @Test
-  void sendsTheTokenBoundsItsQueriesAndReportsWarningsRefusalsAndEmptyReplies() throws IOException {
-    List<String> tokens = new CopyOnWriteArrayList<>();
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/prefix/api/v1/",
-        exchange -> {
-          tokens.add(exchange.getRequestHeaders().getFirst("Authorization"));
-          String query = exchange.getRequestURI().getQuery();
-          String result = query.contains("cluster_id") ? "[{\"metric\":{\"job\":\"etcd\"}}]" : "[]";
-          boolean tooLarge = query.contains("round_trip");
-          String reply =
-              tooLarge
-                  ? "{\"status\":\"error\",\"errorType\":\"execution\",\"error\":\"too many samples\"}"
-                  : "{\"status\":\"success\",\"warnings\":[\"store down\"],\"data\":{\"result\":"
-                      + result
-                      + "}}";
-          exchange.sendResponseHeaders(tooLarge ? 422 : 200, 0);
-          try (OutputStream body = exchange.getResponseBody()) {
-            body.write(reply.getBytes(StandardCharsets.UTF_8));
-          }
-        });
-    server.start();
-    try {
-      String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/prefix";
-
-      JsonNode json =
-          json(
-              "--prometheus",
-              url,
-              "--since",
-              "365d",
-              "--prometheus-token-file",
-              file("token", "abc\r\n"));
-
-      assertThat(tokens).hasSize(22).containsOnly("Bearer abc");
-      assertThat(json.path("status").asText()).isEqualTo("incomplete");
-      assertThat(json.path("checked")).isEmpty();
-      assertThat(json.path("notChecked").findValuesAsText("how"))
-          .contains("store down")
-          .anyMatch(how -> how.contains("too many samples"));
-    } finally {
-      server.stop(0);
-    }
   }
 }

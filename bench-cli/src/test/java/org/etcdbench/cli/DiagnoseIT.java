@@ -88,6 +88,41 @@ class DiagnoseIT {
     }
   }
 
+  @Test
+  void oneEndpointShowsThatNoFurtherMemberMayFail() throws Exception {
+    try (LocalClusters clusters = EtcdForTests.clusters("diagnose-quorum");
+        Cluster cluster = clusters.open(3, "live")) {
+      String[] options = {"--endpoints", urls(cluster).get(0), "--interval", "1s"};
+      String stopped = cluster.endpoints().get(2).member();
+      awaitQuorum(options, "{\"voters\":3,\"up\":3,\"down\":0,\"furtherFailures\":1}");
+
+      cluster.memberControl().orElseThrow().kill(stopped);
+
+      JsonNode json =
+          awaitQuorum(options, "{\"voters\":3,\"up\":2,\"down\":1,\"furtherFailures\":0}");
+      assertThat(problem(json, "member-down").path("members"))
+          .extracting(JsonNode::asText)
+          .containsExactly(stopped);
+    }
+  }
+
+  private static JsonNode awaitQuorum(String[] options, String quorum) throws Exception {
+    AtomicReference<JsonNode> json = new AtomicReference<>();
+    Await.until(
+        quorum,
+        () -> {
+          try {
+            json.set(DiagnoseCommandTest.json(options));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+          return Objects.requireNonNull(json.get()).path("quorum").toString().equals(quorum);
+        },
+        Await.LIMIT,
+        POLL);
+    return Objects.requireNonNull(json.get());
+  }
+
   /** Takes up to three minutes, because one job scrapes once a minute. */
   @SystemTest
   @Test

@@ -131,6 +131,7 @@ class ArchitectureTest {
         knows(
             "preflight..",
             "diagnosis.internal",
+            "diagnosis.internal.status",
             "access..",
             "cluster",
             "cluster.existing..",
@@ -166,14 +167,16 @@ class ArchitectureTest {
   private static Stream<ArchRule> diagnosisArrows() {
     return Stream.of(
         knows("diagnosis.internal", "result", "result.log", "result.member"),
+        knows("diagnosis.internal.status", "diagnosis.internal", "result", "result.member"),
+        knows("diagnosis.internal.prometheus", "access", "diagnosis.internal", "result.member"),
         knows(
             "diagnosis.internal.evidence",
             "access",
             "cluster",
             "cluster.operate",
             "driver",
-            "diagnosis.internal",
-            "observe.logs",
+            "diagnosis.internal..",
+            "observe.logs..",
             "observe.metrics.internal",
             "result..",
             "text",
@@ -332,6 +335,7 @@ class ArchitectureTest {
                 "cluster.local..",
                 "cluster.ssh..",
                 "diagnosis.internal.evidence",
+                "diagnosis.internal.prometheus",
                 "observe.logs.."),
             "com.fasterxml.jackson.."),
         only(List.of("record..", "result.."), "org.HdrHistogram.."),

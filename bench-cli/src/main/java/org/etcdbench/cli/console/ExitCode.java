@@ -23,6 +23,12 @@ public final class ExitCode {
   /** The result must not be used. */
   public static final int INVALID = 13;
 
+  /** A diagnosis found a problem that is not critical. */
+  public static final int WARNING = 14;
+
+  /** A diagnosis found a critical problem. */
+  public static final int CRITICAL = 15;
+
   /** An internal error in etcd-bench. */
   public static final int BUG = 70;
 

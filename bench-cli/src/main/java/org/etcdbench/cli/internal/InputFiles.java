@@ -23,20 +23,34 @@ public record InputFiles(List<Path> paths) {
     void read(String name, InputStream in) throws IOException, E;
   }
 
+  /** Reads the files of one directory. */
+  public interface DirectoryReader<E extends Exception> {
+    void read(String name, Path directory) throws IOException, E;
+  }
+
   /** Validates all paths before any is read, because reading may take minutes. */
   public void check(@Nullable Path... outputs) throws IOException {
     Set<Path> seen = new HashSet<>();
     for (Path file : paths) {
-      if (!file.equals(STDIN) && (Files.isDirectory(file) || !Files.exists(file))) {
+      if (isDirectory(file)) {
         throw new UsageException(
-            file
-                + (Files.isDirectory(file)
-                    ? ": is a directory; pass the files in it, as in " + file.resolve("*.log")
-                    : ": No such file or directory"));
+            file + ": is a directory; pass the files in it, as in " + file.resolve("*.log"));
       }
       if (!seen.add(identity(file))) {
         throw new UsageException(file + ": is given twice, so its events would count twice");
       }
+    }
+    checkExisting(outputs);
+  }
+
+  /** Like {@link #check}, for a command that takes directories and repeated files. */
+  public void checkExisting(@Nullable Path... outputs) throws IOException {
+    Set<Path> seen = new HashSet<>();
+    for (Path file : paths) {
+      if (!file.equals(STDIN) && !Files.exists(file)) {
+        throw new UsageException(file + ": No such file or directory");
+      }
+      seen.add(identity(file));
     }
     for (Path output : outputs) {
       if (output != null && !seen.add(identity(output))) {
@@ -46,14 +60,33 @@ public record InputFiles(List<Path> paths) {
     }
   }
 
+  private static boolean isDirectory(Path file) {
+    return !file.equals(STDIN) && Files.isDirectory(file);
+  }
+
   private static Path identity(Path file) throws IOException {
     return Files.isRegularFile(file) ? file.toRealPath() : file.toAbsolutePath().normalize();
   }
 
   public <E extends Exception> void readEach(CommandSpec command, Screen screen, Reader<E> reader)
       throws E {
+    readEach(command, screen, reader, (name, directory) -> {});
+  }
+
+  /** Reads each input once, and hands directories to their own reader. */
+  public <E extends Exception> void readEach(
+      CommandSpec command, Screen screen, Reader<E> reader, DirectoryReader<E> directories)
+      throws E {
+    Set<Path> seen = new HashSet<>();
     for (Path file : paths) {
       try {
+        if (!seen.add(identity(file))) {
+          continue;
+        }
+        if (isDirectory(file)) {
+          directories.read(name(file), file);
+          continue;
+        }
         if (file.equals(STDIN)) {
           if (screen.live() != null) {
             CommandOutput.progress(
@@ -76,9 +109,11 @@ public record InputFiles(List<Path> paths) {
   private String name(Path file) {
     boolean unique =
         paths.stream()
+                .distinct()
                 .filter(other -> Objects.equals(other.getFileName(), file.getFileName()))
                 .count()
             == 1;
-    return String.valueOf(unique && Files.isRegularFile(file) ? file.getFileName() : file);
+    boolean stored = Files.isRegularFile(file) || (isDirectory(file) && file.getFileName() != null);
+    return String.valueOf(unique && stored ? file.getFileName() : file);
   }
 }

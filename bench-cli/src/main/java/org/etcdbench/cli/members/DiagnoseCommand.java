@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,8 +28,8 @@ import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
-import org.etcdbench.core.diagnosis.internal.evidence.EvidenceException;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
 import org.etcdbench.report.internal.doc.Document;
@@ -52,9 +53,10 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  etcdctl endpoint status --cluster -w table | etcd-bench diagnose",
       "  etcd-bench diagnose m1.log m1.metrics fio.txt --html diagnosis.html",
+      "  etcd-bench diagnose must-gather.tar.gz --fail-on warning",
       "  etcd-bench diagnose --prometheus http://localhost:9090 --since 7d",
       "",
-      "Exit codes: 0 the evidence was judged, whatever it shows; 1 a server could not be queried, or a file could not be written; 2 usage error, or an input in an unknown format."
+      "Exit codes: 0 the evidence was judged, whatever it shows; 1 a server could not be queried, or a file could not be written; 2 usage error, or no evidence in the input; with --fail-on, 11 incomplete, 14 warning, 15 critical."
     })
 public final class DiagnoseCommand implements Callable<Integer> {
   private static final String HTML = "--html";
@@ -68,7 +70,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "Evidence about one cluster: logs, the output of etcdctl endpoint status, endpoint health, endpoint hashkv, member list or alarm list, dumps of /metrics, or the output of fio or etcd-perf. Default without --endpoints and --prometheus, or -: standard input.")
+          "Evidence about one cluster: logs, the output of etcdctl endpoint status, endpoint health, endpoint hashkv, member list or alarm list, dumps of /metrics, or the output of fio or etcd-perf. Directories, tar and zip archives and transcripts are searched for these. Default without --endpoints and --prometheus, or -: standard input.")
   private List<Path> files = new ArrayList<>();
 
   @Option(
@@ -90,6 +92,27 @@ public final class DiagnoseCommand implements Callable<Integer> {
   @Mixin private MetricsUrlsOption metricsUrls = new MetricsUrlsOption();
   @Mixin private PrometheusOptions prometheus = new PrometheusOptions();
   @Mixin private JsonOption json;
+
+  /** The answers that can make the command fail. */
+  private enum Level {
+    CRITICAL(DiagnosisView.Status.CRITICAL),
+    WARNING(DiagnosisView.Status.WARNING),
+    INCOMPLETE(DiagnosisView.Status.INCOMPLETE);
+
+    private final DiagnosisView.Status status;
+
+    Level(DiagnosisView.Status status) {
+      this.status = status;
+    }
+  }
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = "--fail-on",
+      paramLabel = "LEVEL",
+      description =
+          "Exit with the code of the answer if it is at least this serious: critical (15), warning (14) or incomplete (11). Default: exit with 0.")
+  private @Nullable Level failOn;
 
   @Heading(Heading.Group.OUTPUT)
   @Option(names = "--full", description = "Print all evidence and advice, and all tables.")
@@ -114,7 +137,8 @@ public final class DiagnoseCommand implements Callable<Integer> {
     } catch (EvidenceException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
-    Document document = new DiagnosisView(diagnosis).document();
+    DiagnosisView view = new DiagnosisView(diagnosis);
+    Document document = view.document();
     if (json.asked()) {
       CommandOutput.print(spec, out -> out.append(DiagnosisJson.of(diagnosis)));
     } else {
@@ -130,7 +154,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
           CommandOutput.page(
               document.titled("etcd diagnosis"), out -> out.append(DiagnosisJson.of(diagnosis))));
     }
-    return side.code(ExitCode.OK);
+    return side.code(exitCode(view.status()));
   }
 
   private ClusterDiagnosis diagnose()
@@ -150,9 +174,12 @@ public final class DiagnoseCommand implements Callable<Integer> {
         new InputFiles(
             files.isEmpty() && !live && query.isEmpty() ? List.of(InputFiles.STDIN) : files);
     SideFiles.checkFile(HTML, html);
-    inputs.check(html);
+    inputs.checkExisting(html);
     Diagnoser diagnoser = new Diagnoser(surroundings.time());
-    inputs.readEach(spec, surroundings.screen(), diagnoser::read);
+    readFiles(inputs, diagnoser);
+    if (!live && query.isEmpty()) {
+      diagnoser.requireEvidence(files.size() == 1 ? files.get(0).toString() : "the input");
+    }
     if (live) {
       Target target =
           members
@@ -164,7 +191,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
             target.access(),
             pages,
             between.orElse(LIVE_INTERVAL),
-            files.isEmpty() && query.isEmpty());
+            !diagnoser.hasEvidence() && query.isEmpty());
       }
     }
     if (query.isPresent()) {
@@ -177,6 +204,32 @@ public final class DiagnoseCommand implements Callable<Integer> {
       }
     }
     return diagnoser.finish(between);
+  }
+
+  private void readFiles(InputFiles inputs, Diagnoser diagnoser)
+      throws IOException, EvidenceException {
+    files.stream().filter(Files::isRegularFile).forEach(Bundles::checkIndex);
+    Bundles bundles =
+        new Bundles(
+            diagnoser,
+            new ReadingProgress(surroundings.time(), line -> CommandOutput.progress(spec, line)));
+    if (html != null) {
+      bundles.exclude(html);
+    }
+    inputs.readEach(spec, surroundings.screen(), bundles::read, bundles::readDirectory);
+  }
+
+  /** The code of the answer, if that is at least as serious as {@code --fail-on} asks. */
+  private int exitCode(DiagnosisView.Status status) {
+    if (failOn == null || status.compareTo(failOn.status) > 0) {
+      return ExitCode.OK;
+    }
+    return switch (status) {
+      case CRITICAL -> ExitCode.CRITICAL;
+      case WARNING -> ExitCode.WARNING;
+      case INCOMPLETE -> ExitCode.INCONCLUSIVE;
+      case NO_PROBLEM -> ExitCode.OK;
+    };
   }
 
   private static String reason(IOException e) {

@@ -8,6 +8,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.options.Options;
@@ -15,8 +16,9 @@ import org.etcdbench.core.access.AccessException;
 import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.access.TlsMaterial;
-import org.etcdbench.core.diagnosis.internal.evidence.LabelSelector;
-import org.etcdbench.core.diagnosis.internal.evidence.Prometheus;
+import org.etcdbench.core.diagnosis.internal.prometheus.LabelSelector;
+import org.etcdbench.core.diagnosis.internal.prometheus.Prometheus;
+import org.etcdbench.core.diagnosis.internal.prometheus.RequestHeaders;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.text.TextFile;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +28,9 @@ import picocli.CommandLine.Option;
 final class PrometheusOptions {
   private static final String SINCE = "--since";
   private static final String TOKEN_FILE = "--prometheus-token-file";
+  private static final String HEADER_FILE = "--prometheus-header-file";
   private static final Duration MIN_PERIOD = Duration.ofMinutes(1);
-  private static final int MAX_TOKEN_BYTES = 64 << 10;
+  private static final int MAX_SECRET_BYTES = 64 << 10;
 
   @Option(
       names = "--prometheus",
@@ -60,6 +63,13 @@ final class PrometheusOptions {
   private @Nullable Path tokenFile;
 
   @Option(
+      names = HEADER_FILE,
+      paramLabel = "FILE",
+      description =
+          "File with HTTP headers for Prometheus, one on each line, such as Authorization: Basic BASE64 or X-Scope-OrgID: TENANT.")
+  private @Nullable Path headerFile;
+
+  @Option(
       names = "--prometheus-cacert",
       paramLabel = "FILE",
       description = "CA certificates (PEM) used to verify Prometheus. Default: Java's trust store.")
@@ -84,7 +94,7 @@ final class PrometheusOptions {
   Optional<Query> query(Instant now) {
     String server = url;
     if (server == null) {
-      if (Stream.of(since, until, selector, tokenFile, caCert, cert, key)
+      if (Stream.of(since, until, selector, tokenFile, headerFile, caCert, cert, key)
           .anyMatch(Objects::nonNull)) {
         throw new UsageException(
             "--since, --until, --selector and --prometheus-* require --prometheus URL");
@@ -93,7 +103,7 @@ final class PrometheusOptions {
     }
     return Optional.of(
         new Query(
-            Options.read("--prometheus", () -> new Prometheus(server, token(), tls())),
+            Options.read("--prometheus", () -> new Prometheus(server, headers(), tls())),
             Options.read(
                 "--selector", () -> LabelSelector.parse(Objects.requireNonNullElse(selector, ""))),
             period(Objects.requireNonNullElse(since, "1d").strip()),
@@ -120,13 +130,23 @@ final class PrometheusOptions {
     }
   }
 
-  private Optional<String> token() {
+  private RequestHeaders headers() {
+    RequestHeaders given =
+        headerFile == null
+            ? RequestHeaders.NONE
+            : parse(HEADER_FILE, headerFile, RequestHeaders::parse);
+    return tokenFile == null
+        ? given
+        : parse(TOKEN_FILE, tokenFile, text -> given.withToken(text.strip()));
+  }
+
+  private static RequestHeaders parse(
+      String option, Path file, Function<String, RequestHeaders> parser) {
     try {
-      return tokenFile == null
-          ? Optional.empty()
-          : Optional.of(TextFile.read(tokenFile, MAX_TOKEN_BYTES).strip());
+      String text = TextFile.read(file, MAX_SECRET_BYTES);
+      return Options.read(option, () -> parser.apply(text));
     } catch (IOException e) {
-      throw new UsageException(TOKEN_FILE + ": cannot read " + tokenFile + ": " + e.getMessage());
+      throw new UsageException(option + ": cannot read " + file + ": " + e.getMessage());
     }
   }
 

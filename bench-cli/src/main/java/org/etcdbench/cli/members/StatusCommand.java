@@ -4,7 +4,7 @@ import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.core.cluster.operate.Operator;
-import org.etcdbench.core.diagnosis.internal.StatusRules;
+import org.etcdbench.core.diagnosis.internal.status.StatusRules;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.operator.OperatorTables;

@@ -16,7 +16,12 @@ import java.util.zip.GZIPInputStream;
 /** Decompresses and decodes an input according to its first bytes. */
 public final class TextStream {
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final int PROBE_BYTES = 8;
+
+  /** A tar archive has "ustar" at this offset. */
+  private static final int TAR_OFFSET = 257;
+
+  private static final String TAR = "7573746172";
+  private static final int PROBE_BYTES = TAR_OFFSET + 5;
   private static final String GZIP = "1f8b";
 
   /** Signatures in hexadecimal, and what to do with such a file. */
@@ -26,7 +31,7 @@ public final class TextStream {
           "28b52ffd", "is compressed with zstd; pipe it through zstdcat",
           "fd377a585a", "is compressed with xz; pipe it through xzcat",
           "425a6839", "is compressed with bzip2; pipe it through bzcat",
-          "504b0304", "is a ZIP archive; unpack it and pass the log files");
+          "504b0304", "is a ZIP archive; pass it to diagnose, or unpack it");
 
   private TextStream() {}
 
@@ -36,13 +41,10 @@ public final class TextStream {
    * @throws UnsupportedEncodingException with advice, for a binary format
    */
   public static Reader open(InputStream in) throws IOException {
-    PushbackInputStream bytes = new PushbackInputStream(in, PROBE_BYTES);
+    PushbackInputStream bytes = new PushbackInputStream(decompressed(in), PROBE_BYTES);
     String start = start(bytes);
-    if (start.startsWith(GZIP)) {
-      bytes =
-          new PushbackInputStream(
-              new GZIPInputStream(new Continued(bytes), BUFFER_BYTES), PROBE_BYTES);
-      start = start(bytes);
+    if (start.startsWith(TAR, 2 * TAR_OFFSET)) {
+      throw new UnsupportedEncodingException("is a tar archive; pass it to diagnose, or unpack it");
     }
     for (Map.Entry<String, String> kind : UNSUPPORTED.entrySet()) {
       if (start.startsWith(kind.getKey())) {
@@ -50,6 +52,14 @@ public final class TextStream {
       }
     }
     return new InputStreamReader(bytes, charset(start));
+  }
+
+  /** The content of gzip data, or the bytes themselves if they are none. */
+  public static InputStream decompressed(InputStream in) throws IOException {
+    PushbackInputStream bytes = new PushbackInputStream(in, PROBE_BYTES);
+    return start(bytes).startsWith(GZIP)
+        ? new GZIPInputStream(new Continued(bytes), BUFFER_BYTES)
+        : bytes;
   }
 
   private static String start(PushbackInputStream bytes) throws IOException {

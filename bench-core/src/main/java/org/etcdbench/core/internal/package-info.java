@@ -1,4 +1,4 @@
-/** Units and number formats for all modules. Internal. */
+/** Units, number formats and text input for all modules. Internal. */
 @NullMarked
 package org.etcdbench.core.internal;
 

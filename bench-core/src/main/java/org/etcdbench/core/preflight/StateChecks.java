@@ -17,7 +17,7 @@ import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.SharedHosts;
 import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.StatusRules;
+import org.etcdbench.core.diagnosis.internal.status.StatusRules;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;

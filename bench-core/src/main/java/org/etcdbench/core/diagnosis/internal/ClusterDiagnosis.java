@@ -8,13 +8,26 @@ import org.jspecify.annotations.Nullable;
  * Everything that was concluded from the evidence, except the ranking of the logs' causes.
  *
  * @param inputs describes each piece of evidence
+ * @param skipped the files without evidence
+ * @param quorum null if the evidence does not show the voters
  * @param logs null without logs
+ * @param recovered whether every member was in order after the last log line
  * @param history null without Prometheus
  */
 public record ClusterDiagnosis(
     List<String> inputs,
+    List<Skipped> skipped,
     List<Problem> problems,
     List<String> facts,
     List<Conclusions.Gap> gaps,
+    @Nullable Quorum quorum,
     @Nullable LogAnalysis logs,
-    @Nullable History history) {}
+    boolean recovered,
+    @Nullable History history) {
+  /**
+   * A file that has no evidence.
+   *
+   * @param reason a phrase such as {@code empty}
+   */
+  public record Skipped(String file, String reason) {}
+}

@@ -1,15 +1,35 @@
 package org.etcdbench.core.diagnosis.internal;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.etcdbench.core.result.member.SlowMembers;
+import org.jspecify.annotations.Nullable;
 
 /** The problems, passed checks and missing evidence of a diagnosis. */
 public final class Conclusions {
+  /** The faults that a voter has if it counts as down. */
+  private static final Set<Fault> OF_VOTERS =
+      Set.of(
+          Fault.CERTIFICATE_EXPIRED,
+          Fault.NO_LEADER,
+          Fault.MEMBER_DOWN,
+          Fault.TLS_REJECTED,
+          Fault.MEMBERSHIP);
+
   private final List<Problem> problems = new ArrayList<>();
   private final Set<String> facts = new LinkedHashSet<>();
   private final Set<Gap> gaps = new LinkedHashSet<>();
+  private final List<Problem> earlier = new ArrayList<>();
+  private final List<Problem> ended = new ArrayList<>();
+  private final Set<String> unordered = new TreeSet<>();
+  private @Nullable Evidence consequence;
+  private @Nullable Quorum quorum;
 
   /**
    * Missing evidence.
@@ -23,6 +43,35 @@ public final class Conclusions {
     problems.add(problem);
   }
 
+  /** Adds a problem of an earlier state. It becomes a note, unless it is also a current one. */
+  public void earlier(Problem problem) {
+    earlier.add(problem);
+  }
+
+  /** Like {@link #earlier}, for a problem whose evidence itself says that it has ended. */
+  public void ended(Problem problem) {
+    ended.add(problem);
+  }
+
+  /** Records that two states of this subject contradict each other, and nothing orders them. */
+  public void unordered(String subject) {
+    unordered.add(subject);
+  }
+
+  /** Adds what the failed voters mean for the cluster, to the problem that names them. */
+  void explain(Evidence evidence) {
+    consequence = evidence;
+  }
+
+  public void quorum(Quorum counted) {
+    quorum = counted;
+  }
+
+  /** Empty if the evidence does not show the voters. */
+  public Optional<Quorum> quorum() {
+    return Optional.ofNullable(quorum);
+  }
+
   /** Adds a sentence on something that was checked and is no problem. */
   public void fact(String sentence) {
     facts.add(sentence);
@@ -34,7 +83,35 @@ public final class Conclusions {
 
   /** The problems, most serious first. */
   public List<Problem> problems() {
-    return Ranking.of(problems);
+    List<Problem> all = new ArrayList<>(problems);
+    Predicate<Problem> over = past -> problems.stream().noneMatch(now -> continues(now, past));
+    ended.stream()
+        .filter(over)
+        .forEach(past -> all.add(Problem.of(Fault.RESOLVED, past.evidence())));
+    Ranking.of(earlier.stream().filter(over).toList()).forEach(past -> all.add(summary(past)));
+    List<Problem> ranked = new ArrayList<>(Ranking.of(all));
+    for (int i = 0; consequence != null && i < ranked.size(); i++) {
+      if (OF_VOTERS.contains(ranked.get(i).fault())) {
+        ranked.set(i, ranked.get(i).beginningWith(consequence));
+        break;
+      }
+    }
+    return ranked;
+  }
+
+  /** The evidence of a problem is in the present tense, so only its title is kept. */
+  private static Problem summary(Problem past) {
+    String where = past.members().isEmpty() ? "" : " (" + SlowMembers.list(past.members()) + ")";
+    String sentence = "Earlier: " + past.title() + where + ".";
+    return Problem.of(Fault.RESOLVED, past.evidence()).withEach(one -> one.saying(sentence));
+  }
+
+  /** Different sources may have different names for a member. */
+  private static boolean continues(Problem now, Problem past) {
+    return now.fault() == past.fault()
+        && (past.members().isEmpty()
+            || !Collections.disjoint(now.members(), past.members())
+            || now.evidence().get(0).source() != past.evidence().get(0).source());
   }
 
   public List<String> facts() {
@@ -42,6 +119,16 @@ public final class Conclusions {
   }
 
   public List<Gap> gaps() {
-    return List.copyOf(gaps);
+    List<Gap> all = new ArrayList<>(gaps);
+    if (!unordered.isEmpty()) {
+      all.add(
+          0,
+          new Gap(
+              "which of the outputs on "
+                  + SlowMembers.list(unordered)
+                  + " is the latest. Their order is unknown, so the worse state stands",
+              "Repeat the commands, and pass only the new output."));
+    }
+    return all;
   }
 }

@@ -26,6 +26,10 @@ public record Evidence(
   }
 
   Evidence followedBy(String text) {
-    return new Evidence(member, period, signal, value, source, sentence + text);
+    return saying(sentence + text);
+  }
+
+  Evidence saying(String other) {
+    return new Evidence(member, period, signal, value, source, other);
   }
 }

@@ -48,13 +48,15 @@ record Excess(Period main, int periods, Duration total, boolean lasting) {
   static Optional<Excess> of(
       History history, double[] values, Scale scale, DoublePredicate beyond) {
     List<Period> periods = new ArrayList<>();
+    int lastPoint = history.lastPoint();
     int from = 0;
     for (int point = 0; point <= values.length; point++) {
       if (point == values.length
           || !Double.isFinite(values[point])
           || !beyond.test(values[point])) {
         if (point > from) {
-          periods.add(period(history, from, Arrays.copyOfRange(values, from, point), scale));
+          periods.add(
+              period(history, from, Arrays.copyOfRange(values, from, point), scale, lastPoint));
         }
         from = point + 1;
       }
@@ -80,14 +82,15 @@ record Excess(Period main, int periods, Duration total, boolean lasting) {
     return Optional.of(new Excess(main, periods.size(), total, main.lasting() || repeated));
   }
 
-  private static Period period(History history, int from, double[] values, Scale scale) {
+  private static Period period(
+      History history, int from, double[] values, Scale scale, int lastPoint) {
     Arrays.sort(values);
     double steps = scale == Scale.RATE ? values.length : DoubleStream.of(values).sum();
     Duration length = Duration.ofSeconds(Math.round(steps * history.step().toSeconds()));
     boolean sustained =
         scale == Scale.RATE
             ? values.length >= MIN_POINTS
-                && length.minus(History.rateWindow(history.step())).compareTo(SUSTAINED) >= 0
+                && length.minus(history.windows().rate()).compareTo(SUSTAINED) >= 0
             : length.compareTo(SUSTAINED) >= 0;
     int to = from + values.length - 1;
     return new Period(
@@ -96,7 +99,7 @@ record Excess(Period main, int periods, Duration total, boolean lasting) {
         values[values.length / 2],
         values[values.length - 1],
         length,
-        sustained || to == history.points() - 1);
+        sustained || to >= lastPoint);
   }
 
   /** Completes a sentence. */

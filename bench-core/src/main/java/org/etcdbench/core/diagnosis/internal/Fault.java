@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.result.log.LogCause;
+import org.etcdbench.core.result.member.SlowMembers;
 
 /**
  * The known faults, in the order of their rank within a severity. Each has its title, its advice,
@@ -14,7 +15,7 @@ public enum Fault {
   CORRUPTION(
       Severity.CRITICAL,
       "CORRUPT alarm or differing data",
-      "Find the member whose data differs with etcdctl endpoint hashkv --cluster. Remove it, delete its data and add it again, and only then run etcdctl alarm disarm.",
+      "The alarm can name the wrong member, so keep all data and leave the alarm active. Find the member whose data differs, and pass this output to diagnose: etcdctl endpoint hashkv --cluster -w json",
       // not the word within the name of an environment variable
       " CORRUPT",
       ":CORRUPT",
@@ -36,13 +37,13 @@ public enum Fault {
   DISK_ERROR(
       Severity.CRITICAL,
       "the disk failed or became read-only",
-      "Check the kernel log and the device. Replace the member if the disk is faulty.",
+      "Back up first: run etcdctl snapshot save on a healthy member. Then check the device of {members} with dmesg. If it is faulty, move that member to another disk.",
       "input/output error",
       "read-only file system"),
   DAMAGED_DATA(
       Severity.CRITICAL,
       "damaged or missing data files",
-      "If the other members have a quorum, remove this member, delete its data and add it again. Otherwise restore a snapshot.",
+      "Back up first: copy the data directory of {members}, and run etcdctl snapshot save on a healthy member. If etcdctl endpoint health --cluster shows a healthy majority, remove the damaged member and add it again with an empty data directory. Restore a snapshot only if no majority can start, because that loses all later writes.",
       "freepages: failed",
       "crc mismatch",
       "snap file is corrupt",
@@ -74,12 +75,12 @@ public enum Fault {
   CLUSTER_MISMATCH(
       Severity.CRITICAL,
       "a peer belongs to another cluster",
-      "One member started with an old or empty data directory and formed its own cluster. Remove it, delete its data directory, add it again, and start it with --initial-cluster-state=existing.",
+      "Keep all data. A wrong peer URL or a reused address has the same effect as a member that formed its own cluster from an old or empty data directory, without --initial-cluster-state=existing. To tell them apart, compare cluster_id and the peer URLs of each member: etcdctl member list --endpoints URL -w json",
       "cluster ID mismatch"),
   MEMBERSHIP_REJECTED(
       Severity.CRITICAL,
       "a member was removed, or lost its data directory",
-      "If the removal was planned, leave it stopped. Otherwise remove the member if it is still listed, and add it again. Start it with an empty data directory and --initial-cluster-state=existing.",
+      "Keep its data, and see whether etcdctl member list still has it. If it was removed as planned, leave it stopped. If it is listed, check --data-dir and its volume, and --initial-cluster. To replace a member, follow etcd's guide on runtime reconfiguration.",
       "permanently removed from the cluster",
       "has already been bootstrapped",
       "member count is unequal"),
@@ -140,15 +141,15 @@ public enum Fault {
   CRASH(
       Severity.CRITICAL,
       "fatal error",
-      "Correct what the error names, and restart the member. If its data is damaged, replace the member or restore a snapshot."),
+      "Correct what the error names, and restart the member with its data."),
   QUORUM_LOST(
       Severity.CRITICAL,
       "a majority of the members is down",
-      "The cluster accepts no writes. Restart the members with their data; restore a snapshot only if a majority is lost for good."),
+      "The cluster accepts no writes. Restart the members with their data, and check with etcdctl endpoint health --cluster. They form a quorum again by themselves."),
   QUOTA(
       Severity.CRITICAL,
       "the database reached its quota",
-      "Compact the history, defragment each member, and then run etcdctl alarm disarm. If the live data fills the quota, delete keys or raise --quota-backend-bytes.",
+      "Back up with etcdctl snapshot save. Then compact the history, defragment each member, and run etcdctl alarm disarm. If the live data fills the quota, raise --quota-backend-bytes.",
       "NOSPACE",
       "exceeded backend quota",
       "etcdserver: no space",
@@ -300,6 +301,10 @@ public enum Fault {
       Severity.NOTE,
       "members restarted",
       "If that was not planned, read the end of each member's previous log."),
+  RESOLVED(
+      Severity.NOTE,
+      "the state has changed since earlier output",
+      "If that was not planned, read the members' logs of that time."),
   MIXED_LOGS(
       Severity.NOTE,
       "one log has lines of several members",
@@ -318,6 +323,10 @@ public enum Fault {
     this.advice = advice;
     this.phrases = List.of(phrases);
   }
+
+  /** The advice if data may be damaged, but the evidence has a harmless explanation too. */
+  public static final String KEEP_AND_COMPARE =
+      "Keep all data, and check that the members agree: etcd-bench cluster hashkv --endpoints URLS";
 
   private static final List<Fault> ALL = List.of(values());
 
@@ -354,8 +363,10 @@ public enum Fault {
     return title;
   }
 
-  public String advice() {
-    return advice;
+  /** The advice for these affected members, which it names if it concerns their data. */
+  public String advice(List<String> members) {
+    return advice.replace(
+        "{members}", members.isEmpty() ? "the member" : SlowMembers.list(members));
   }
 
   /** An occurrence with the usual severity and title. */

@@ -127,7 +127,9 @@ public record Growth(
         steady
             ? Math.max(0, line.leastSquaresFit().slope()) * SEC_PER_DAY / history.step().toSeconds()
             : 0;
-    double days = Math.max(0, history.last(Signal.QUOTA_BYTES, member) - sizes[last]) / perDay;
+    double quotaBytes = history.last(Signal.QUOTA_BYTES, member);
+    // a negative quota turns the limit off
+    double days = quotaBytes < 0 ? Double.NaN : Math.max(0, quotaBytes - sizes[last]) / perDay;
     return new Growth(
         member,
         dbBytes,

@@ -1,6 +1,5 @@
 package org.etcdbench.core.diagnosis.internal;
 
-import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -13,6 +12,7 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.DoubleBinaryOperator;
 import java.util.stream.Collectors;
@@ -26,12 +26,9 @@ import java.util.stream.Stream;
  * @param series the values of each signal, by member
  */
 public record History(
-    Instant start, Duration step, int points, Map<Signal, Map<String, double[]>> series) {
+    Instant start, Windows windows, int points, Map<Signal, Map<String, double[]>> series) {
   static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-  /** The longest scrape interval that is supported, with some jitter. */
-  public static final Duration SCRAPE = Duration.ofSeconds(65);
 
   /**
    * Something that happened on a member.
@@ -56,19 +53,34 @@ public record History(
     }
   }
 
-  /** The time that a gauge covers at this step. */
-  public static Duration gaugeWindow(Duration step) {
-    return Comparators.max(step, SCRAPE);
+  public Duration step() {
+    return windows.step();
   }
 
-  /** The time that a rate covers. It needs two samples, and must overlap the previous window. */
-  public static Duration rateWindow(Duration step) {
-    return gaugeWindow(step).plus(SCRAPE);
-  }
-
-  /** The number of steps by which two signals may show the same moment apart. */
   int lagPoints() {
-    return (int) Math.ceil((double) rateWindow(step).toSeconds() / step.toSeconds() - 0.5);
+    return windows.lagPoints();
+  }
+
+  /** The point that stands for the present. The server may not have the last moments yet. */
+  int lastPoint() {
+    return IntStream.iterate(
+            points - 1, point -> point >= Math.max(0, points - 1 - lagPoints()), point -> point - 1)
+        .filter(
+            point ->
+                DoubleStream.concat(known(Signal.UP, point), known(Signal.HAS_LEADER, point))
+                        .count()
+                    > 0)
+        .findFirst()
+        .orElse(points - 1);
+  }
+
+  /** A member's value at the end of the period; empty if it has none, as after it has left. */
+  OptionalDouble current(Signal signal, String member) {
+    double[] values = of(signal).getOrDefault(member, new double[0]);
+    return DoubleStream.of(values)
+        .skip(Math.max(0, points - 1 - lagPoints()))
+        .filter(Double::isFinite)
+        .reduce((earlier, later) -> later);
   }
 
   public Map<String, double[]> of(Signal signal) {
@@ -83,7 +95,7 @@ public record History(
   }
 
   public Instant at(int point) {
-    return start.plus(step.multipliedBy(point));
+    return start.plus(step().multipliedBy(point));
   }
 
   /** The time of a point in UTC, to the minute. */
@@ -149,13 +161,28 @@ public record History(
                 seen.stream()
                     .filter(one -> one.member().equals(most.getKey()))
                     .forEach(events::add));
+    if (of(Signal.LEADER_CHANGES).isEmpty()) {
+      electionsWon(events);
+    }
     membership(events);
     events.sort(Comparator.comparingInt(Event::point));
     return events;
   }
 
+  private void electionsWon(List<Event> events) {
+    of(Signal.ELECTIONS_WON)
+        .forEach(
+            (member, won) ->
+                IntStream.range(0, points)
+                    .filter(point -> won[point] >= 1)
+                    .forEach(
+                        point ->
+                            events.add(
+                                new Event(point, Kind.LEADER_CHANGE, member, (int) won[point]))));
+  }
+
   /** The first and last point at which any of these series has a value. */
-  static IntSummaryStatistics span(Collection<double[]> series) {
+  public static IntSummaryStatistics span(Collection<double[]> series) {
     return series.stream()
         .flatMapToInt(
             values -> IntStream.range(0, values.length).filter(i -> Double.isFinite(values[i])))

@@ -78,7 +78,7 @@ final class HistoryCoverage {
           "the history of "
               + metric.noun()
               + (with.isEmpty() ? "" : " on " + SlowMembers.list(without)),
-          "Check that Prometheus keeps the buckets of etcd's histograms, and scrapes at least once a minute.");
+          "Check that Prometheus keeps the buckets of etcd's histograms.");
     }
   }
 }

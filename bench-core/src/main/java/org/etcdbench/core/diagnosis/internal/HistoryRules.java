@@ -1,9 +1,11 @@
 package org.etcdbench.core.diagnosis.internal;
 
+import com.google.common.collect.Sets;
 import com.google.common.primitives.Doubles;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +115,8 @@ public final class HistoryRules {
                 Problem problem =
                     fault.shownBy(Source.PROMETHEUS.on(member.getKey(), signal, 0, sentence));
                 // a single scrape may have met a start or an ordinary election
-                boolean once = !excess.lasting() && excess.total().compareTo(History.SCRAPE) <= 0;
+                boolean once =
+                    !excess.lasting() && excess.total().compareTo(history.windows().scrape()) <= 0;
                 add(once ? problem.as(Severity.NOTE) : problem, excess);
               });
     }
@@ -149,6 +152,31 @@ public final class HistoryRules {
                         .advising(
                             "Read the members' logs of that time. If they were running, check the network and the certificates of Prometheus."),
                     excess));
+  }
+
+  /** Counts the members at the end of the period. Metrics do not show who votes. */
+  public static Optional<Quorum> quorumAtEnd(History history) {
+    int point = history.lastPoint();
+    int up = 0;
+    int down = 0;
+    for (String member :
+        Sets.union(history.of(Signal.UP).keySet(), history.of(Signal.HAS_LEADER).keySet())) {
+      // a share between 0 and 1 does not show how the step ended
+      DoubleSummaryStatistics shares =
+          Stream.of(Signal.UP, Signal.HAS_LEADER)
+              .flatMap(signal -> Stream.ofNullable(history.of(signal).get(member)))
+              .mapToDouble(values -> values[point])
+              .filter(Double::isFinite)
+              .summaryStatistics();
+      if (shares.getCount() > 0 && shares.getMin() > 0 && shares.getMin() < 1) {
+        return Optional.empty();
+      }
+      up += shares.getCount() > 0 && shares.getMin() == 1 ? 1 : 0;
+      down += shares.getCount() > 0 && shares.getMin() == 0 ? 1 : 0;
+    }
+    return up > 0 && up + down > 2
+        ? Optional.of(new Quorum(up + down, up, down, false))
+        : Optional.empty();
   }
 
   /** Finds a member that is cut off, or whose target disappeared with it. */
@@ -253,6 +281,12 @@ public final class HistoryRules {
     if (changes.isEmpty()) {
       if (!history.of(Signal.LEADER_CHANGES).isEmpty()) {
         found.fact("The leader did not change.");
+      } else if (history.series().containsKey(Signal.ELECTIONS_WON)) {
+        found.fact("Every scrape found the same leader.");
+      } else {
+        found.missing(
+            "the history of leader changes",
+            "Check that Prometheus keeps etcd_server_leader_changes_seen_total.");
       }
       return;
     }

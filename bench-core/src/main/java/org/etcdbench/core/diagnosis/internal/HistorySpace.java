@@ -5,24 +5,22 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.member.SlowMembers;
 
 /** Judges the databases' sizes over time. */
 record HistorySpace(History history, Conclusions found) {
   void check() {
     Map<String, Long> sizes = new TreeMap<>();
-    history
-        .of(Signal.DB_BYTES)
-        .forEach(
-            (member, values) -> {
-              // a member that has left the cluster has no current size
-              if (Double.isFinite(values[values.length - 1])) {
-                sizes.put(member, (long) values[values.length - 1]);
-              }
-            });
+    for (String member : history.of(Signal.DB_BYTES).keySet()) {
+      history.current(Signal.DB_BYTES, member).ifPresent(bytes -> sizes.put(member, (long) bytes));
+    }
+    checkCoverage(sizes.keySet());
     SpaceRules rules = new SpaceRules(Source.PROMETHEUS, found);
     sizes.forEach(
         (member, bytes) ->
@@ -30,7 +28,7 @@ record HistorySpace(History history, Conclusions found) {
                 member,
                 bytes,
                 MemberState.ifSet((long) history.last(Signal.IN_USE_BYTES, member)),
-                MemberState.ifSet((long) history.last(Signal.QUOTA_BYTES, member))));
+                MemberState.quota((long) history.last(Signal.QUOTA_BYTES, member))));
     rules.compare(sizes);
     history.of(Signal.DB_BYTES).forEach(this::pastQuota);
     Growth.of(history)
@@ -40,6 +38,22 @@ record HistorySpace(History history, Conclusions found) {
                 found.missing(
                     "database growth",
                     "Use a longer period, with more data since the last defragmentation."));
+  }
+
+  /** A member that is down or has left needs no current size. */
+  private void checkCoverage(Set<String> withSize) {
+    List<String> without =
+        history.of(Signal.HAS_LEADER).keySet().stream()
+            .filter(member -> history.current(Signal.HAS_LEADER, member).isPresent())
+            .filter(member -> !withSize.contains(member))
+            .filter(member -> history.current(Signal.UP, member).orElse(1) == 1)
+            .toList();
+    if (withSize.isEmpty() || !without.isEmpty()) {
+      found.missing(
+          "the current database size and quota"
+              + (withSize.isEmpty() ? "" : " of " + SlowMembers.list(without)),
+          "Check that Prometheus has etcd_mvcc_db_total_size_in_bytes at the end of the period.");
+    }
   }
 
   private void pastQuota(String member, double[] sizes) {

@@ -1,5 +1,7 @@
 package org.etcdbench.core.diagnosis.internal;
 
+import java.util.Comparator;
+import java.util.Objects;
 import org.etcdbench.core.result.MemberStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,7 @@ public record MemberState(
     String version,
     boolean leader,
     boolean learner,
+    long raftTerm,
     long raftIndex,
     @Nullable Long appliedIndex,
     @Nullable Long revision,
@@ -22,6 +25,17 @@ public record MemberState(
     @Nullable Long inUseBytes,
     @Nullable Long quotaBytes,
     String errors) {
+  /** A fifth of the backlog at which etcd refuses writes. */
+  public static final long MAX_UNAPPLIED = 1000;
+
+  /** The error of a member that has no leader. */
+  public static final String NO_LEADER = "no leader";
+
+  /** Orders the statuses of one member, whose term and indexes only grow. */
+  public static final Comparator<MemberState> BY_PROGRESS =
+      Comparator.comparingLong(MemberState::raftTerm)
+          .thenComparingLong(MemberState::raftIndex)
+          .thenComparingLong(MemberState::reachedIndex);
 
   /** Converts the status of a member that responded. etcd 3.3 reports zeros for newer fields. */
   public static MemberState of(MemberStatus status) {
@@ -31,6 +45,7 @@ public record MemberState(
         status.version(),
         status.leader(),
         status.learner(),
+        status.raftTerm(),
         status.raftIndex(),
         ifSet(status.raftAppliedIndex()),
         status.revision(),
@@ -38,6 +53,27 @@ public record MemberState(
         ifSet(status.dbSizeInUseBytes()),
         status.quotaBytes(),
         String.join(", ", status.errors()));
+  }
+
+  /** The applied index, or the commit index if there is none. */
+  public long reachedIndex() {
+    return Objects.requireNonNullElse(appliedIndex, raftIndex);
+  }
+
+  public boolean lacksLeader() {
+    return errors.contains(NO_LEADER);
+  }
+
+  /**
+   * Whether the member has a leader. etcd 3.3 reports no errors, so its followers prove nothing.
+   */
+  public boolean provesLeader() {
+    return leader || (appliedIndex != null && !lacksLeader());
+  }
+
+  /** Converts a quota, which is off if it is negative, and unknown if it is 0. */
+  public static @Nullable Long quota(long bytes) {
+    return bytes < 0 ? Long.valueOf(Long.MAX_VALUE) : ifSet(bytes);
   }
 
   /** Protobuf does not distinguish zero from an absent field. */

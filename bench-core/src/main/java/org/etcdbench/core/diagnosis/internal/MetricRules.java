@@ -48,7 +48,6 @@ public final class MetricRules {
   static final Duration LEADER_CHANGE_WINDOW = Duration.ofMinutes(15);
 
   private static final String LEADER_CHANGES = "etcd_server_leader_changes_seen_total";
-  private static final String DB_BYTES = "etcd_mvcc_db_total_size_in_bytes";
   private static final String HOW =
       "Save the whole page of each member: curl https://MEMBER:2379/metrics";
 
@@ -79,9 +78,13 @@ public final class MetricRules {
    * Judges each member's totals, and the increase between its first and last dump.
    *
    * @param interval the time between those dumps, if known
+   * @param outdated whether other evidence is later than a dump, whose gauges are then history
    */
   public static void check(
-      List<MetricsDump> dumps, Optional<Duration> interval, Conclusions found) {
+      List<MetricsDump> dumps,
+      Optional<Duration> interval,
+      Predicate<MetricsDump> outdated,
+      Conclusions found) {
     Map<String, Long> sizes = new LinkedHashMap<>();
     Multimap<LatencyMetric, LatencyMetric.Range> p99s = LinkedHashMultimap.create();
     List<Double> putsPerSec = new ArrayList<>();
@@ -93,8 +96,23 @@ public final class MetricRules {
             .values()) {
       List<MetricsDump> ordered = same.stream().sorted(MetricsDump.byAge()).toList();
       MetricsDump last = ordered.get(ordered.size() - 1);
-      new MetricRules(last.source(), found, p99s, putsPerSec).check(ordered, interval);
-      last.sum(DB_BYTES).ifPresent(bytes -> sizes.put(last.source(), (long) bytes));
+      MetricRules rules = new MetricRules(last.source(), found, p99s, putsPerSec);
+      rules.check(ordered, interval);
+      if (outdated.test(last)) {
+        Conclusions then = new Conclusions();
+        new MetricRules(last.source(), then, p99s, putsPerSec).gauges(last);
+        for (Problem problem : then.problems()) {
+          // a status says nothing about open files
+          if (problem.fault() == Fault.FEW_FILES) {
+            found.add(problem);
+          } else {
+            found.earlier(problem);
+          }
+        }
+      } else {
+        rules.gauges(last);
+        last.dbBytes().ifPresent(bytes -> sizes.put(last.source(), (long) bytes));
+      }
     }
     for (LatencyMetric metric : p99s.keySet()) {
       LatencyMetric.Range worst =
@@ -145,7 +163,6 @@ public final class MetricRules {
     periods.forEach(this::failedProposals);
     periods.forEach(this::slowApplies);
     leaderChanges(periods);
-    gauges(last);
   }
 
   private void writeRate(List<Period> periods, Optional<Duration> interval) {
@@ -279,15 +296,14 @@ public final class MetricRules {
   }
 
   private void gauges(MetricsDump dump) {
-    OptionalDouble hasLeader = dump.sum("etcd_server_has_leader");
-    if (hasLeader.orElse(1) == 0) {
+    if (dump.lacksLeader()) {
       found.add(
           Fault.NO_LEADER.shownBy(
               Source.METRICS.on(
                   member, Signal.HAS_LEADER, 0, member + " reports that it has no leader.")));
     }
-    OptionalDouble dbBytes = dump.sum(DB_BYTES);
-    if (hasLeader.isEmpty() || dbBytes.isEmpty()) {
+    OptionalDouble dbBytes = dump.dbBytes();
+    if ((!dump.hasLeader() && !dump.lacksLeader()) || dbBytes.isEmpty()) {
       found.missing("the leader or the database size", HOW);
     }
     dbBytes.ifPresent(
@@ -312,7 +328,7 @@ public final class MetricRules {
     double unapplied =
         dump.sum("etcd_server_proposals_committed_total").orElse(0)
             - dump.sum("etcd_server_proposals_applied_total").orElse(Double.NaN);
-    if (unapplied > StatusRules.MAX_UNAPPLIED) {
+    if (unapplied > MemberState.MAX_UNAPPLIED) {
       found.add(
           Fault.APPLY_LAG.shownBy(
               Source.METRICS.on(

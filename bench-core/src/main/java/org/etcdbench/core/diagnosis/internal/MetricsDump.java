@@ -20,6 +20,7 @@ import org.etcdbench.core.internal.Units;
  */
 public record MetricsDump(String source, Map<Series, Double> values) {
   private static final String STARTED = "process_start_time_seconds";
+  private static final String HAS_LEADER = "etcd_server_has_leader";
 
   /** A metric with its labels. */
   public record Series(String name, Map<String, String> labels) {}
@@ -48,12 +49,43 @@ public record MetricsDump(String source, Map<Series, Double> values) {
 
   public Optional<Long> quotaBytes() {
     return Optional.ofNullable(
-        MemberState.ifSet((long) sum("etcd_server_quota_backend_bytes").orElse(0)));
+        MemberState.quota((long) sum("etcd_server_quota_backend_bytes").orElse(0)));
+  }
+
+  public OptionalDouble dbBytes() {
+    return sum("etcd_mvcc_db_total_size_in_bytes");
+  }
+
+  public Optional<Long> commitIndex() {
+    return Optional.ofNullable(
+        MemberState.ifSet((long) sum("etcd_server_proposals_committed_total").orElse(0)));
+  }
+
+  public boolean hasLeader() {
+    return sum(HAS_LEADER).orElse(0) > 0;
+  }
+
+  /** Whether the member states that it has no leader. */
+  public boolean lacksLeader() {
+    return sum(HAS_LEADER).orElse(1) == 0;
+  }
+
+  /** Whether the member is connected to each peer, by ID. A removed peer stays as unconnected. */
+  public Map<String, Boolean> activePeers() {
+    Map<String, Boolean> peers = new TreeMap<>();
+    named("etcd_network_active_peers")
+        .forEach(
+            one -> peers.put(one.getKey().labels().getOrDefault("Remote", ""), one.getValue() > 0));
+    return peers;
+  }
+
+  public Optional<String> memberId() {
+    return label("etcd_server_id", "server_id");
   }
 
   /** A value that is equal for all dumps of one member. */
   public String identity() {
-    return label("etcd_server_id", "server_id")
+    return memberId()
         .or(() -> sum(STARTED).stream().mapToObj(Double::toString).findFirst())
         .orElse(source);
   }

@@ -1,8 +1,10 @@
 package org.etcdbench.core.diagnosis.internal;
 
+import com.google.common.collect.Comparators;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A fault with the evidence for it.
@@ -23,7 +25,7 @@ public record Problem(
     List<String> members =
         evidence.stream().map(Evidence::member).filter(Objects::nonNull).distinct().toList();
     return new Problem(
-        fault, fault.severity(), fault, fault.title(), members, evidence, fault.advice());
+        fault, fault.severity(), fault, fault.title(), members, evidence, fault.advice(members));
   }
 
   /** The name used in JSON. */
@@ -48,8 +50,29 @@ public record Problem(
     return new Problem(fault, severity, rank, title, members, evidence, other);
   }
 
+  /**
+   * The same problem after the cluster has recovered from it. It is no longer critical, and nothing
+   * needs to be repaired.
+   *
+   * @param recovery a sentence on what shows that
+   */
+  public Problem over(String recovery) {
+    boolean aboutData = fault == Fault.CORRUPTION || fault == Fault.DAMAGED_DATA;
+    return withEach(one -> one.followedBy(" " + recovery))
+        .as(Comparators.max(severity, Severity.WARNING))
+        .advising(
+            aboutData
+                ? Fault.KEEP_AND_COMPARE
+                : "This is over. Correct its cause, so that it does not return.");
+  }
+
   Problem rankedAs(Fault other) {
     return new Problem(fault, severity, other, title, members, evidence, advice);
+  }
+
+  Problem beginningWith(Evidence first) {
+    List<Evidence> all = Stream.concat(Stream.of(first), evidence.stream()).toList();
+    return new Problem(fault, severity, rank, title, members, all, advice);
   }
 
   Problem withEach(UnaryOperator<Evidence> change) {

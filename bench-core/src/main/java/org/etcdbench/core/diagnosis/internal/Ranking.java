@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.log.LogCause;
 
@@ -19,6 +20,20 @@ public final class Ranking {
    * Some unexplained delays and stalls are aftereffects of a known cause, so they count for less.
    */
   private static final int UNEXPLAINED_DISCOUNT = 4;
+
+  /** What a log shows of syncs that are slow, but too fast for etcd to log them. */
+  private static final Set<Fault> SIGNS_OF_SLOW_DISK =
+      Set.of(Fault.LATE_HEARTBEATS, Fault.MEMBER_STALLED, Fault.UNEXPLAINED);
+
+  /** Faults that may persist although every member reports a good status. */
+  private static final Set<Fault> UNSEEN_IN_STATUS =
+      Set.of(
+          Fault.CORRUPTION,
+          Fault.DISK_FULL,
+          Fault.DISK_ERROR,
+          Fault.CERTIFICATE_EXPIRED,
+          Fault.PEER_TLS,
+          Fault.OUT_OF_FILES);
 
   private Ranking() {}
 
@@ -67,8 +82,40 @@ public final class Ranking {
     return ranked;
   }
 
+  /**
+   * Judges the problems of logs in the light of other evidence, and ranks all together.
+   *
+   * @param recovered whether every member was in order after the last log line
+   */
+  public static List<Problem> of(List<Problem> logged, List<Problem> others, boolean recovered) {
+    boolean slowDisk =
+        others.stream()
+            .anyMatch(one -> one.fault() == Fault.SLOW_DISK && one.severity() != Severity.NOTE);
+    List<Problem> all = new ArrayList<>();
+    for (Problem problem : logged) {
+      if (recovered
+          && problem.severity() == Severity.CRITICAL
+          && !UNSEEN_IN_STATUS.contains(problem.fault())) {
+        all.add(problem.over("A later status shows all members in order."));
+      } else if (slowDisk && SIGNS_OF_SLOW_DISK.contains(problem.fault())) {
+        all.add(
+            problem
+                .rankedAs(problem.fault())
+                .advising("The slow disk can cause this. Fix it first, and then check again."));
+      } else {
+        all.add(problem);
+      }
+    }
+    all.addAll(others);
+    return of(all);
+  }
+
   /** A member that has only a note is not named as affected by a worse problem. */
   private static Problem merged(Problem worse, Problem lesser) {
+    // an alarm or a log line may name any member, whereas hashes show which one differs
+    if (worse.severity() == lesser.severity() && hasHashes(lesser) && !hasHashes(worse)) {
+      return merged(lesser, worse);
+    }
     boolean affected = lesser.severity() != Severity.NOTE || worse.severity() == Severity.NOTE;
     return new Problem(
         worse.fault(),
@@ -78,6 +125,10 @@ public final class Ranking {
         affected ? union(worse.members(), lesser.members()) : worse.members(),
         union(worse.evidence(), lesser.evidence()),
         worse.advice());
+  }
+
+  private static boolean hasHashes(Problem problem) {
+    return problem.evidence().stream().anyMatch(one -> one.signal() == Signal.HASHES);
   }
 
   private static <T> List<T> union(List<T> first, List<T> second) {

@@ -27,11 +27,14 @@ public enum Signal {
   DB_BYTES,
   IN_USE_BYTES,
   QUOTA_BYTES,
+  /** How often a member became the leader in a step. It stands in for the counter of changes. */
+  ELECTIONS_WON,
   /** The lines of a log that report a fault. */
   LOG_LINES,
   /** How long a cause of slow requests affected a member. */
   AFFECTED_MS,
   ERRORS,
+  HEALTH_CHECK_MS,
   ALARMS,
   HASHES,
   REVISIONS,

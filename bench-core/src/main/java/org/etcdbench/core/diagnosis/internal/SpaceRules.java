@@ -7,7 +7,7 @@ import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
 /** Judges database sizes, by the thresholds of etcd's alerts ({@code contrib/mixin}). */
-final class SpaceRules {
+public final class SpaceRules {
   private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
   private static final double WARNING_SHARE = 0.8;
   static final double CRITICAL_SHARE = 0.95;
@@ -18,12 +18,13 @@ final class SpaceRules {
   private final Source source;
   private final Conclusions found;
 
-  SpaceRules(Source source, Conclusions found) {
+  public SpaceRules(Source source, Conclusions found) {
     this.source = source;
     this.found = found;
   }
 
-  void check(String member, long dbBytes, @Nullable Long inUseBytes, @Nullable Long quotaBytes) {
+  public void check(
+      String member, long dbBytes, @Nullable Long inUseBytes, @Nullable Long quotaBytes) {
     long quota = Objects.requireNonNullElse(quotaBytes, DEFAULT_QUOTA_BYTES);
     double share = (double) dbBytes / quota;
     if (quotaBytes == null && share > 1) {
@@ -59,8 +60,15 @@ final class SpaceRules {
     }
   }
 
+  /** Whether two sizes differ by more than normal fragmentation explains. */
+  public static boolean areUnequal(long smallBytes, long largeBytes) {
+    long extra = largeBytes - smallBytes;
+    return (extra >= smallBytes && extra > NOTABLE_BYTES)
+        || (extra >= 9 * smallBytes && extra > NOTABLE_BYTES / 10);
+  }
+
   /** Compares the database sizes of several members, given by name. */
-  void compare(Map<String, Long> dbBytes) {
+  public void compare(Map<String, Long> dbBytes) {
     if (dbBytes.size() < 2) {
       return;
     }
@@ -69,9 +77,7 @@ final class SpaceRules {
     Map.Entry<String, Long> least =
         Collections.min(dbBytes.entrySet(), Map.Entry.comparingByValue());
     long small = Math.max(1, least.getValue());
-    long extra = most.getValue() - small;
-    if ((extra >= small && extra > NOTABLE_BYTES)
-        || (extra >= 9 * small && extra > NOTABLE_BYTES / 10)) {
+    if (areUnequal(small, most.getValue())) {
       found.add(
           Fault.UNEQUAL_SIZES.shownBy(
               source.on(

@@ -1,6 +1,7 @@
 package org.etcdbench.core.observe.logs;
 
 import java.time.LocalDate;
+import java.time.Year;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -193,6 +194,9 @@ record Envelope(
         month > latest.getMonthValue()
             || (month == latest.getMonthValue() && day > latest.getDayOfMonth());
     int year = latest.getYear() - (lastYear ? 1 : 0);
+    while (month == 2 && day == 29 && !Year.isLeap(year)) {
+      year--;
+    }
     return Stamp.at(
             year
                 + (month < 10 ? "-0" : "-")
@@ -202,6 +206,7 @@ record Envelope(
                 + " "
                 + found.group(3),
             0)
+        .map(Stamp::withGuessedYear)
         .orElse(null);
   }
 

@@ -1,9 +1,11 @@
 package org.etcdbench.core.observe.logs;
 
+import com.google.common.collect.Comparators;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class FaultTally {
   private static final int MAX_CLIENTS = 1000;
   private static final int MAX_EXAMPLES = 20;
+  private static final int CRASH_LOOP = 3;
   private static final Pattern REJECTED_HOST =
       Pattern.compile("rejected connection from \"(\\S{1,100}):");
 
@@ -42,6 +45,12 @@ final class FaultTally {
   }
 
   private final Map<Fault, Lines> faults = new EnumMap<>(Fault.class);
+
+  /** When each member last began to serve clients. */
+  private final Map<String, Instant> served = new HashMap<>();
+
+  /** When the alarm of each fault was last disarmed. */
+  private final Map<Fault, Instant> disarmed = new EnumMap<>(Fault.class);
 
   private Lines lines(Fault fault) {
     return faults.computeIfAbsent(fault, first -> new Lines());
@@ -74,6 +83,34 @@ final class FaultTally {
   void ended(Fault fault, Ending ending) {
     lines(fault).crashes++;
     lines(fault).ending = ending;
+  }
+
+  /** Takes the line with which a member begins to serve clients. */
+  void served(String member, LogEntry entry) {
+    Stamp stamp = entry.stamp();
+    if (stamp != null) {
+      served.merge(member, stamp.at(), Comparators::max);
+    }
+  }
+
+  /** Takes the line about an alarm that was disarmed. */
+  void disarmed(LogEntry entry) {
+    Stamp stamp = entry.stamp();
+    if (stamp != null) {
+      Fault.reportedBy(entry.message() + " " + entry.text("alarm"))
+          .ifPresent(fault -> disarmed.merge(fault, stamp.at(), Comparators::max));
+    }
+  }
+
+  /** A member that crashes repeatedly has not recovered just because it is running again. */
+  private boolean isOver(Fault fault, Lines lines) {
+    boolean crashedOnce = lines.ending != null && lines.crashes < CRASH_LOOP;
+    return lines.members.values().stream()
+        .allMatch(
+            member -> {
+              Instant end = crashedOnce ? served.get(member.name()) : disarmed.get(fault);
+              return end != null && member.last() != null && end.isAfter(member.last());
+            });
   }
 
   private static LogFault.Member both(LogFault.Member one, LogFault.Member other) {
@@ -112,7 +149,7 @@ final class FaultTally {
     }
   }
 
-  private static LogFault fault(Fault fault, Lines lines) {
+  private LogFault fault(Fault fault, Lines lines) {
     List<LogEntry> examples = List.copyOf(lines.examples.values());
     List<String> details = new ArrayList<>();
     if (fault == Fault.SNAPSHOT_FAILED || fault == Fault.KILLED) {
@@ -137,7 +174,8 @@ final class FaultTally {
         summary,
         LogTexts.excerpt(LogTexts.inFull(examples.get(0))),
         lines.ending != null,
-        List.copyOf(lines.members.values()));
+        List.copyOf(lines.members.values()),
+        isOver(fault, lines));
   }
 
   private static String ending(Lines lines) {

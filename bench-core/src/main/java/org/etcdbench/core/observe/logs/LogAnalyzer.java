@@ -9,19 +9,24 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.etcdbench.core.diagnosis.internal.Ranking;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
+import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogSource;
 import org.etcdbench.core.result.log.LoggedMember;
 
 /** Analyzes the logs of one cluster in a single pass, in bounded memory. Not thread-safe. */
 public final class LogAnalyzer {
-  private static final int MAX_MEMBERS = 100;
+  static final int MAX_MEMBERS = 100;
+  private static final int MAX_FILES = 1000;
 
   /** The limit on unattributed requests across all members. Each takes about 500 bytes. */
   private static final int MAX_OPEN_REQUESTS = 60_000;
@@ -30,7 +35,14 @@ public final class LogAnalyzer {
   private final MemberTally.Shared shared =
       new MemberTally.Shared(
           new RaftTerms(), new RequestTotals(), new TimelineTally(), new FaultTally());
-  private final Map<String, MemberTally> members = new LinkedHashMap<>();
+  private final List<MemberTally> members = new ArrayList<>();
+  private final Map<String, MemberTally> byName = new HashMap<>();
+  private final Set<String> names = new HashSet<>();
+
+  /** The members that may get further lines. */
+  private final List<MemberTally> open = new ArrayList<>();
+
+  private final LogParts.Memory repeats = new LogParts.Memory();
   private final List<LogSource> sources = new ArrayList<>();
   private final WarningTally warnings = new WarningTally();
   private boolean assumedUtc;
@@ -48,39 +60,97 @@ public final class LogAnalyzer {
    * @throws LogException if it is not an etcd log
    */
   public void read(String source, InputStream in) throws IOException, LogException {
-    TimeOrder ordered = new TimeOrder(source, (member, entry) -> take(source, member, entry));
-    LogSource read = new LogReader(source, latest, ordered).read(in);
+    TimeOrder ordered =
+        new TimeOrder(source, (member, entry) -> take(named(source, member), entry));
+    NeighborYears dated = new NeighborYears(ordered);
+    LogSource read = new LogReader(source, latest, dated).read(in);
+    dated.flush();
     ordered.flush();
     sources.add(read);
   }
 
-  private void take(String source, String name, LogEntry entry) throws LogException {
-    if (members.size() == MAX_MEMBERS && !members.containsKey(name)) {
+  /**
+   * Begins an input that may have other text too, or no log at all.
+   *
+   * @param source names the input, and its member unless its lines name one
+   * @param expected whether it is probably etcd's, so that a crash or a text log needs no proof
+   */
+  public LogInput open(String source, boolean expected) {
+    return new LogInput(
+        source, latest, expected, new LogParts(source, repeats, new Parts(source)), sources::add);
+  }
+
+  /** Keeps the files of one member apart, because their order is unknown. */
+  private final class Parts implements LogParts.Receiver {
+    private final String source;
+    private final Map<Integer, MemberTally> own = new HashMap<>();
+
+    Parts(String source) {
+      this.source = source;
+    }
+
+    @Override
+    public void named(String member, LogEntry entry) throws LogException {
+      take(LogAnalyzer.this.named(source, member), entry);
+    }
+
+    @Override
+    public void unnamed(int member, LogEntry entry) throws LogException {
+      MemberTally tally = own.get(member);
+      if (tally == null) {
+        tally = add(source, member == 1 ? source : source + " #" + member);
+        own.put(member, tally);
+      }
+      take(tally, entry);
+    }
+
+    @Override
+    public void end() {
+      own.values().forEach(tally -> tally.limit(0));
+      open.removeAll(own.values());
+    }
+  }
+
+  private MemberTally named(String source, String name) throws LogException {
+    MemberTally member = byName.get(name);
+    if (member == null) {
+      member = add(source, name);
+      byName.put(name, member);
+    }
+    return member;
+  }
+
+  private MemberTally add(String source, String name) throws LogException {
+    names.add(name);
+    if (names.size() > MAX_MEMBERS || members.size() == MAX_FILES) {
       throw new LogException(
           source,
           "the logs have more than "
               + MAX_MEMBERS
               + " members or unnamed files; analyze one cluster at a time, and join each member's files");
     }
-    MemberTally member = members.get(name);
-    if (member == null) {
-      member = new MemberTally(LogTexts.printable(name), shared);
-      members.put(name, member);
-      members.values().forEach(one -> one.limit(MAX_OPEN_REQUESTS / members.size()));
-    }
+    MemberTally member = new MemberTally(LogTexts.printable(name), shared);
+    members.add(member);
+    open.add(member);
+    open.forEach(one -> one.limit(MAX_OPEN_REQUESTS / open.size()));
+    return member;
+  }
+
+  private void take(MemberTally member, LogEntry entry) {
     assumedUtc |= entry.stamp() != null && !entry.stamp().zoned();
-    if (!member.take(entry, MAX_OPEN_REQUESTS / members.size())) {
+    if (!member.take(entry, MAX_OPEN_REQUESTS / open.size())) {
       warnings.take(entry, member.isStopping());
     }
   }
 
   /** Returns the analysis. Call once, after the last input. */
   public LogAnalysis finish() {
-    List<LoggedMember> logs = members.values().stream().map(MemberTally::finish).toList();
-    members.values().forEach(member -> member.blameLeaders(members.values()));
+    Map<String, LoggedMember> logs = new LinkedHashMap<>();
+    members.forEach(member -> logs.merge(member.name(), member.finish(), LogAnalyzer::both));
+    members.forEach(member -> member.blameLeaders(members));
     return new LogAnalysis(
         sources,
-        logs,
+        List.copyOf(logs.values()),
         shared.terms().count(),
         shared.terms().losses(),
         causes(),
@@ -94,13 +164,9 @@ public final class LogAnalyzer {
   /** Joins the causes of all members, and ranks those that matter. */
   private List<LogCause> causes() {
     Map<Kind, LogCause> all = new EnumMap<>(Kind.class);
-    members
-        .values()
-        .forEach(
-            member ->
-                member
-                    .causes()
-                    .forEach(cause -> all.merge(cause.kind(), cause, LogAnalyzer::both)));
+    members.forEach(
+        member ->
+            member.causes().forEach(cause -> all.merge(cause.kind(), cause, LogAnalyzer::both)));
     if (shared.terms().losses() == 0) {
       // only the old and the new leader log a transfer, so other members took it for a loss
       all.computeIfPresent(
@@ -124,6 +190,12 @@ public final class LogAnalyzer {
           Kind.UNEXPLAINED, (kind, cause) -> cause.waitingRequests() > 0 ? cause : null);
     }
     return Ranking.byDelay(all.values());
+  }
+
+  private static LoggedMember both(LoggedMember one, LoggedMember other) {
+    Map<LogCount, Long> counts = new HashMap<>(one.counts());
+    other.counts().forEach((kind, count) -> counts.merge(kind, count, Long::sum));
+    return new LoggedMember(one.name(), counts);
   }
 
   private static LogCause both(LogCause one, LogCause other) {

@@ -2,6 +2,7 @@ package org.etcdbench.core.observe.logs;
 
 import java.util.Map;
 import java.util.Optional;
+import org.etcdbench.core.internal.GoDuration;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.internal.BoundedLines;
 import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.result.log.LogSource;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ final class LogReader {
 
   private static final int MAX_UNCLAIMED_CRASHES = 100;
 
+  /** The stack of the goroutine that crashed comes first. */
+  private static final int MAX_STACK_LINES = 500;
+
   /** How far into a line an unknown prefix may reach. */
   private static final int MAX_PREFIX_CHARS = 400;
 
@@ -53,7 +57,10 @@ final class LogReader {
   private LocalDate latest;
   private boolean sawEtcd;
   private boolean sawServer;
+  private boolean proven;
   private boolean sawCrash;
+  private long crashLine;
+  private long delivered;
 
   /** The members with an etcd line. An input may also have other containers. */
   private final Set<String> members = new HashSet<>();
@@ -83,25 +90,66 @@ final class LogReader {
     try {
       BoundedLines text = new BoundedLines(TextStream.open(in));
       for (String line = text.next(); line != null; line = text.next()) {
-        number++;
-        take(cleaned(line));
+        read(line);
       }
     } catch (UnsupportedEncodingException e) {
       throw new LogException(source, String.valueOf(e.getMessage()));
     } catch (EOFException | ZipException e) {
       failure = "the gzip data is truncated or damaged after line " + number;
     }
+    end();
+    if (!isServerLog()) {
+      throw new LogException(source, failure != null ? failure : withoutEtcd());
+    }
+    return summary(failure);
+  }
+
+  /** Reads a line, and returns whether it is etcd's. */
+  boolean read(String line) throws LogException {
+    long before = delivered;
+    number++;
+    take(cleaned(line));
+    return delivered > before;
+  }
+
+  /** Counts a line that is known not to be etcd's. */
+  void skip(String line) {
+    number++;
+    if (!line.isBlank()) {
+      lines++;
+      countUnknown();
+    }
+  }
+
+  /** Whether the next line may be etcd's only because of those before it. */
+  boolean isWithinLog() {
+    return sawServer || !begun.isEmpty() || (sawCrash && number - crashLine < MAX_STACK_LINES);
+  }
+
+  /** Reads what is left of split lines, after the last line. */
+  void end() throws LogException {
     take(csv.end());
     for (PartialLine rest : begun.values()) {
       open(rest.first().around(rest.text().toString()), false);
     }
-    if (!sawEtcd || (!sawServer && !clientError.isEmpty())) {
-      throw new LogException(source, failure != null ? failure : withoutEtcd());
-    }
+  }
+
+  /** Whether the lines may be those of a server. */
+  boolean isServerLog() {
+    return sawEtcd && (sawServer || clientError.isEmpty());
+  }
+
+  /** Whether no other program can have written them, not even by a crash of its own bbolt. */
+  boolean provesServer() {
+    return proven;
+  }
+
+  LogSource summary(@Nullable String failure) {
     return new LogSource(source, lines, unknown, firstUnknown, cut, failure);
   }
 
-  private String withoutEtcd() {
+  /** Says why the input is not a server's log. */
+  String withoutEtcd() {
     if (!clientError.isEmpty()) {
       return "is the log of an etcd client, whose first error is '"
           + LogTexts.printable(clientError)
@@ -218,18 +266,25 @@ final class LogReader {
       clientError = Origins.clientError(entry, payload);
     }
     if (entry.isPresent() && Origins.isEtcd(entry.get(), envelope, sawEtcd)) {
+      proven = proven || Origins.provesServer(entry.get());
       deliver(entry.get(), named);
     } else {
-      unknown++;
-      firstUnknown = Objects.requireNonNullElse(firstUnknown, number);
+      countUnknown();
     }
+  }
+
+  private void countUnknown() {
+    unknown++;
+    firstUnknown = firstUnknown == null ? Long.valueOf(number) : firstUnknown;
   }
 
   /** Returns whether the line belongs to the report of a crash. */
   private boolean takeCrash(String line, Envelope envelope) throws LogException {
     Optional<LogEntry> crash = CrashLines.at(line);
+    crashLine = crash.isPresent() ? number : crashLine;
     if (crash.isPresent()
         && Origins.isEtcdCrash(crash.get(), envelope, members.contains(member(envelope)))) {
+      proven |= Origins.namesEtcd(envelope) || CrashLines.namesEtcd(crash.get());
       sawCrash = true;
       deliver(crash.get(), envelope);
       return true;
@@ -278,6 +333,7 @@ final class LogReader {
     }
     sawEtcd = true;
     sawServer = sawServer || Origins.provesServer(entry);
+    delivered++;
     cut += entry.cut() ? 1 : 0;
     Stamp own = entry.stamp();
     Stamp outer = envelope.stamp();

@@ -29,6 +29,9 @@ final class MemberLife {
   private static final List<String> DATA_LOADED =
       List.of("starting etcd server", "starting server...");
 
+  private static final List<String> DATABASE_OPEN =
+      List.of("recovered v3 backend", "kvstore restored");
+
   private static final List<String> STOPS =
       List.of(
           "received signal",
@@ -147,6 +150,10 @@ final class MemberLife {
     String message = entry.message();
     if (message.startsWith("ready to serve client requests")) {
       phase = Phase.RUNNING;
+      faults.served(member, entry);
+      passedObstacles();
+    } else if (message.startsWith("alarm disarmed")) {
+      faults.disarmed(entry);
     } else if (FaultLines.startsWithAny(message, STOPS)) {
       // a member that cannot start closes its server before it logs why
       phase = phase == Phase.STARTING && message.startsWith("closing") ? phase : Phase.STOPPING;
@@ -160,11 +167,17 @@ final class MemberLife {
     } else if (message.startsWith(EMBEDDED_START)) {
       start();
     } else if (FaultLines.startsWithAny(message, DATA_LOADED)) {
-      obstacles.clear();
-      reportStartWithoutStop();
+      passedObstacles();
+    } else if (FaultLines.startsWithAny(message, DATABASE_OPEN)) {
+      obstacles.removeIf(line -> line.fault() == Fault.DATA_LOCKED);
     } else if (phase == Phase.UNKNOWN && LogLine.kindOf(message).isPresent()) {
       phase = Phase.RUNNING;
     }
+  }
+
+  private void passedObstacles() {
+    obstacles.clear();
+    reportStartWithoutStop();
   }
 
   /** Waits until the new process has logged its ID, and is not a second one on the same data. */
@@ -183,9 +196,8 @@ final class MemberLife {
 
   /** A replaced member has a new ID in the same log. */
   private void checkIdentity(LogEntry entry) {
-    String logged = entry.text("local-member-id");
-    // a member logs the ID 0 before it knows its own
-    if (logged.length() <= 1) {
+    String logged = idIn(entry);
+    if (logged.isEmpty()) {
       return;
     }
     if (!id.isEmpty() && !id.equals(logged)) {
@@ -197,6 +209,13 @@ final class MemberLife {
     id = logged;
     rewound = false;
     newProcess = false;
+  }
+
+  /** The ID of the member that logged an entry; empty if it has none. */
+  static String idIn(LogEntry entry) {
+    String logged = entry.text("local-member-id");
+    // a member logs the ID 0 before it knows its own
+    return logged.length() <= 1 ? "" : logged;
   }
 
   private void report(Line line) {

@@ -175,7 +175,7 @@ final class MemberTally implements LeaderLines.Receiver {
         leader.peerStopped(FaultLines.peer(entry), leaderNs());
       }
       // text logs write this after each late heartbeat
-      return message.equals("server is likely overloaded");
+      return message.equals("server is likely overloaded") || message.startsWith("alarm disarmed");
     }
     return true;
   }

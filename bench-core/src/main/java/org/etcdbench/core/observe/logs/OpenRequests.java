@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.etcdbench.core.internal.GoDuration;
 import org.etcdbench.core.result.log.LoggedRequest;
 
 /** A member's recent slow requests. It merges the up to three lines that etcd logs for each. */

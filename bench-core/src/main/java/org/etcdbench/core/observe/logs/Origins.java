@@ -5,46 +5,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.observe.logs.internal.LogSigns;
 import org.etcdbench.core.result.LogEvents;
 
 /** Tells the lines of the etcd server from those of its clients and of other programs. */
 final class Origins {
   private static final Pattern SERVER_ERROR =
       Pattern.compile("(?<!\\|)[ \"](etcdserver: [a-zA-Z :]{1,100})");
-
-  /** Directories of callers that only the etcd server has; many programs log with zap. */
-  private static final Set<String> SERVER_PACKAGES =
-      Set.of(
-          "etcdserver",
-          "etcdmain",
-          "embed",
-          "mvcc",
-          "wal",
-          "rafthttp",
-          "v3rpc",
-          "traceutil",
-          "etcdhttp",
-          "v3compactor");
-
-  /** The server's files in directories that other programs may have too. */
-  private static final Set<String> SERVER_FILES =
-      Set.of(
-          "apply/uber_applier.go",
-          "auth/simple_token.go",
-          "auth/store.go",
-          "backend/backend.go",
-          "backend/batch_tx.go",
-          "fileutil/purge.go",
-          "flags/flag.go",
-          "lease/lessor.go",
-          "membership/cluster.go",
-          "netutil/netutil.go",
-          "osutil/interrupt_unix.go",
-          "snap/db.go",
-          "snap/snapshotter.go",
-          "storage/backend.go",
-          "storage/quota.go",
-          "txn/util.go");
 
   /** The journal's names of programs that run etcd; empty outside a journal. */
   private static final Set<String> EMBEDDING_PROGRAMS = Set.of("", "k3s", "rke2");
@@ -89,8 +56,8 @@ final class Origins {
         || namesEtcd(envelope)
         || logger.equals("raft")
         || logger.equals(TextEntries.LOGGER)
-        || SERVER_FILES.contains(caller.substring(0, Math.max(0, caller.indexOf(':'))))
-        || SERVER_PACKAGES.contains(caller.substring(0, Math.max(0, caller.indexOf('/'))))
+        || LogSigns.SERVER_FILES.contains(caller.substring(0, Math.max(0, caller.indexOf(':'))))
+        || LogSigns.SERVER_PACKAGES.contains(caller.substring(0, Math.max(0, caller.indexOf('/'))))
         || LogLine.kindOf(entry.message())
             .filter(kind -> kind != LogEvents.Kind.LEADER_LOST)
             .isPresent();
@@ -99,6 +66,6 @@ final class Origins {
   /** Whether only the server writes such an entry. Other programs use its text logger too. */
   static boolean provesServer(LogEntry entry) {
     String name = entry.fields().get("package");
-    return name == null || name.equals("raft") || SERVER_PACKAGES.contains(name);
+    return name == null || name.equals("raft") || LogSigns.SERVER_PACKAGES.contains(name);
   }
 }

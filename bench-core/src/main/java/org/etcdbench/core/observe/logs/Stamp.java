@@ -1,11 +1,16 @@
 package org.etcdbench.core.observe.logs;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A log timestamp. Parsed without DateTimeFormatter, because every line has one or two, in several
@@ -13,8 +18,9 @@ import java.util.Optional;
  *
  * @param zoned false if the text had no zone and was read as UTC
  * @param end the index just past the timestamp
+ * @param hasYear false if the year is a guess
  */
-record Stamp(Instant at, boolean zoned, int end) {
+record Stamp(Instant at, boolean zoned, int end, boolean hasYear) {
   private static final String FORM = "dddd-dd-ddTdd:dd:dd";
   private static final int NANO_DIGITS = 9;
 
@@ -22,6 +28,25 @@ record Stamp(Instant at, boolean zoned, int end) {
   private static final int FIRST_YEAR = 1970;
 
   private static final int LAST_YEAR = 2200;
+
+  private Stamp(Instant at, boolean zoned, int end) {
+    this(at, zoned, end, true);
+  }
+
+  Stamp withGuessedYear() {
+    return new Stamp(at, zoned, end, false);
+  }
+
+  /** The same day and time, in the year that is nearest to another moment. */
+  Stamp inYearOf(Instant neighbor) {
+    OffsetDateTime time = at.atOffset(ZoneOffset.UTC);
+    int year = neighbor.atOffset(ZoneOffset.UTC).getYear();
+    Instant nearest =
+        Collections.min(
+            Stream.of(year - 1, year, year + 1).map(one -> time.withYear(one).toInstant()).toList(),
+            Comparator.comparing(one -> Duration.between(one, neighbor).abs()));
+    return new Stamp(nearest, zoned, end, false);
+  }
 
   /** Reads {@code 2025-02-04T10:12:04.712Z}, also with an offset, a space or slashes. */
   static Optional<Stamp> at(String text, int from) {

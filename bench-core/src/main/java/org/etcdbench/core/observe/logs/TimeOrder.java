@@ -18,10 +18,8 @@ final class TimeOrder implements LogReader.Receiver {
 
   private final String source;
   private final LogReader.Receiver next;
-  private final List<Held> held = new ArrayList<>();
+  private final List<MemberLine> held = new ArrayList<>();
   private boolean forwards;
-
-  private record Held(String member, LogEntry entry) {}
 
   TimeOrder(String source, LogReader.Receiver next) {
     this.source = source;
@@ -34,7 +32,7 @@ final class TimeOrder implements LogReader.Receiver {
       next.entry(member, entry);
       return;
     }
-    held.add(new Held(member, entry));
+    held.add(new MemberLine(member, entry));
     if (held.size() == SAMPLE && !descends()) {
       flush();
     } else if (held.size() > MAX_REVERSED) {
@@ -48,7 +46,7 @@ final class TimeOrder implements LogReader.Receiver {
 
   /** Passes on what has been held back. Call it after the last entry. */
   void flush() throws LogException {
-    for (Held one : descends() ? Lists.reverse(held) : held) {
+    for (MemberLine one : descends() ? Lists.reverse(held) : held) {
       next.entry(one.member(), one.entry());
     }
     held.clear();
@@ -60,7 +58,7 @@ final class TimeOrder implements LogReader.Receiver {
     Map<String, Instant> previous = new HashMap<>();
     int up = 0;
     int down = 0;
-    for (Held one : held.subList(0, Math.min(SAMPLE, held.size()))) {
+    for (MemberLine one : held.subList(0, Math.min(SAMPLE, held.size()))) {
       Stamp stamp = one.entry().stamp();
       Instant before = stamp == null ? null : previous.put(one.member(), stamp.at());
       if (stamp != null && before != null) {

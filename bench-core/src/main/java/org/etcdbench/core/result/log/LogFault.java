@@ -12,11 +12,23 @@ import org.jspecify.annotations.Nullable;
  * @param example one of the lines, shortened
  * @param fatal whether it ended a member's process
  * @param members the members that logged it
+ * @param over whether the logs show that its members served again, or that its alarm was disarmed
  */
 public record LogFault(
-    String code, String summary, String example, boolean fatal, List<Member> members) {
+    String code,
+    String summary,
+    String example,
+    boolean fatal,
+    List<Member> members,
+    boolean over) {
   public LogFault {
     members = List.copyOf(members);
+  }
+
+  /** Creates a fault that is not known to be over. */
+  public LogFault(
+      String code, String summary, String example, boolean fatal, List<Member> members) {
+    this(code, summary, example, fatal, members, false);
   }
 
   /**

@@ -24,7 +24,8 @@ class HistoryRulesTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   private final Map<Signal, Map<String, double[]>> series = new EnumMap<>(Signal.class);
-  private final History history = new History(START, Duration.ofMinutes(5), POINTS, series);
+  private final History history =
+      new History(START, new Windows(Duration.ofMinutes(5), Windows.USUAL_SCRAPE), POINTS, series);
 
   private void set(Signal signal, IntToDoubleFunction value) {
     set("m1", signal, value);
@@ -53,6 +54,41 @@ class HistoryRulesTest {
     assertThat(problem.severity()).isEqualTo(Severity.WARNING);
     assertThat(problem.sentences().get(0))
         .contains("m1", "32 and 64 ms", "2026-01-01 10:00 to 11:00", "defragmented", "900");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, true", "5, false"})
+  void aSizeThatEndsJustBeforeThePeriodIsJudgedAndAnOlderOneIsMissing(
+      int emptyPoints, boolean judged) {
+    set(Signal.HAS_LEADER, i -> 1);
+    set(Signal.DB_BYTES, i -> i < POINTS - emptyPoints ? 9e8 : Double.NaN);
+    set(Signal.QUOTA_BYTES, i -> 1e9);
+
+    Conclusions found = check();
+
+    assertThat(found.problems()).hasSize(judged ? 1 : 0);
+    assertThat(found.gaps())
+        .filteredOn(gap -> gap.what().contains("quota"))
+        .hasSize(judged ? 0 : 1);
+  }
+
+  @Test
+  void withoutTheCounterOfLeaderChangesElectionsAreCountedOrMissing() {
+    assertThat(check().gaps()).anyMatch(gap -> gap.what().contains("leader changes"));
+
+    set(Signal.ELECTIONS_WON, i -> i == 7 || i == 8 ? 2 : Double.NaN);
+
+    assertThat(check().problems())
+        .extracting(Problem::code, Problem::severity)
+        .containsExactly(tuple("elections", Severity.WARNING));
+  }
+
+  @Test
+  void aDatabaseWithoutAQuotaMayGrow() {
+    set(Signal.DB_BYTES, i -> 1e9 + 1e7 * i);
+    set(Signal.QUOTA_BYTES, i -> -1);
+
+    assertThat(check().problems()).isEmpty();
   }
 
   @Test

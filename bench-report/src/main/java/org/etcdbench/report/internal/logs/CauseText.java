@@ -1,5 +1,6 @@
 package org.etcdbench.report.internal.logs;
 
+import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.internal.Units;
@@ -172,7 +173,7 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
   }
 
   private static String advice(LogCause cause, LogAnalysis logs) {
-    String advice = Fault.of(cause.kind()).advice();
+    String advice = Fault.of(cause.kind()).advice(List.of(cause.member()));
     return switch (cause.kind()) {
       case LARGE_LISTS -> worst(cause, logs).map(CauseText::listAdvice).orElse(advice);
       case SLOW_DISK, ELECTIONS, LATE_HEARTBEATS, MEMBER_STALLED, UNEXPLAINED -> advice + METRICS;
@@ -186,7 +187,7 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
     if (slow.request().type() == LoggedRequest.Type.COUNT) {
       return "A count walks the index of every key in its range. "
           + (kubernetes
-              ? "The API server counts each resource periodically, so delete objects that are not needed."
+              ? "The API server counts each resource periodically, so look for objects that pile up."
               : "Count less often, or keep a counter in a key.");
     }
     if (slow.request().type() == LoggedRequest.Type.GET) {
@@ -195,7 +196,7 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
     if (kubernetes) {
       return "Find who lists this resource in the API server's audit log. Have it use an informer or resourceVersion=0, which the API server's cache answers, or "
           + (slow.request().paged() ? "smaller pages." : "page the list with limit=500.")
-          + " Delete objects that are not needed.";
+          + " Fewer objects also help.";
     }
     return (slow.request().paged()
             ? "Use smaller pages and narrower ranges"

@@ -61,9 +61,18 @@ public final class LogProblems {
     String sentence = sentence(fault, logged);
     List<Evidence> evidence =
         logged.members().stream().map(member -> evidence(member, sentence)).toList();
-    return Problem.of(fault, evidence)
-        .titled(logged.summary())
-        .as(logged.fatal() ? Severity.CRITICAL : fault.severity());
+    Problem problem =
+        Problem.of(fault, evidence)
+            .titled(logged.summary())
+            .as(logged.fatal() ? Severity.CRITICAL : fault.severity());
+    if (logged.over()) {
+      return problem.over(
+          logged.fatal() ? "It has served clients again since." : "The alarm was disarmed later.");
+    }
+    // a member that keeps running may have repaired its WAL, or only refused a received file
+    return fault == Fault.DAMAGED_DATA && !logged.fatal()
+        ? problem.advising(Fault.KEEP_AND_COMPARE)
+        : problem;
   }
 
   private static Evidence evidence(LogFault.Member member, String sentence) {

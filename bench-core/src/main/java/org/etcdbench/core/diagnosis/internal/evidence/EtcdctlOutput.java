@@ -1,30 +1,35 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Ascii;
-import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
+import com.google.common.base.Strings;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.diagnosis.internal.HashRules;
+import org.etcdbench.core.diagnosis.internal.AlarmText;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MemberState;
-import org.etcdbench.core.diagnosis.internal.StatusRules;
+import org.etcdbench.core.diagnosis.internal.status.Observation;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Alarms;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Change;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Hash;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Request;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
 
 /**
  * Reads {@code endpoint status}, {@code health} and {@code hashkv}, {@code member list} and {@code
- * alarm list} of etcdctl 3.3 to 3.7, as tables, text or JSON. The columns are those of its {@code
+ * alarm list} of etcdctl 3.3 to 3.7, as tables or text. The columns are those of its {@code
  * printer.go}.
  */
-final class EtcdctlOutput {
+final class EtcdctlOutput implements EtcdctlTables.Receiver {
   private static final List<String> STATUS_3_3 =
       List.of("endpoint", "id", "version", "db size", "is leader", "raft term", "raft index");
   private static final List<String> STATUS_3_4 =
@@ -59,121 +64,169 @@ final class EtcdctlOutput {
       List.of("id", "status", "name", "peer addrs", "client addrs", "is learner");
 
   private static final Pattern SIZE =
-      Pattern.compile("(\\d{1,4}(?:\\.\\d)?) ?([kMGT]?)B", Pattern.CASE_INSENSITIVE);
+      Pattern.compile("(\\d{1,4}(?:\\.\\d)?) ?([kMGTPE]?)B", Pattern.CASE_INSENSITIVE);
+
   private static final Pattern STATUS_LINE =
       Pattern.compile("\\S{1,300}, [0-9a-f]{1,16}, v?\\d\\.\\d.*");
   private static final Pattern MEMBER_LINE = Pattern.compile("[0-9a-f]{1,16}, (?:un)?started, .*");
+  private static final Pattern HASH_LINE =
+      Pattern.compile("(\\S{1,300}:\\d{1,5}), (\\d{1,10})(?:, \\d{1,19})?");
   private static final Pattern HEALTH_LINE =
-      Pattern.compile("(\\S{1,300}) is (un)?healthy: (?:failed to commit proposal: )?(.*)");
-  static final Pattern ALARM_LINE =
-      Pattern.compile("(?:memberID:\\d{1,20} {1,3})?alarm:[A-Z]{1,20}");
-  static final Pattern HASH_LINE =
-      Pattern.compile("\\S{1,300}:\\d{1,5}, \\d{1,10}(?:, \\d{1,19})?");
+      Pattern.compile(
+          "(\\S{1,300}) is (un)?healthy: (failed to commit proposal: |successfully committed proposal: )?(?:took = )?(.*)");
+  private static final Pattern ALARM_LINE =
+      Pattern.compile("(?:memberID:\\d{1,20} {1,3})?alarm:(?:NOSPACE|CORRUPT)");
   private static final Pattern FAILURE_LINE =
       Pattern.compile("Failed to get the (status|hash) of endpoint (\\S{1,300}) \\((.*)\\)");
+  private static final Pattern CHANGE_LINE =
+      Pattern.compile(
+          "Member +([0-9a-f]{1,16}) (removed from|promoted in) cluster +[0-9a-f]{1,16}");
+
+  /** The lines of health checks and hashes are so short that other programs print them too. */
+  private static final Pattern ETCD_ADDRESS =
+      Pattern.compile(".*:\\d{0,2}379|(?:https?|unixs?)://.*");
+
+  /**
+   * The row of {@code talosctl etcd status}. Newer versions have two versions before the errors.
+   */
+  private static final Pattern TALOS_LINE =
+      Pattern.compile(
+          "(?:(?<node>\\S{1,300})\\s+)?(?<id>[0-9a-f]{1,16})\\s+(?<size>[\\d.]{1,6} \\w?B)\\s+(?<used>[\\d.]{1,6} \\w?B) \\([\\d.]{1,8}%\\)\\s+(?<leader>[0-9a-f]{1,16})\\s+(?<index>\\d{1,18})\\s+(?<term>\\d{1,18})\\s+(?<applied>\\d{1,18})\\s+(?<learner>true|false)(?:\\s+(?<version>\\d\\.\\d\\S*))?(?:\\s+\\d\\.\\d\\S*)?\\s*(?<errors>.*)");
 
   /** The columns on the downgrade that follow the errors from 3.6. */
   private static final Pattern DOWNGRADE =
       Pattern.compile("(?:^|, ?)[\\d.]{0,12}, ?(?:true|false)$");
 
-  /** etcdctl prints only "context deadline exceeded", and logs the reason before that. */
-  private static final Pattern RETRY_LINE =
-      Pattern.compile(
-          "\\{.{0,300}\"target\":\"[^\"]{0,300}/([^\"/]{1,300})\".{0,100}\"error\":\"(.{1,2000})\"\\}");
+  private final Transcript transcript;
+  private final ClientErrors errors;
+  private final EtcdctlTables tables = new EtcdctlTables(this);
 
-  private static final Pattern TRANSPORT_ERROR = Pattern.compile("transport: ([^\"]*[^\"\\\\])");
-
-  static final int MAX_ERROR_CHARS = 2000;
-
-  /** Far more than a cluster has. It bounds the time of the rules that compare members. */
-  private static final int MAX_MEMBERS = 200;
-
-  private final String source;
-  private final StatusRules rules;
-
-  /** Why a connection failed, by host and port. */
-  private final Map<String, String> reasons = new HashMap<>();
-
-  private int rows;
-
-  private EtcdctlOutput(String source, StatusRules rules) {
-    this.source = source;
-    this.rules = rules;
+  EtcdctlOutput(Transcript transcript, ClientErrors errors) {
+    this.transcript = transcript;
+    this.errors = errors;
   }
 
-  /** Adds what the text reports to the rules, and returns the number of rows. */
-  static int read(String source, String text, StatusRules rules) throws EvidenceException {
-    EtcdctlOutput output = new EtcdctlOutput(source, rules);
-    EtcdctlTables tables = new EtcdctlTables();
-    int count = 0;
-    for (String raw : Splitter.on('\n').split(text)) {
-      int number = ++count;
-      String line = CharMatcher.anyOf(" \t>").trimLeadingFrom(raw).strip();
-      output.atLine(number, () -> tables.read(number, line));
-      output.atLine(number, () -> output.line(line));
+  /**
+   * Reads a line without its indent, and returns whether etcdctl printed it.
+   *
+   * @throws IllegalArgumentException if it is an incomplete row
+   */
+  boolean read(String line, long number) throws EvidenceException {
+    if (tables.read(line, number)) {
+      return true;
     }
-    for (EtcdctlTables.Row row : tables.rows()) {
-      output.atLine(row.line(), () -> output.row(row.headings(), row.cells()));
+    // the first word rules out most lines of other programs without a pattern
+    int space = line.indexOf(' ');
+    if (space > 0 && line.charAt(space - 1) == ',') {
+      return commaSeparated(line);
     }
-    for (JsonNode node : EmbeddedJson.objects(text)) {
-      output.json(node);
-      output.requireFewMembers();
+    if (line.startsWith(" is ", space)) {
+      return healthLine(line);
     }
-    return output.rows;
+    return (line.startsWith("Failed to get") && failureLine(line))
+        || (line.startsWith("Member ") && changeLine(line))
+        || ((line.startsWith("memberID:") || line.startsWith("alarm:")) && alarmLine(line));
   }
 
-  private void atLine(int number, Runnable reading) throws EvidenceException {
-    try {
-      reading.run();
-    } catch (IllegalArgumentException e) {
-      throw new EvidenceException(
-          source + ", line " + number,
-          e.getMessage() + "; paste whole lines, as etcdctl prints them");
-    }
-    requireFewMembers();
+  /** Ends a table that lacks its last border. */
+  void endTable() throws EvidenceException {
+    tables.end();
   }
 
-  private void requireFewMembers() throws EvidenceException {
-    if (rules.size() > MAX_MEMBERS) {
-      throw new EvidenceException(
-          source, "has more than " + MAX_MEMBERS + " members; pass the output of one cluster");
-    }
-  }
-
-  private void line(String line) {
-    Matcher health = HEALTH_LINE.matcher(line);
-    Matcher failure = FAILURE_LINE.matcher(line);
-    Matcher retry = RETRY_LINE.matcher(line);
-    if (health.matches()) {
-      health(health.group(1), health.group(2) == null, health.group(3));
-    } else if (failure.matches() && failure.group(1).equals("status")) {
-      health(failure.group(2), false, failure.group(3));
-    } else if (failure.matches()) {
-      rows++;
-      rules.hashes().failed(failure.group(2));
-    } else if (retry.matches()) {
-      retry(retry.group(1), retry.group(2));
-    } else if (ALARM_LINE.matcher(line).matches()) {
-      rows += rules.alarms().addFrom(line) ? 1 : 0;
-    } else if (HASH_LINE.matcher(line).matches()) {
-      row(List.of("endpoint", "hash"), Splitter.on(", ").splitToList(line));
+  private boolean commaSeparated(String line) throws EvidenceException {
+    Matcher hash = HASH_LINE.matcher(line);
+    if (hash.matches() && (isEtcd(hash.group(1)) || transcript.prompt().has("hashkv"))) {
+      row(List.of("endpoint", "hash"), List.of(hash.group(1), hash.group(2)));
     } else if (MEMBER_LINE.matcher(line).matches()) {
       row(MEMBERS, Splitter.onPattern(", |,$").limit(MEMBERS.size()).splitToList(line));
     } else if (STATUS_LINE.matcher(line).matches()) {
       statusLine(line);
+    } else {
+      return false;
     }
+    return true;
   }
 
-  private void retry(String address, String error) {
-    Matcher transport = TRANSPORT_ERROR.matcher(error.replace("\\\\\\\"", "'"));
-    if (error.contains("rpc not supported for learner")) {
-      rules.learner(address);
-    } else if (transport.find()) {
-      reasons.put(address, transport.group(1));
-    }
+  private static boolean isEtcd(String address) {
+    return ETCD_ADDRESS.matcher(address).matches();
   }
 
-  private void statusLine(String line) {
+  private boolean healthLine(String line) throws EvidenceException {
+    Matcher health = HEALTH_LINE.matcher(line);
+    if (!health.matches()
+        || !(health.group(3) != null
+            || health.group(1).endsWith("379")
+            || transcript.prompt().has("endpoint health"))) {
+      return false;
+    }
+    transcript.add(
+        errors.health(health.group(1), health.group(2) == null, health.group(4), health.group(4)));
+    return true;
+  }
+
+  private boolean failureLine(String line) throws EvidenceException {
+    Matcher failure = FAILURE_LINE.matcher(line);
+    if (failure.matches()) {
+      Request request = failure.group(1).equals("status") ? Request.STATUS : Request.HASH;
+      transcript.add(errors.failure(failure.group(2), request, failure.group(3)));
+    }
+    return failure.matches();
+  }
+
+  private boolean changeLine(String line) throws EvidenceException {
+    Matcher change = CHANGE_LINE.matcher(line);
+    if (change.matches()) {
+      boolean removed = change.group(2).startsWith("removed");
+      transcript.add(
+          new Change(change.group(1), removed ? Change.Kind.REMOVED : Change.Kind.PROMOTED));
+    }
+    return change.matches();
+  }
+
+  /** {@code alarm disarm} prints the alarms that it cleared, just like {@code alarm list}. */
+  private boolean alarmLine(String line) throws EvidenceException {
+    if (!ALARM_LINE.matcher(line).matches()) {
+      return false;
+    }
+    List<ActiveAlarm> alarms = AlarmText.parse(line);
+    transcript.add(
+        transcript.prompt().has("alarm disarm")
+            ? new Observation.Disarmed(alarms.get(0))
+            : new Alarms(alarms));
+    return true;
+  }
+
+  /** Reads a row of {@code talosctl etcd status}, and returns whether the line is one. */
+  boolean readTalos(String line) throws EvidenceException {
+    Matcher row = TALOS_LINE.matcher(line);
+    if (!row.matches()) {
+      return false;
+    }
+    // Talos pads the IDs with zeros
+    String id = new BigInteger(row.group("id"), 16).toString(16);
+    String leader = new BigInteger(row.group("leader"), 16).toString(16);
+    String error = row.group("errors");
+    transcript.add(
+        new Status(
+            new MemberState(
+                Objects.requireNonNullElse(row.group("node"), "member " + id),
+                id,
+                Strings.nullToEmpty(row.group("version")),
+                id.equals(leader),
+                Boolean.parseBoolean(row.group("learner")),
+                Long.parseLong(row.group("term")),
+                Long.parseLong(row.group("index")),
+                MemberState.ifSet(Long.parseLong(row.group("applied"))),
+                null,
+                bytes(row.group("size")),
+                MemberState.ifSet(bytes(row.group("used"))),
+                null,
+                leader.equals("0") && error.isEmpty() ? MemberState.NO_LEADER : error),
+            null));
+    return true;
+  }
+
+  private void statusLine(String line) throws EvidenceException {
     List<String> cells = Splitter.on(',').trimResults().splitToList(line);
     boolean before36 = cells.size() > 3 && SIZE.matcher(cells.get(3)).matches();
     List<String> names =
@@ -190,48 +243,76 @@ final class EtcdctlOutput {
     row(names, Splitter.on(',').trimResults().limit(names.size()).splitToList(row));
   }
 
-  private void row(List<String> names, List<String> cells) {
+  @Override
+  public void begin() {
+    transcript.beginOutput();
+  }
+
+  @Override
+  public void end() {
+    transcript.endOutput();
+  }
+
+  @Override
+  public void row(List<String> names, List<String> cells) throws EvidenceException {
     Map<String, String> row = new HashMap<>();
     for (int i = 0; i < Math.min(names.size(), cells.size()); i++) {
       // cluster status has the longer heading
       row.put(names.get(i).replace("db size in use", "in use"), cells.get(i));
     }
+    // omc prints both sizes in one cell
+    List<String> sizes =
+        Splitter.on('/').trimResults().splitToList(row.getOrDefault("db size/in use", ""));
+    if (sizes.size() == 2) {
+      row.putAll(Map.of("db size", sizes.get(0), "in use", sizes.get(1)));
+    }
     UnaryOperator<String> cell = name -> row.getOrDefault(name, "");
     String endpoint = cell.apply("endpoint");
     if (names.contains("health")) {
-      health(endpoint, Boolean.parseBoolean(cell.apply("health")), cell.apply("error"));
+      boolean healthy = Boolean.parseBoolean(cell.apply("health"));
+      transcript.add(errors.health(endpoint, healthy, cell.apply("took"), cell.apply("error")));
     } else if (names.contains("peer addrs")) {
-      List<String> urls =
-          Splitter.on(',').omitEmptyStrings().splitToList(cell.apply("client addrs"));
-      add(
-          new MemberEntry(
-              cell.apply("id"),
-              cell.apply("name"),
-              List.of(),
-              urls,
-              Boolean.parseBoolean(cell.apply("is learner"))));
-    } else if (names.contains("hash") && !cell.apply("hash").isEmpty()) {
-      add(new HashRules.Hash(endpoint, whole("hash", cell), null));
-    } else if (names.contains("db size") && cell.apply("id").isEmpty()) {
-      health(endpoint, false, cell.apply("errors"));
-    } else if (names.contains("db size")) {
-      add(
-          new MemberState(
-              endpoint,
-              cell.apply("id"),
-              cell.apply("version"),
-              Boolean.parseBoolean(cell.apply("is leader")),
-              Boolean.parseBoolean(cell.apply("is learner")),
-              whole("raft index", cell),
-              names.contains("raft applied index")
-                  ? MemberState.ifSet(whole("raft applied index", cell))
-                  : null,
-              null,
-              bytes(cell.apply("db size")),
-              row.containsKey("in use") ? MemberState.ifSet(bytes(cell.apply("in use"))) : null,
-              row.containsKey("quota") ? MemberState.ifSet(bytes(cell.apply("quota"))) : null,
-              cell.apply("errors")));
+      transcript.add(member(cell));
+    } else if (names.contains("hash")) {
+      transcript.add(
+          cell.apply("hash").isEmpty()
+              ? errors.failure(endpoint, Request.HASH, cell.apply("error"))
+              : new Hash(endpoint, null, null, whole("hash", cell), null));
+    } else if (cell.apply("id").isEmpty()) {
+      transcript.add(errors.failure(endpoint, Request.STATUS, cell.apply("errors")));
+    } else {
+      transcript.add(new Status(state(cell, row.keySet()), null));
     }
+  }
+
+  private static Observation member(UnaryOperator<String> cell) {
+    return new Observation.Listed(
+        new MemberEntry(
+            cell.apply("id"),
+            cell.apply("name"),
+            List.of(),
+            Splitter.on(',').omitEmptyStrings().splitToList(cell.apply("client addrs")),
+            Boolean.parseBoolean(cell.apply("is learner"))));
+  }
+
+  private static MemberState state(UnaryOperator<String> cell, Set<String> columns) {
+    return new MemberState(
+        cell.apply("endpoint"),
+        cell.apply("id"),
+        cell.apply("version"),
+        Boolean.parseBoolean(cell.apply("is leader")),
+        Boolean.parseBoolean(cell.apply("is learner")),
+        columns.contains("raft term") ? whole("raft term", cell) : 0,
+        whole("raft index", cell),
+        columns.contains("raft applied index")
+            ? MemberState.ifSet(whole("raft applied index", cell))
+            : null,
+        null,
+        bytes(cell.apply("db size")),
+        columns.contains("in use") ? MemberState.ifSet(bytes(cell.apply("in use"))) : null,
+        // a negative quota, which turns the limit off, is printed as 18 EB
+        columns.contains("quota") ? MemberState.ifSet(bytes(cell.apply("quota"))) : null,
+        cell.apply("errors"));
   }
 
   private static long whole(String name, UnaryOperator<String> cell) {
@@ -249,105 +330,7 @@ final class EtcdctlOutput {
       throw new IllegalArgumentException("a size must be like 25 MB, got: '" + text + "'");
     }
     int power =
-        size.group(2).isEmpty() ? 0 : "KMGT".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1;
+        size.group(2).isEmpty() ? 0 : "KMGTPE".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1;
     return Math.round(Double.parseDouble(size.group(1)) * Math.pow(1000, power));
-  }
-
-  private void json(JsonNode node) {
-    JsonNode status = node.path("Status");
-    if (node.has("health") && node.has("endpoint")) {
-      health(
-          node.path("endpoint").asText(),
-          node.path("health").asBoolean(),
-          node.path("error").asText());
-    } else if (node.path("HashKV").has("hash")) {
-      hash(node.path("Endpoint").asText(), node.path("HashKV"));
-    } else if (node.has("alarms")) {
-      rows++;
-      rules.alarms().add(node.path("alarms").valueStream().map(EtcdctlOutput::alarm).toList());
-    } else if (status.has("dbSize")) {
-      String id = id(status.at("/header/member_id"));
-      rules.clusterId(id(status.at("/header/cluster_id")));
-      add(
-          new MemberState(
-              node.path("Endpoint").asText(),
-              id,
-              status.path("version").asText(),
-              id.equals(id(status.path("leader"))),
-              status.path("isLearner").asBoolean(),
-              status.path("raftIndex").asLong(),
-              MemberState.ifSet(status.path("raftAppliedIndex").asLong()),
-              MemberState.ifSet(status.at("/header/revision").asLong()),
-              status.path("dbSize").asLong(),
-              MemberState.ifSet(status.path("dbSizeInUse").asLong()),
-              MemberState.ifSet(status.path("dbSizeQuota").asLong()),
-              // etcd 3.3 reports no errors, and omits an unknown leader
-              status.has("leader") || status.has("errors")
-                  ? String.join(", ", texts(status.path("errors")))
-                  : "no leader"));
-    }
-    for (JsonNode member : Iterables.filter(node.path("members"), one -> one.has("ID"))) {
-      add(
-          new MemberEntry(
-              id(member.path("ID")),
-              member.path("name").asText(),
-              List.of(),
-              texts(member.path("clientURLs")),
-              member.path("isLearner").asBoolean()));
-    }
-  }
-
-  private void hash(String endpoint, JsonNode hash) {
-    // without hash_revision, which 3.6 added, equal current revisions imply equal hashed ones
-    long last = hash.path("hash_revision").asLong(hash.at("/header/revision").asLong());
-    add(
-        new HashRules.Hash(
-            endpoint,
-            hash.path("hash").asLong(),
-            last > 0
-                ? new HashRules.Revisions(hash.path("compact_revision").asLong(), last)
-                : null));
-  }
-
-  /** The numbers are those of {@code AlarmType} in etcd's {@code rpc.proto}. */
-  private static ActiveAlarm alarm(JsonNode alarm) {
-    String kind = alarm.path("alarm").asText();
-    return new ActiveAlarm(
-        alarm.has("memberID") ? id(alarm.path("memberID")) : "0",
-        Map.of("1", "NOSPACE", "2", "CORRUPT").getOrDefault(kind, kind));
-  }
-
-  private static List<String> texts(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).toList();
-  }
-
-  /** IDs are decimal numbers, or hexadecimal strings with {@code --hex}. */
-  private static String id(JsonNode id) {
-    boolean decimal = id.isIntegralNumber() || id.asText().matches("\\d{17,20}");
-    return decimal ? new BigInteger(id.asText()).toString(16) : id.asText();
-  }
-
-  private void health(String endpoint, boolean healthy, String error) {
-    rows++;
-    String reason =
-        reasons.getOrDefault(
-            endpoint.substring(endpoint.lastIndexOf('/') + 1),
-            error.isEmpty() ? "unhealthy" : error);
-    rules.health(endpoint, healthy ? "" : Ascii.truncate(reason, MAX_ERROR_CHARS, "..."));
-  }
-
-  private void add(HashRules.Hash hash) {
-    rows++;
-    rules.hashes().add(hash);
-  }
-
-  private void add(MemberState state) {
-    rows++;
-    rules.add(state);
-  }
-
-  private void add(MemberEntry entry) {
-    rows++;
-    rules.add(entry);
   }
 }

@@ -1,73 +1,126 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
 
 /**
  * Splits the tables of etcdctl into rows. They have ASCII borders up to 3.6, and Unicode ones in
- * 3.7.
+ * 3.7. Stateful.
  */
 final class EtcdctlTables {
   /** The characters that separate cells. */
-  static final String BARS = "|\u2502";
+  private static final String BARS = "|\u2502";
 
-  private final List<Row> rows = new ArrayList<>();
+  private static final Pattern BORDER = Pattern.compile("[-+\u2500-\u257f]+");
+
+  /** A table has one of these columns. Other programs' tables may also begin with an ID. */
+  private static final Set<String> OWN_HEADINGS =
+      Set.of("db size", "db size/in use", "raft term", "peer addrs", "health", "hash");
+
+  /** Receives the parts of a table. */
+  interface Receiver {
+    void begin();
+
+    /** Takes a row, with the headings of its table in lowercase. */
+    void row(List<String> headings, List<String> cells) throws EvidenceException;
+
+    void end();
+  }
+
+  private final Receiver receiver;
   private List<String> headings = List.of();
-  private boolean inRows;
+
+  /** The last row, which the next line may continue. */
+  private final List<String> row = new ArrayList<>();
+
+  private long rowLine;
+  private boolean hasRows;
+
+  EtcdctlTables(Receiver receiver) {
+    this.receiver = receiver;
+  }
 
   /**
-   * A row, with the headings of its table in lowercase.
-   *
-   * @param line the number of its first line
-   */
-  record Row(int line, List<String> headings, List<String> cells) {}
-
-  /**
-   * Reads a line without its indent.
+   * Reads a line without its indent, and returns whether it belongs to a table.
    *
    * @throws IllegalArgumentException if it is an incomplete row
    */
-  void read(int number, String line) {
-    if (line.isEmpty()) {
-      return;
-    }
+  boolean read(String line, long number) throws EvidenceException {
     if (BARS.indexOf(line.charAt(0)) < 0) {
+      boolean border = !headings.isEmpty() && BORDER.matcher(line).matches();
       // a border ends a table that has rows, so that other programs' bars are not taken for rows
-      if (inRows && line.matches("[-+\u2500-\u257f]+")) {
-        headings = List.of();
-        inRows = false;
+      if (border && hasRows) {
+        end();
+      } else if (!border) {
+        flush();
       }
-      return;
+      return border;
     }
     List<String> cells = Splitter.on(line.charAt(0)).trimResults().splitToList(line.substring(1));
-    String first = cells.get(0).toLowerCase(Locale.ROOT);
+    String first = Ascii.toLowerCase(cells.get(0));
     if (first.equals("endpoint") || first.equals("id")) {
-      headings = cells.stream().map(cell -> cell.toLowerCase(Locale.ROOT)).toList();
-      inRows = false;
-    } else if (first.isEmpty() && inRows && cells.size() == headings.size()) {
+      begin(cells.stream().map(Ascii::toLowerCase).toList());
+    } else if (first.isEmpty() && !row.isEmpty() && cells.size() == headings.size()) {
       continueRow(cells);
-    } else if (!first.matches("[-: ]*") && !headings.isEmpty()) {
+    } else if (!headings.isEmpty() && !first.matches("[-: ]*")) {
+      flush();
       if (cells.size() != headings.size()) {
         throw new IllegalArgumentException("the row does not have the columns of its heading");
       }
-      rows.add(new Row(number, headings, new ArrayList<>(cells)));
-      inRows = true;
+      row.addAll(cells);
+      rowLine = number;
+      hasRows = true;
+    }
+    return !headings.isEmpty();
+  }
+
+  private void begin(List<String> names) throws EvidenceException {
+    end();
+    boolean ofMembers = names.get(0).equals("endpoint") || names.contains("peer addrs");
+    if (ofMembers && !Collections.disjoint(names, OWN_HEADINGS)) {
+      headings = names;
+      receiver.begin();
     }
   }
 
   /** etcdctl wraps a long error into further lines. */
   private void continueRow(List<String> more) {
-    List<String> cells = rows.get(rows.size() - 1).cells();
-    for (int i = 0; i < cells.size(); i++) {
-      if (cells.get(i).length() < EtcdctlOutput.MAX_ERROR_CHARS) {
-        cells.set(i, (cells.get(i) + " " + more.get(i)).strip());
+    for (int i = 0; i < row.size(); i++) {
+      if (row.get(i).length() < ClientErrors.MAX_ERROR_CHARS) {
+        row.set(i, (row.get(i) + " " + more.get(i)).strip());
       }
     }
   }
 
-  List<Row> rows() {
-    return rows;
+  private void flush() throws EvidenceException {
+    if (!row.isEmpty()) {
+      List<String> cells = List.copyOf(row);
+      row.clear();
+      try {
+        receiver.row(headings, cells);
+      } catch (IllegalArgumentException e) {
+        throw new BadRowException(rowLine, e);
+      }
+    }
+  }
+
+  /** Ends the current table, which may lack its last border. */
+  void end() throws EvidenceException {
+    if (headings.isEmpty()) {
+      return;
+    }
+    try {
+      flush();
+    } finally {
+      headings = List.of();
+      hasRows = false;
+      receiver.end();
+    }
   }
 }

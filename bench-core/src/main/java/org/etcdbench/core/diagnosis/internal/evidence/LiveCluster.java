@@ -11,16 +11,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
-import org.etcdbench.core.diagnosis.internal.StatusRules;
+import org.etcdbench.core.diagnosis.internal.status.Context;
+import org.etcdbench.core.diagnosis.internal.status.Observation;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Alarms;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
+import org.etcdbench.core.diagnosis.internal.status.Observation.HealthPass;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.observe.metrics.internal.PageClient;
 import org.etcdbench.core.observe.metrics.internal.ServerIds;
 import org.etcdbench.core.result.MemberStatus;
@@ -38,21 +44,23 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Where a member serves its metrics by default. */
-  private record Page(String member, URI url) {}
+  private record MetricsUrl(String member, URI url) {}
 
   /**
-   * Adds the status to the rules, and returns up to two dumps of each member's metrics.
+   * Adds the status to the outputs, and returns up to two dumps of each member's metrics.
    *
    * @param required whether there is no other evidence
    * @throws ClusterException if it is required and no member responds, as with a wrong CA
    */
-  List<MetricsDump> read(Duration interval, boolean required, StatusRules rules, Conclusions found)
+  List<MetricsDump> read(Duration interval, boolean required, Outputs outputs, Conclusions found)
       throws ClusterException, InterruptedException {
     List<MemberStatus> unnamed = operator.statuses();
     List<MemberEntry> listed = memberList(unnamed, required, found);
-    listed.forEach(rules::add);
+    Context context = Context.live(time.now());
+    outputs.add(context, listed.stream().<Observation>map(Observation.Listed::new).toList());
+    List<Observation> rows = new ArrayList<>();
     List<MemberStatus> statuses = new ArrayList<>();
-    Map<String, Page> pages = new LinkedHashMap<>();
+    Map<String, MetricsUrl> pages = new LinkedHashMap<>();
     Multimap<String, String> refused = LinkedHashMultimap.create();
     List<MemberHealth> health = operator.health();
     for (int i = 0; i < unnamed.size(); i++) {
@@ -61,13 +69,21 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
           unnamed.get(i).named(entry.map(MemberEntry::name).orElse(unnamed.get(i).endpoint()));
       statuses.add(status);
       boolean running = status.answered() || health.get(i).healthy();
-      // the error of a health check also lists the alarms, which would hide that a member is down
-      rules.health(
-          status.name(), running ? health.get(i).error() : String.join(", ", status.errors()));
+      Duration took = Duration.ofNanos(health.get(i).tookNs());
+      if (!running) {
+        // the error of a health check also lists the alarms, which would hide that a member is down
+        rows.add(
+            new Failure(
+                status.name(), Observation.Request.STATUS, String.join(", ", status.errors())));
+      } else if (health.get(i).healthy()) {
+        rows.add(new HealthPass(status.name(), took));
+      } else {
+        rows.add(new Failure(status.name(), Observation.Request.HEALTH, health.get(i).error()));
+      }
       if (running) {
         pages.put(
             entry.map(MemberEntry::id).orElse(status.id()),
-            new Page(status.name(), URI.create(status.endpoint()).resolve("/metrics")));
+            new MetricsUrl(status.name(), URI.create(status.endpoint()).resolve("/metrics")));
       }
       if (running && !status.answered()) {
         refused.put(String.join(", ", status.errors()), status.name());
@@ -79,20 +95,26 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
             (reason, names) ->
                 found.missing(
                     "the status of " + SlowMembers.list(names), "Reason: " + reason + "."));
-    addAlarms(statuses, rules, found);
-    List<MemberStatus> responding = statuses.stream().filter(MemberStatus::answered).toList();
+    outputs.add(context, rows);
+    outputs.add(context, alarms(statuses, found));
+    outputs.add(
+        context,
+        statuses.stream()
+            .filter(MemberStatus::answered)
+            .<Observation>map(status -> new Status(MemberState.of(status), null))
+            .toList());
+    return scrapeTwice(pages, interval, outputs, found);
+  }
+
+  private List<MetricsDump> scrapeTwice(
+      Map<String, MetricsUrl> pages, Duration interval, Outputs outputs, Conclusions found)
+      throws InterruptedException {
     PageClient client = new PageClient(time, TIMEOUT, access.tls().sslContext());
     long secondNs = time.nanoTime() + interval.toNanos();
     List<MetricsDump> dumps = new ArrayList<>(scrape(client, pages, found));
-    for (MemberStatus status : responding) {
-      // before 3.6, only the metrics state the quota
-      OptionalLong quota =
-          dumps.stream()
-              .filter(dump -> dump.source().equals(status.name()))
-              .flatMap(dump -> dump.quotaBytes().stream())
-              .mapToLong(Long::longValue)
-              .findFirst();
-      rules.add(MemberState.of(quota.isPresent() ? status.withQuota(quota.getAsLong()) : status));
+    for (MetricsDump dump : dumps) {
+      dump.memberId()
+          .ifPresent(id -> outputs.add(Context.live(time.now()), List.of(new Page(id, dump))));
     }
     if (!dumps.isEmpty()) {
       time.sleepUntil(secondNs);
@@ -127,24 +149,26 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
         .findFirst();
   }
 
-  private void addAlarms(List<MemberStatus> statuses, StatusRules rules, Conclusions found)
+  private List<Observation> alarms(List<MemberStatus> statuses, Conclusions found)
       throws InterruptedException {
     // listing the alarms needs a quorum, and the status includes them since 3.4
     if (statuses.stream().anyMatch(one -> one.leader() && one.raftAppliedIndex() == 0)) {
       try {
-        rules.alarms().add(operator.alarms());
+        return List.of(new Alarms(operator.alarms()));
       } catch (ClusterException e) {
         found.missing("the alarms", String.valueOf(e.getMessage()));
       }
     }
+    return List.of();
   }
 
   /** Takes the members by ID. */
-  private List<MetricsDump> scrape(PageClient client, Map<String, Page> members, Conclusions found)
+  private List<MetricsDump> scrape(
+      PageClient client, Map<String, MetricsUrl> members, Conclusions found)
       throws InterruptedException {
     List<URI> urls =
         metricsUrls.isEmpty() || members.isEmpty()
-            ? members.values().stream().map(Page::url).toList()
+            ? members.values().stream().map(MetricsUrl::url).toList()
             : metricsUrls;
     List<CompletableFuture<PageClient.Response>> pages = urls.stream().map(client::fetch).toList();
     Map<String, String> unread = new LinkedHashMap<>();
@@ -157,7 +181,7 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
         List<String> ids = ServerIds.in(page);
         String name = ids.size() == 1 ? unread.remove(ids.get(0)) : null;
         if (name != null) {
-          dumps.addAll(MetricsText.read(name, page));
+          dumps.addAll(MetricsText.ofPage(name, page));
         }
       } catch (ExecutionException | IOException | EvidenceException e) {
         reason = " (" + Throwables.getRootCause(e) + ")";

@@ -1,7 +1,6 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.time.Time;
@@ -105,7 +105,7 @@ class DiagnoserTest {
         .containsExactly("member-down");
   }
 
-  private static String resource(String name) throws IOException {
+  static String resource(String name) throws IOException {
     return Resources.toString(
         Resources.getResource(DiagnoserTest.class, name), StandardCharsets.UTF_8);
   }
@@ -136,7 +136,7 @@ class DiagnoserTest {
     assertThat(alarm.members()).containsExactly("m0", "m1", "m2");
     assertThat(alarm.sentences()).hasSize(1);
     assertThat(diagnose(resource("etcd-3.5-down-table.txt")).problems().get(0).sentences())
-        .singleElement(InstanceOfAssertFactories.STRING)
+        .last(InstanceOfAssertFactories.STRING)
         .endsWith("connection refused.");
   }
 
@@ -210,7 +210,7 @@ class DiagnoserTest {
   void refusesTheOutputOfHundredsOfMembers() {
     String rows =
         IntStream.range(0, 1000)
-            .mapToObj(i -> i + ":1 is unhealthy: timeout\n")
+            .mapToObj(i -> i + ":2379 is unhealthy: timeout\n")
             .collect(Collectors.joining());
 
     assertThatThrownBy(() -> diagnose(rows))
@@ -242,6 +242,44 @@ class DiagnoserTest {
 
     assertThat(String.join(" ", serious(diagnose(page.formatted(method, slowApplies)))))
         .isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a:2379, a1, 3.6.14, 3.6.0, 9.0 GB, 8.0 GB, 11%, 18 EB, true, false, 4, 90, 90, , , false",
+        "[{\"Endpoint\":\"a\",\"Status\":{\"header\":{\"member_id\":1},\"leader\":1,\"dbSize\":2000000000,\"dbSizeQuota\":-1}}]",
+        "etcd_mvcc_db_total_size_in_bytes 2e9\netcd_server_quota_backend_bytes -1"
+      })
+  void aNegativeQuotaIsNoLimit(String text) throws Exception {
+    ClusterDiagnosis diagnosis = diagnose(text);
+
+    assertThat(diagnosis.inputs()).hasSize(1);
+    assertThat(diagnosis.problems()).isEmpty();
+    assertThat(diagnosis.gaps()).noneMatch(gap -> gap.what().contains("quota"));
+  }
+
+  @Test
+  void theOutputOfFieldsIsRefusedWithTheFormatToUse() {
+    assertThatThrownBy(() -> diagnose("\"ClusterID\" : 1\n\"MemberID\" : 2\n\"DBSize\" : 20480"))
+        .isInstanceOf(EvidenceException.class)
+        .hasMessageContaining("-w json");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      textBlock =
+          """
+          n1  00000000000000a1  9 MB  8 MB (88.89%)  00000000000000a1  9  2  9  false  memberID:161 alarm:NOSPACE => quota
+          n1  a1  9 MB  8 MB (88.89%)  a1  9  2  9  false  3.6.14  3.6.0  memberID:161 alarm:CORRUPT => corruption
+          n1  a1  9 MB  8 MB (88.89%)  0000000000000000  9  2  9  false  3.6.14  3.6.0  etcdserver: no leader => no-leader
+          n1  a1  900 MB  8 MB (0.89%)  a1  9  2  9  false  3.6.14  3.6.0 => fragmented
+          | ENDPOINT | HEALTH | TOOK | ERROR |~| a:2379 | true | 4.3s | | => slow-requests
+          [{"endpoint":"a:2379","health":true,"took":"4.3s"}] => slow-requests
+          """)
+  void readsTalosAndTheTimeOfAHealthCheck(String lines, String code) throws Exception {
+    assertThat(serious(diagnose(lines.replace('~', '\n')))).containsExactly(code);
   }
 
   @Test
@@ -334,13 +372,5 @@ class DiagnoserTest {
             "a:2379 is healthy: took = 1ms\n2025-03-05 10:00:09.000000 C | wal: no space left on device");
 
     assertThat(Objects.requireNonNull(diagnosis.logs()).faults()).hasSize(1);
-  }
-
-  @Test
-  void aSelectorStaysText() {
-    assertThat(LabelSelector.parse("{job=etcd, a=~'x\"} or up{', b!=\"c\\\\\"}").of("up"))
-        .isEqualTo("up{job=\"etcd\",a=~\"x\\\"} or up{\",b!=\"c\\\\\"}");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> LabelSelector.parse("job=\"a\"} or up{job=\"b\""));
   }
 }

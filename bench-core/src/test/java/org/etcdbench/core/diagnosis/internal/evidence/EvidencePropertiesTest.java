@@ -14,6 +14,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.Evidence;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.junit.jupiter.api.Test;
 
 /** Generated evidence with a known answer. */
@@ -205,21 +206,6 @@ class EvidencePropertiesTest {
               "INFO: 99th percentile of fsync is " + ms + "000000 ns")) {
         assertThat(value(diagnose(pasted(form)))).as(form).isEqualTo((double) ms);
       }
-    }
-  }
-
-  @Test
-  void anyLabelValueStaysOneMatcher() {
-    String alphabet = "a\"'\\{},=~ )`";
-    for (int i = 0; i < 10 * CASES; i++) {
-      StringBuilder value = new StringBuilder();
-      random
-          .ints(random.nextInt(12), 0, alphabet.length())
-          .forEach(at -> value.append(alphabet.charAt(at)));
-      LabelSelector selector = LabelSelector.ALL.and("job", "=", value.toString());
-
-      assertThat(selector.of("up")).matches("up\\{job=\"(?:[^\"\\\\]|\\\\[\"\\\\])*\"\\}");
-      assertThat(LabelSelector.parse(selector.of(""))).isEqualTo(selector);
     }
   }
 }

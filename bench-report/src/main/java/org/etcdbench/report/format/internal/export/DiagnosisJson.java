@@ -14,6 +14,7 @@ import org.etcdbench.core.diagnosis.internal.Evidence;
 import org.etcdbench.core.diagnosis.internal.Growth;
 import org.etcdbench.core.diagnosis.internal.History;
 import org.etcdbench.core.diagnosis.internal.Problem;
+import org.etcdbench.core.diagnosis.internal.Quorum;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
@@ -42,6 +43,13 @@ public final class DiagnosisJson {
         diagnosis.gaps(),
         (node, gap) -> node.put("what", gap.what()).put("how", gap.how()));
     diagnosis.inputs().forEach(root.putArray("inputs")::add);
+    JsonFields.array(
+        root,
+        "skipped",
+        diagnosis.skipped(),
+        (node, one) -> node.put("file", one.file()).put("reason", one.reason()));
+    JsonFields.objectOrNull(
+        root, "quorum", Optional.ofNullable(diagnosis.quorum()), DiagnosisJson::quorum);
     JsonFields.objectOrNull(
         root, "history", Optional.ofNullable(diagnosis.history()), DiagnosisJson::history);
     StringBuilder text = new StringBuilder();
@@ -74,6 +82,13 @@ public final class DiagnosisJson {
         .put("signal", evidence.signal().code())
         .put("value", JsonFields.finite(evidence.value()))
         .put("source", JsonFields.lower(evidence.source()).replace('_', '-'));
+  }
+
+  private static void quorum(ObjectNode node, Quorum quorum) {
+    node.put("voters", quorum.voters())
+        .put("up", quorum.up())
+        .put("down", quorum.down())
+        .put("furtherFailures", quorum.furtherFailures().orElse(null));
   }
 
   private static void history(ObjectNode node, History history) {

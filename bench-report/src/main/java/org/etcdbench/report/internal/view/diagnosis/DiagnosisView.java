@@ -11,6 +11,7 @@ import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Ranking;
 import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.compare.RowWords;
@@ -26,15 +27,19 @@ import org.etcdbench.report.summary.LogAnswer;
 public final class DiagnosisView {
   private static final int MAX_DETAILED = 4;
   private static final int MAX_FACTS = 3;
+  private static final int MAX_FILES = 3;
+  private static final int MAX_FULL_FILES = 100;
 
   private final ClusterDiagnosis diagnosis;
   private final List<Problem> problems;
 
   public DiagnosisView(ClusterDiagnosis diagnosis) {
     this.diagnosis = diagnosis;
-    List<Problem> all = new ArrayList<>(logs().map(LogProblems::of).orElse(List.of()));
-    all.addAll(diagnosis.problems());
-    this.problems = Ranking.of(all);
+    this.problems =
+        Ranking.of(
+            logs().map(LogProblems::of).orElse(List.of()),
+            diagnosis.problems(),
+            diagnosis.recovered());
   }
 
   private Optional<LogAnalysis> logs() {
@@ -143,8 +148,24 @@ public final class DiagnosisView {
             .filter(any -> full)
             .map(logs -> " " + String.join(" ", LogAnswer.of(logs).coverage()))
             .orElse("");
-    notes.add(note(Tone.NEUTRAL, "Read", String.join(", ", diagnosis.inputs()) + "." + coverage));
+    notes.add(note(Tone.NEUTRAL, "Read", listed(diagnosis.inputs(), full) + "." + coverage));
+    if (!diagnosis.skipped().isEmpty()) {
+      List<String> files =
+          diagnosis.skipped().stream().map(one -> one.file() + " (" + one.reason() + ")").toList();
+      notes.add(note(Tone.NEUTRAL, "Skipped", listed(files, full) + "."));
+    }
     return List.of(new Block.Notes(notes));
+  }
+
+  /** A support bundle has thousands of files, so only JSON lists them all. */
+  private static String listed(List<String> files, boolean full) {
+    int most = full ? MAX_FULL_FILES : MAX_FILES;
+    return files.size() <= most + 1
+        ? String.join(", ", files)
+        : String.join(", ", files.subList(0, most))
+            + " and "
+            + Units.number(files.size() - most)
+            + " more";
   }
 
   /** Gaps that the same step closes share a note. */

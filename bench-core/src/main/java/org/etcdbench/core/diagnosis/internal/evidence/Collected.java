@@ -1,0 +1,11 @@
+package org.etcdbench.core.diagnosis.internal.evidence;
+
+import java.time.Instant;
+import org.etcdbench.core.observe.logs.LogAnalyzer;
+
+/** What the files have yielded so far. */
+record Collected(Outputs outputs, MetricsText metrics, FioOutput disks, LogAnalyzer logs) {
+  Collected(Instant now) {
+    this(new Outputs(), new MetricsText(), new FioOutput(), new LogAnalyzer(now));
+  }
+}

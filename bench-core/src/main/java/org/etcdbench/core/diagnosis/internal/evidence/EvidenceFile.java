@@ -1,0 +1,297 @@
+package org.etcdbench.core.diagnosis.internal.evidence;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.CharMatcher;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
+import org.etcdbench.core.diagnosis.internal.MetricsDump;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Alarms;
+import org.etcdbench.core.diagnosis.internal.status.Observation.LogLines;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
+import org.etcdbench.core.observe.logs.LogException;
+import org.etcdbench.core.observe.logs.LogInput;
+import org.etcdbench.core.text.TextFile;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one file in a single pass, and hands each line to the reader of its format. */
+final class EvidenceFile {
+  /** The header of a CSV export or of the journal is among these, and has no sign of etcd. */
+  private static final int HEAD_LINES = 10;
+
+  /** head and tail print this before each of several files. */
+  private static final Pattern FILE_HEADER = Pattern.compile("==> (.{1,300}) <==");
+
+  /** A shell sets the window's title before its prompt. */
+  private static final Pattern TITLE = Pattern.compile("\u001b\\][^\u0007]{0,300}\u0007");
+
+  /** The directories of must-gather and of the kubelet, which adds the namespace and a UID. */
+  private static final Pattern POD_DIRECTORY =
+      Pattern.compile("(?:^|/)pods/(?:[\\w-]+?_([\\w.-]+)_[\\w-]+|([\\w.-]+))/[\\w-]+/");
+
+  private static final CharMatcher INDENT = CharMatcher.anyOf(" \t>\0").precomputed();
+
+  private final String source;
+  private final boolean expected;
+  private final Collected into;
+  private final Set<EvidenceFormat> formats = EnumSet.noneOf(EvidenceFormat.class);
+  private final JsonValues json = new JsonValues();
+  private final ClientErrors errors = new ClientErrors();
+  private Transcript transcript;
+  private EtcdctlOutput etcdctl;
+  private LogInput log;
+
+  /** The pod or host of the last command, or else the file. It names logs, dumps and disks. */
+  private String place;
+
+  private @Nullable Prompt unfinished;
+  private boolean awaitsAlarms;
+  private boolean withinLog;
+  private boolean printsFile;
+  private long number;
+  private long logLines;
+  private String whyNoLog = "";
+  private @Nullable EvidenceException badRow;
+  private @Nullable String unusable;
+
+  /**
+   * Prepares to read a file.
+   *
+   * @param expected whether its name or the user suggests that it is about etcd
+   */
+  EvidenceFile(String source, boolean expected, Collected into) {
+    this.source = source;
+    this.expected = expected;
+    this.into = into;
+    this.place = source;
+    this.transcript = new Transcript(source, into.outputs());
+    this.etcdctl = new EtcdctlOutput(transcript, errors);
+    this.log = into.logs().open(memberOf(source), expected);
+  }
+
+  Set<EvidenceFormat> formats() {
+    return formats;
+  }
+
+  /** Whether no line so far was evidence. */
+  boolean isWithoutEvidence() {
+    return formats.isEmpty() && !transcript.hasRows() && !log.hasBegun();
+  }
+
+  /** Why the file is not a member's log, if it is none. */
+  String whyNoLog() {
+    return whyNoLog;
+  }
+
+  /** The first row of etcdctl that was cut short or altered. */
+  Optional<EvidenceException> badRow() {
+    return Optional.ofNullable(badRow);
+  }
+
+  /** Says what looked like evidence, but has a form that cannot be read. */
+  Optional<String> unusable() {
+    return json.sawInvalid()
+        ? Optional.of("is incomplete, or has invalid JSON")
+        : Optional.ofNullable(unusable);
+  }
+
+  private static String memberOf(String file) {
+    Matcher pod = POD_DIRECTORY.matcher(file);
+    return pod.find() ? Objects.requireNonNullElse(pod.group(1), pod.group(2)) : file;
+  }
+
+  void read(String raw) throws EvidenceException, LogException {
+    number++;
+    int signs = Signs.in(raw);
+    String plain = raw;
+    if ((signs & Signs.UNUSUAL) != 0) {
+      plain = TextFile.plain(TITLE.matcher(raw).replaceAll(""));
+      signs = Signs.in(plain) | (plain.contains("\u276f") ? Signs.PROMPT : 0);
+    }
+    String line = INDENT.trimLeadingFrom(plain).strip();
+    boolean taken = false;
+    try {
+      taken = !line.isEmpty() && (isFrame(line, signs) || isOutput(line, signs));
+    } catch (IllegalArgumentException e) {
+      badRow(e);
+    }
+    if (!taken) {
+      readLog(raw, line, signs);
+    }
+  }
+
+  private void badRow(IllegalArgumentException cause) {
+    if (badRow == null) {
+      badRow =
+          new EvidenceException(
+              source + ", line " + (cause instanceof BadRowException row ? row.line() : number),
+              cause.getMessage() + "; paste whole lines, as etcdctl prints them");
+    }
+  }
+
+  /** Reads what stands between outputs: a command, a date or the name of a file. */
+  private boolean isFrame(String line, int signs) throws EvidenceException, LogException {
+    Optional<Prompt> prompt =
+        unfinished != null
+            ? Optional.of(unfinished.continuedBy(line))
+            : (signs & Signs.PROMPT) != 0 ? Prompt.of(line) : Optional.empty();
+    unfinished = prompt.filter(Prompt::continues).orElse(null);
+    if (prompt.isPresent()) {
+      if (unfinished == null) {
+        command(prompt.get());
+      }
+      return true;
+    }
+    if (line.startsWith("==> ")) {
+      Matcher header = FILE_HEADER.matcher(line);
+      if (header.matches()) {
+        beginFile(header.group(1));
+        return true;
+      }
+    }
+    awaitsAlarms = false;
+    Optional<Instant> date = DateLines.parse(line);
+    if (date.isPresent()) {
+      endOutput();
+      transcript.date(date.get());
+    }
+    return date.isPresent();
+  }
+
+  private void command(Prompt prompt) throws EvidenceException, LogException {
+    endOutput();
+    Optional<String> printed = prompt.printedFile();
+    if (printed.isPresent() || printsFile) {
+      beginFile(printed.orElse(source));
+    }
+    printsFile = printed.isPresent();
+    transcript.command(prompt);
+    awaitsAlarms = prompt.showsAlarms();
+    moveTo(prompt.remote().orElse(transcript.file()));
+  }
+
+  private void beginFile(String name) throws EvidenceException, LogException {
+    endTranscript();
+    transcript = new Transcript(name, into.outputs());
+    etcdctl = new EtcdctlOutput(transcript, errors);
+    moveTo(name);
+  }
+
+  private void moveTo(String other) throws LogException {
+    if (!other.equals(place)) {
+      endPlace();
+      place = other;
+      log = into.logs().open(memberOf(other), expected);
+    }
+  }
+
+  private boolean isOutput(String line, int signs) throws EvidenceException {
+    for (JsonNode value : json.read(line, (signs & Signs.JSON) != 0)) {
+      etcdctl.endTable();
+      if (into.disks().read(place, value)) {
+        formats.add(EvidenceFormat.FIO);
+      }
+      new EtcdctlJson(transcript, errors).read(value);
+    }
+    if (((signs & Signs.FIO) != 0 || into.disks().isWithinPercentiles())
+        && into.disks().read(place, line)) {
+      etcdctl.endTable();
+      formats.add(EvidenceFormat.FIO);
+      return true;
+    }
+    if ((signs & Signs.CLIENT_ERROR) != 0) {
+      errors.read(line).ifPresent(transcript::logged);
+    }
+    if (line.startsWith("\"MemberID\" : ")) {
+      unusable = "has the output of etcdctl -w fields; repeat the command with -w json";
+    }
+    boolean taken =
+        etcdctl.read(line, number)
+            || ((signs & Signs.TALOS) != 0 && etcdctl.readTalos(line))
+            || isSample(line);
+    withinLog &= !taken && (signs & Signs.JSON) == 0;
+    return taken;
+  }
+
+  private boolean isSample(String line) throws EvidenceException {
+    Optional<MetricsDump> dump = into.metrics().read(place, line);
+    if (dump.isPresent()) {
+      formats.add(EvidenceFormat.METRICS);
+      Optional<String> id =
+          line.startsWith("etcd_server_id{") ? dump.get().memberId() : Optional.empty();
+      if (id.isPresent()) {
+        transcript.mark(new Page(id.get(), dump.get()));
+      }
+    }
+    return dump.isPresent();
+  }
+
+  private void readLog(String raw, String line, int signs) throws EvidenceException, LogException {
+    boolean hasSign = (signs & Signs.LOG) != 0;
+    // Grafana and Loki's API export all entries as one line
+    boolean document = line.startsWith("[{\"") || line.startsWith("{\"status\":\"success\"");
+    if (document
+        ? !hasSign || (signs & Signs.JSON) != 0
+        : !hasSign && !log.hasBegun() && logLines >= HEAD_LINES) {
+      log.skip(line);
+      return;
+    }
+    logLines++;
+    boolean own;
+    try {
+      own = log.read(raw);
+    } catch (LogException e) {
+      if (!document) {
+        throw e;
+      }
+      unusable = e.problem();
+      return;
+    }
+    if (own && !withinLog) {
+      withinLog = true;
+      transcript.mark(new LogLines());
+    }
+  }
+
+  /** {@code alarm list} prints nothing if there is no alarm. */
+  private void endOutput() throws EvidenceException {
+    try {
+      etcdctl.endTable();
+    } catch (IllegalArgumentException e) {
+      badRow(e);
+    }
+    json.end();
+    errors.clear();
+    if (awaitsAlarms) {
+      transcript.add(new Alarms(List.of()));
+    }
+    awaitsAlarms = false;
+    withinLog = false;
+  }
+
+  private void endTranscript() throws EvidenceException {
+    endOutput();
+    transcript.endOutput();
+    if (transcript.hasRows()) {
+      formats.add(EvidenceFormat.ETCDCTL);
+    }
+  }
+
+  private void endPlace() throws LogException {
+    into.metrics().endPages();
+    logLines = 0;
+    log.end().ifPresentOrElse(reason -> whyNoLog = reason, () -> formats.add(EvidenceFormat.LOG));
+  }
+
+  /** Ends the file. */
+  void end() throws EvidenceException, LogException {
+    endTranscript();
+    endPlace();
+  }
+}

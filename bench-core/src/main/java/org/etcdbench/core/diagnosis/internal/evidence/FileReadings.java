@@ -1,0 +1,183 @@
+package org.etcdbench.core.diagnosis.internal.evidence;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UnsupportedEncodingException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.ZipException;
+import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis.Skipped;
+import org.etcdbench.core.diagnosis.internal.Conclusions;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
+import org.etcdbench.core.internal.BoundedLines;
+import org.etcdbench.core.internal.TextStream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.observe.logs.LogException;
+import org.etcdbench.core.result.member.SlowMembers;
+import org.jspecify.annotations.Nullable;
+
+/** Reads files, and keeps track of which had evidence, which had none and which were unreadable. */
+final class FileReadings {
+  private static final String FORMATS =
+      "diagnose reads etcd's logs, a dump of /metrics, the output of fio, or the table, text or JSON of etcdctl endpoint status, health or hashkv, member list or alarm list";
+
+  /** A binary file has a NUL within this many characters. A log may only begin with some. */
+  private static final int PROBE_CHARS = 512;
+
+  private static final int MAX_NAMED = 3;
+  private static final String EMPTY = "empty";
+
+  private final Collected collected;
+  private final Conclusions found;
+  private final Set<String> inputs = new LinkedHashSet<>();
+  private final List<Skipped> skipped = new ArrayList<>();
+
+  /** The files that could not be read, by the reason. */
+  private final SetMultimap<String, String> unreadable = LinkedHashMultimap.create();
+
+  /** Why the first file that the user named has no evidence. */
+  private @Nullable EvidenceException firstWithout;
+
+  private boolean hasLogs;
+
+  FileReadings(Collected collected, Conclusions found) {
+    this.collected = collected;
+    this.found = found;
+  }
+
+  /**
+   * Reads a file to its end, and returns the formats that it has.
+   *
+   * @param named whether the user named it, and so can correct it
+   */
+  Set<EvidenceFormat> read(String source, InputStream in, boolean named)
+      throws IOException, EvidenceException {
+    EvidenceFile file = new EvidenceFile(source, named || mentionsEtcd(source), collected);
+    Optional<String> problem;
+    boolean text = true;
+    try {
+      try {
+        text = readLines(in, file);
+        problem = Optional.empty();
+      } catch (UnsupportedEncodingException e) {
+        problem = Optional.of(String.valueOf(e.getMessage()));
+      } catch (IOException e) {
+        if (named && !(e instanceof EOFException || e instanceof ZipException)) {
+          throw e;
+        }
+        problem = Optional.of("is truncated or damaged; copy it again");
+      }
+      file.end();
+    } catch (LogException e) {
+      throw new EvidenceException(source, e.problem());
+    }
+    file.formats().forEach(format -> inputs.add(source + " (" + format.noun() + ")"));
+    hasLogs |= file.formats().contains(EvidenceFormat.LOG);
+    Optional<EvidenceException> badRow = file.badRow();
+    if (badRow.isPresent() && named) {
+      throw badRow.get();
+    }
+    problem =
+        problem
+            .or(file::unusable)
+            .or(
+                () ->
+                    badRow.map(
+                        any ->
+                            "has a row of etcdctl that is cut short or altered; save the output again"));
+    if (problem.isPresent() && named && file.formats().isEmpty()) {
+      throw new EvidenceException(source, problem.get());
+    } else if (problem.isPresent()) {
+      unreadable(source, problem.get());
+    } else if (file.formats().isEmpty()) {
+      skip(source, text ? file.whyNoLog() : "is a binary file", named);
+    }
+    return file.formats();
+  }
+
+  /** The directory of the whole bundle does not count, because it may have any name. */
+  private static boolean mentionsEtcd(String path) {
+    return path.substring(path.indexOf('/') + 1).contains("etcd");
+  }
+
+  /** Returns false for a binary file, of which nothing is read. */
+  private static boolean readLines(InputStream in, EvidenceFile file)
+      throws IOException, EvidenceException, LogException {
+    BoundedLines lines = new BoundedLines(TextStream.open(in));
+    int probed = 0;
+    for (String line = lines.next(); line != null; line = lines.next()) {
+      if (probed < PROBE_CHARS) {
+        String start = CharMatcher.is('\0').trimLeadingFrom(line);
+        int nul = start.indexOf('\0');
+        if (nul >= 0 && probed + nul < PROBE_CHARS && file.isWithoutEvidence()) {
+          return false;
+        }
+        probed += Math.min(PROBE_CHARS, start.length());
+      }
+      file.read(line);
+    }
+    return true;
+  }
+
+  private void skip(String source, String why, boolean named) {
+    if (named && firstWithout == null) {
+      firstWithout =
+          new EvidenceException(source, why + (why.startsWith("is the log") ? "" : ". " + FORMATS));
+    }
+    skipped.add(new Skipped(source, why.startsWith("is empty") ? EMPTY : "unrelated"));
+  }
+
+  void unreadable(String source, String problem) {
+    unreadable.put(problem, source);
+  }
+
+  /** A file that could not be read may have had the evidence of a fault. */
+  void reportUnreadable() {
+    unreadable
+        .asMap()
+        .forEach(
+            (problem, sources) -> {
+              List<String> names = new ArrayList<>(sources.stream().limit(MAX_NAMED).toList());
+              if (sources.size() > MAX_NAMED) {
+                names.add((sources.size() - MAX_NAMED) + " more");
+              }
+              found.missing(
+                  "all of " + SlowMembers.list(names),
+                  (sources.size() == 1 ? "It " : "Each ") + problem + ".");
+            });
+  }
+
+  void requireEvidence(String given) throws EvidenceException {
+    if (!inputs.isEmpty()) {
+      return;
+    }
+    if (!unreadable.isEmpty()) {
+      Map.Entry<String, String> first = unreadable.entries().iterator().next();
+      throw new EvidenceException(first.getValue(), first.getKey());
+    }
+    throw firstWithout != null && skipped.size() == 1
+        ? firstWithout
+        : new EvidenceException(
+            given, "no evidence in " + Units.count(skipped.size(), "file") + ". " + FORMATS);
+  }
+
+  List<String> inputs() {
+    return List.copyOf(inputs);
+  }
+
+  List<Skipped> skipped() {
+    return List.copyOf(skipped);
+  }
+
+  boolean hasLogs() {
+    return hasLogs;
+  }
+}

@@ -1,0 +1,177 @@
+package org.etcdbench.core.diagnosis.internal.evidence;
+
+import com.google.common.base.Ascii;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.etcdbench.core.diagnosis.internal.EvidenceException;
+import org.etcdbench.core.diagnosis.internal.MemberState;
+import org.etcdbench.core.diagnosis.internal.status.Context;
+import org.etcdbench.core.diagnosis.internal.status.Observation;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
+import org.etcdbench.core.diagnosis.internal.status.Observation.HealthPass;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the commands and dates of one file, and groups the rows between them into outputs. */
+final class Transcript {
+  private static final Prompt NONE = new Prompt("", "", false);
+
+  private final Outputs outputs;
+  private final String file;
+  private final int number;
+  private final List<Observation> rows = new ArrayList<>();
+  private Prompt prompt = NONE;
+  private String host = "";
+  private int commands;
+  private int actions;
+  private int restores;
+  private @Nullable Instant date;
+
+  /** The time of the error that etcdctl logged for the next output. */
+  private @Nullable Instant logged;
+
+  /** Whether the rows are those of a table or of JSON, whose end is explicit. */
+  private boolean delimited;
+
+  private boolean hasRows;
+
+  Transcript(String file, Outputs outputs) {
+    this.outputs = outputs;
+    this.file = file;
+    this.number = outputs.nextTranscript();
+  }
+
+  String file() {
+    return file;
+  }
+
+  /** The last command, which is empty if there is none. */
+  Prompt prompt() {
+    return prompt;
+  }
+
+  /** Whether it has had any output of etcdctl. */
+  boolean hasRows() {
+    return hasRows;
+  }
+
+  /** Whether the command or the file's name says that this is the list of alarms. */
+  boolean expectsAlarms() {
+    return prompt.has("alarm list")
+        || Ascii.toLowerCase(file.substring(file.lastIndexOf('/') + 1)).contains("alarm");
+  }
+
+  void command(Prompt next) {
+    endOutput();
+    prompt = next;
+    host = next.host();
+    logged = null;
+    commands++;
+    actions += next.isAction() || next.isRestore() ? 1 : 0;
+    restores += next.isRestore() ? 1 : 0;
+  }
+
+  void date(Instant time) {
+    endOutput();
+    date = time;
+    commands++;
+  }
+
+  void logged(Instant time) {
+    logged = time;
+  }
+
+  /** Begins a table or a JSON value. */
+  void beginOutput() {
+    endOutput();
+    delimited = true;
+  }
+
+  void endOutput() {
+    if (!rows.isEmpty()) {
+      outputs.add(context(), rows);
+      rows.clear();
+      logged = null;
+    }
+    delimited = false;
+  }
+
+  private Context context() {
+    return new Context(
+        file,
+        number,
+        commands,
+        actions,
+        restores,
+        host,
+        prompt.has("--cluster"),
+        date == null ? logged : date);
+  }
+
+  /** Adds a row of etcdctl. Plain lines are one output until they repeat a member. */
+  void add(Observation row) throws EvidenceException {
+    outputs.count(context(), row);
+    hasRows = true;
+    if (!delimited && !rows.isEmpty() && !continues(row)) {
+      List<Observation> strays = row instanceof Status status ? strays(status.state()) : List.of();
+      Instant time = logged;
+      endOutput();
+      // etcdctl logs an error before it prints the failure
+      logged = row instanceof Failure ? time : null;
+      rows.addAll(strays);
+    }
+    rows.add(row);
+  }
+
+  /** Marks the place of other evidence among the outputs. */
+  void mark(Observation other) throws EvidenceException {
+    outputs.count(context(), other);
+    endOutput();
+    outputs.add(context(), List.of(other));
+  }
+
+  private boolean continues(Observation row) {
+    return kind(rows.get(0)).equals(kind(row))
+        && rows.stream().noneMatch(earlier -> subject(earlier).equals(subject(row)));
+  }
+
+  private static Class<?> kind(Observation row) {
+    return row instanceof Failure failure && failure.request() == Observation.Request.HEALTH
+        ? HealthPass.class
+        : row.getClass();
+  }
+
+  private static Object subject(Observation row) {
+    if (row instanceof Observation.AtAddress asked) {
+      return asked.address();
+    }
+    return row instanceof Observation.Listed listed ? listed.entry().id() : row.getClass();
+  }
+
+  /**
+   * Removes and returns the last rows if they belong to the next output. That happens if it begins
+   * with a member that the previous one lacked.
+   */
+  private List<Observation> strays(MemberState next) {
+    if (!(rows.get(0) instanceof Status first)) {
+      return List.of();
+    }
+    int from = rows.size();
+    while (rows.get(from - 1) instanceof Status last
+        && !last.address().equals(next.name())
+        && distance(last.state(), next) < distance(last.state(), first.state())) {
+      from--;
+    }
+    List<Observation> tail = rows.subList(from, rows.size());
+    List<Observation> strays = List.copyOf(tail);
+    tail.clear();
+    return strays;
+  }
+
+  /** Any difference of terms counts more than one of indexes. */
+  private static double distance(MemberState one, MemberState other) {
+    return 1e15 * Math.abs(one.raftTerm() - other.raftTerm())
+        + Math.abs(one.raftIndex() - other.raftIndex());
+  }
+}

@@ -1,0 +1,40 @@
+package org.etcdbench.core.diagnosis.internal.status;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a transcript tells about the circumstances of an output.
+ *
+ * @param file names the file, or the part of it that came from one file
+ * @param transcript a number that is equal for outputs whose order is that of their lines
+ * @param command counts the commands and dates of the transcript so far
+ * @param actions counts those that may have changed the cluster, such as a restart
+ * @param restores counts those that reset terms and indexes, such as restoring a snapshot
+ * @param host the pod or host that ran the command; empty if the prompt does not show it
+ * @param allMembers whether the command had {@code --cluster}
+ * @param at when the command ran; null if nothing states that
+ */
+public record Context(
+    String file,
+    int transcript,
+    int command,
+    int actions,
+    int restores,
+    String host,
+    boolean allMembers,
+    @Nullable Instant at) {
+  /** The context of what is read from running members, and so is later than any file. */
+  public static Context live(Instant now) {
+    return new Context("", -1, 0, 0, 0, "", false, now);
+  }
+
+  boolean isLive() {
+    return transcript < 0;
+  }
+
+  /** The directory of the file. A support bundle has one for each node. */
+  String directory() {
+    return file.substring(0, file.lastIndexOf('/') + 1);
+  }
+}

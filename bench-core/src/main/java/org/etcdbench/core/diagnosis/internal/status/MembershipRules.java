@@ -1,0 +1,126 @@
+package org.etcdbench.core.diagnosis.internal.status;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.etcdbench.core.diagnosis.internal.Conclusions;
+import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.diagnosis.internal.Signal;
+import org.etcdbench.core.diagnosis.internal.Source;
+import org.etcdbench.core.result.member.MemberEntry;
+
+/** Judges the member list and the members' versions, and says which members were not asked. */
+record MembershipRules(List<MemberCondition> members, Membership membership, Conclusions found) {
+  void check() {
+    members.forEach(
+        member -> membership.entry(member.member()).ifPresent(entry -> checkEntry(member, entry)));
+    long voters = voters();
+    if (membership.hasList()
+        && voters > 0
+        && voters % 2 == 0
+        && membership.versions().size() == 1) {
+      even(voters);
+    }
+    if (membership.versions().size() > 1) {
+      checkContradictingLists();
+    }
+    checkVersions();
+    checkCoverage();
+  }
+
+  /** The voters that have a status or are listed. */
+  long voters() {
+    return members.stream()
+        .filter(one -> !one.statuses().isEmpty() || membership.entry(one.member()).isPresent())
+        .filter(one -> !Membership.isLearner(one.member()))
+        .count();
+  }
+
+  private void even(long voters) {
+    found.add(
+        Fault.MEMBERSHIP.shownBy(
+            Source.STATUS.onCluster(
+                Signal.VOTERS,
+                (double) voters,
+                voters + " voters tolerate no more failures than " + (voters - 1) + ".")));
+  }
+
+  private void checkEntry(MemberCondition member, MemberEntry entry) {
+    boolean answered = member.answers().findAny().isPresent();
+    if (!entry.started() && !answered) {
+      String sentence = "Member " + entry.id() + " was added but has never started.";
+      found.add(Fault.MEMBERSHIP.shownBy(Source.STATUS.on(entry.id(), Signal.UP, 0, sentence)));
+      return;
+    }
+    String name = member.member().listedName().orElse(member.name());
+    if (Membership.isLearner(member.member())) {
+      found.fact(name + " is a learner, which does not vote.");
+    }
+    boolean asked = !member.failures().isEmpty() || !member.refusals().isEmpty();
+    if (member.statuses().isEmpty() && !asked && hasStatus() && !isLive(member)) {
+      found.missing(
+          "the status of " + name, "Add --cluster to etcdctl, or --cluster-members to diagnose.");
+    }
+  }
+
+  /** The reason why a running member gave no status is reported where it is asked. */
+  private static boolean isLive(MemberCondition member) {
+    return member.answers().anyMatch(answer -> answer.context().isLive());
+  }
+
+  private boolean hasStatus() {
+    return members.stream().anyMatch(one -> !one.statuses().isEmpty());
+  }
+
+  private void checkContradictingLists() {
+    List<Set<Member>> lists = List.copyOf(membership.versions());
+    if (lists.stream().anyMatch(list -> Collections.disjoint(list, lists.get(0)))) {
+      found.add(
+          Fault.CLUSTER_MISMATCH
+              .shownBy(
+                  Source.STATUS.onCluster(
+                      Signal.CLUSTER_IDS, 2, "Two member lists have no member in common."))
+              .as(Severity.WARNING)
+              .titled("the evidence comes from several clusters"));
+      return;
+    }
+    found.unordered("the member list");
+    lists.stream()
+        .mapToLong(list -> list.stream().filter(one -> !Membership.isLearner(one)).count())
+        .filter(voters -> voters > 0 && voters % 2 == 0)
+        .sorted()
+        .forEach(this::even);
+  }
+
+  private void checkVersions() {
+    List<String> versions =
+        members.stream()
+            .flatMap(one -> one.status().stream())
+            .map(one -> one.what().state().version())
+            // Talos prints no version
+            .filter(version -> !version.isEmpty())
+            .distinct()
+            .sorted()
+            .toList();
+    if (versions.size() > 1) {
+      found.add(
+          Fault.MEMBERSHIP.shownBy(
+              Source.STATUS.onCluster(
+                  Signal.VERSIONS,
+                  versions.size(),
+                  "The members run etcd " + String.join(" and ", versions) + ".")));
+    }
+  }
+
+  private void checkCoverage() {
+    long known = members.stream().filter(one -> !one.statuses().isEmpty()).count();
+    boolean allAnswered =
+        members.stream().allMatch(one -> one.failures().isEmpty() && one.refusals().isEmpty());
+    if (!membership.hasList() && allAnswered && known > 0 && (known == 1 || known % 2 == 0)) {
+      found.missing(
+          "whether the cluster has other members",
+          "Add --cluster to etcdctl, or add the output of: etcdctl member list");
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package org.etcdbench.core.diagnosis.internal.status;
+
+import java.time.Duration;
+import java.util.List;
+import org.etcdbench.core.diagnosis.internal.MemberState;
+import org.etcdbench.core.diagnosis.internal.MetricsDump;
+import org.etcdbench.core.result.member.ActiveAlarm;
+import org.etcdbench.core.result.member.MemberEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One statement of a command's output. An address is the endpoint that was asked, or the name of a
+ * member. IDs are hexadecimal.
+ */
+public sealed interface Observation {
+  /** An observation that was made at an endpoint. */
+  sealed interface AtAddress extends Observation {
+    String address();
+  }
+
+  /** A member's response to {@code endpoint status}. */
+  record Status(MemberState state, @Nullable String clusterId) implements AtAddress {
+    @Override
+    public String address() {
+      return state.name();
+    }
+  }
+
+  /**
+   * A health check that passed.
+   *
+   * @param took null if the output has no valid time
+   */
+  record HealthPass(String address, @Nullable Duration took) implements AtAddress {}
+
+  /** A request that failed. */
+  record Failure(String address, Request request, String error) implements AtAddress {}
+
+  /** The requests that etcdctl sends to each endpoint. */
+  enum Request {
+    STATUS,
+    HEALTH,
+    HASH
+  }
+
+  /**
+   * A member's response to {@code endpoint hashkv}. Only JSON has the IDs.
+   *
+   * @param history null if etcdctl did not print both revisions
+   */
+  record Hash(
+      String address,
+      @Nullable String id,
+      @Nullable String clusterId,
+      long value,
+      @Nullable Revisions history)
+      implements AtAddress {}
+
+  /** The part of the history that a hash covers. Only hashes of the same part are comparable. */
+  record Revisions(long compacted, long last) {}
+
+  /** A row of {@code member list}. */
+  record Listed(MemberEntry entry) implements Observation {}
+
+  /** The confirmation of {@code member remove} or {@code member promote}. */
+  record Change(String id, Kind kind) implements Observation {
+    /** What happened to the member. */
+    public enum Kind {
+      REMOVED,
+      PROMOTED
+    }
+  }
+
+  /**
+   * A row of {@code alarm list}, or all of its JSON.
+   *
+   * @param active empty if there is no alarm
+   */
+  record Alarms(List<ActiveAlarm> active) implements Observation {}
+
+  /** An alarm that {@code alarm disarm} cleared. */
+  record Disarmed(ActiveAlarm alarm) implements Observation {}
+
+  /** A page of metrics that names its member. */
+  record Page(String id, MetricsDump dump) implements Observation {}
+
+  /** The place of a member's log lines among the other output. */
+  record LogLines() implements Observation {}
+}

@@ -1,0 +1,211 @@
+package org.etcdbench.core.diagnosis.internal.status;
+
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.etcdbench.core.diagnosis.internal.Conclusions;
+import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.MemberState;
+import org.etcdbench.core.diagnosis.internal.MetricsDump;
+import org.etcdbench.core.diagnosis.internal.Problem;
+import org.etcdbench.core.diagnosis.internal.Quorum;
+import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.diagnosis.internal.Signal;
+import org.etcdbench.core.diagnosis.internal.Source;
+import org.etcdbench.core.diagnosis.internal.SpaceRules;
+import org.etcdbench.core.diagnosis.internal.status.Observation.LogLines;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
+import org.etcdbench.core.diagnosis.internal.status.Timeline.Moment;
+import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.member.SlowMembers;
+
+/**
+ * Judges the latest state that the outputs of etcdctl or running members show, and reports earlier
+ * states as history. Where nothing orders two states, the worse one stands.
+ */
+public final class StatusRules {
+  private final Timeline timeline;
+  private final Members members;
+
+  /** The members that have not left. */
+  private final List<MemberCondition> current;
+
+  /** Takes the outputs in the order in which they were read. */
+  public StatusRules(List<Output> outputs) {
+    this.timeline = new Timeline(outputs);
+    this.members = new Members(timeline);
+    this.current =
+        members.all().stream()
+            .filter(member -> !members.membership().hasLeft(member))
+            .map(MemberCondition::of)
+            .toList();
+  }
+
+  /** The problems in the status of members that responded, without notes. */
+  public static List<Problem> problems(List<MemberStatus> statuses) {
+    List<Observation> rows =
+        statuses.stream()
+            .filter(MemberStatus::answered)
+            .<Observation>map(status -> new Status(MemberState.of(status), null))
+            .toList();
+    Conclusions found = new Conclusions();
+    new StatusRules(List.of(new Output(Context.live(Instant.EPOCH), rows))).check(found);
+    return found.problems().stream().filter(one -> one.severity() != Severity.NOTE).toList();
+  }
+
+  /** Whether any member's status is known. */
+  public boolean hasStatus() {
+    return !timeline.with(Status.class).isEmpty();
+  }
+
+  /** Whether a later status of its member, or its removal, has made a dump's gauges history. */
+  public boolean isOutdated(MetricsDump dump) {
+    for (Member member : members.all()) {
+      for (Seen<Page> page : member.all(Page.class)) {
+        if (page.what().dump().values().equals(dump.values())) {
+          return members.membership().hasLeft(member)
+              || new MemberRules(MemberCondition.of(member), new Conclusions())
+                  .hasLaterStatus(page);
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Adds the problems, and returns whether the cluster was in order after all log lines. */
+  public boolean check(Conclusions found) {
+    List<List<MemberCondition>> clusters = clusters(found);
+    List<HashRules> hashes = clusters.stream().map(cluster -> check(cluster, found)).toList();
+    AlarmRules alarms = new AlarmRules(timeline, members);
+    boolean alarmed =
+        alarms.check(moment -> hashes.stream().allMatch(one -> one.equalAfter(moment)), found);
+    if (hasStatus() && !alarms.known()) {
+      found.missing(
+          "alarms, which this status does not include",
+          "Run etcdctl alarm list, and add its output if it prints any.");
+    }
+    if (clusters.size() == 1 && members.membership().versions().size() <= 1) {
+      new QuorumRules(timeline, current, members.membership(), found).check();
+    }
+    new HealthRules(found).check(current);
+    departures(found);
+    return !alarmed
+        && alarms.known()
+        && found.quorum().filter(Quorum::isWhole).isPresent()
+        && followsLogs();
+  }
+
+  private HashRules check(List<MemberCondition> cluster, Conclusions found) {
+    Map<Member, Seen<Status>> statuses = new LinkedHashMap<>();
+    Map<String, Long> sizes = new LinkedHashMap<>();
+    for (MemberCondition member : cluster) {
+      MemberRules rules = new MemberRules(member, found);
+      rules.check();
+      member.currentStatus().ifPresent(status -> statuses.put(member.member(), status));
+      member
+          .currentStatus()
+          .filter(status -> !rules.hasLaterSize(status))
+          .ifPresent(status -> sizes.put(member.name(), status.what().state().dbBytes()));
+    }
+    boolean everyMember = statuses.size() == cluster.size();
+    MembershipRules membership = new MembershipRules(cluster, members.membership(), found);
+    membership.check();
+    new LeaderRules(cluster, found).check(everyMember && members.membership().hasList());
+    new ProgressRules(statuses, found).check(everyMember);
+    new SpaceRules(Source.STATUS, found).compare(sizes);
+    HashRules hashes = new HashRules(cluster, found);
+    hashes.check(membership.voters());
+    return hashes;
+  }
+
+  /**
+   * Members are compared only within their cluster. Those of no known one count for the largest.
+   */
+  private List<List<MemberCondition>> clusters(Conclusions found) {
+    ListMultimap<String, MemberCondition> byId =
+        MultimapBuilder.treeKeys().arrayListValues().build();
+    current.forEach(one -> one.member().clusterId().ifPresent(id -> byId.put(id, one)));
+    if (byId.keySet().size() < 2) {
+      return List.of(current);
+    }
+    found.add(mismatch(byId));
+    String largest =
+        Collections.max(byId.keySet(), Comparator.comparingInt(id -> byId.get(id).size()));
+    current.stream()
+        .filter(one -> one.member().clusterId().isEmpty())
+        .forEach(one -> byId.put(largest, one));
+    return byId.keySet().stream().map(byId::get).toList();
+  }
+
+  /** Kubernetes may keep its events in a second cluster, whose outputs are then separate. */
+  private Problem mismatch(ListMultimap<String, MemberCondition> byId) {
+    Set<String> whole = new HashSet<>();
+    boolean mixed = false;
+    for (Moment moment : timeline.with(Status.class)) {
+      List<String> ids =
+          moment
+              .output()
+              .rows(Status.class)
+              .flatMap(row -> members.of(row).clusterId().stream())
+              .toList();
+      mixed |= Set.copyOf(ids).size() > 1;
+      if (ids.size() > 1) {
+        whole.addAll(ids);
+      }
+    }
+    String each =
+        byId.asMap().entrySet().stream()
+            .map(
+                one ->
+                    one.getKey()
+                        + " on "
+                        + SlowMembers.list(
+                            one.getValue().stream().map(MemberCondition::name).toList()))
+            .collect(Collectors.joining("; "));
+    Problem problem =
+        Fault.CLUSTER_MISMATCH.shownBy(
+            Source.STATUS.onCluster(
+                Signal.CLUSTER_IDS, byId.keySet().size(), "The cluster IDs differ: " + each + "."));
+    return mixed || !whole.containsAll(byId.keySet())
+        ? problem
+        : problem
+            .as(Severity.WARNING)
+            .titled("the evidence comes from several clusters")
+            .advising("If they are meant to be separate, diagnose each by itself.");
+  }
+
+  private void departures(Conclusions found) {
+    for (Member member : members.all()) {
+      if (members.membership().hasLeft(member)) {
+        String id = member.id().orElseThrow();
+        String sentence =
+            "Member "
+                + id
+                + member.listedName().map(name -> " (" + name + ")").orElse("")
+                + " has left the cluster.";
+        found.add(Fault.RESOLVED.shownBy(Source.STATUS.on(id, Signal.UP, 0, sentence)));
+      }
+    }
+  }
+
+  private boolean followsLogs() {
+    List<Moment> logs = timeline.with(LogLines.class);
+    return current.stream()
+        .allMatch(
+            member ->
+                member
+                    .status()
+                    .filter(status -> logs.stream().allMatch(log -> log.isBefore(status.when())))
+                    .isPresent());
+  }
+}

@@ -1,0 +1,96 @@
+package org.etcdbench.core.observe.logs;
+
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.etcdbench.core.result.log.LogSource;
+
+/**
+ * Takes the lines of a file that may have a log among other text, such as a transcript or a file of
+ * a support bundle. Nothing counts unless the file turns out to have a server's log, and lines that
+ * an earlier input had count once. Get it from {@link LogAnalyzer#open}. Not thread-safe.
+ */
+public final class LogInput {
+  /** Other programs share etcd's text format. This many lines wait for one that is only etcd's. */
+  private static final int MAX_UNPROVEN = 1000;
+
+  private final boolean expected;
+  private final LogReader reader;
+  private final NeighborYears dated;
+  private final TimeOrder ordered;
+  private final LogParts parts;
+  private final Consumer<LogSource> sources;
+  private final Deque<MemberLine> unproven = new ArrayDeque<>();
+
+  LogInput(
+      String source,
+      LocalDate latest,
+      boolean expected,
+      LogParts parts,
+      Consumer<LogSource> sources) {
+    this.expected = expected;
+    this.parts = parts;
+    this.sources = sources;
+    this.ordered = new TimeOrder(source, parts);
+    this.dated = new NeighborYears(ordered);
+    this.reader = new LogReader(source, latest, this::hold);
+  }
+
+  /**
+   * Reads the next line, and returns whether it is an entry of etcd's log.
+   *
+   * @throws LogException if the input is a log that cannot be analyzed
+   */
+  public boolean read(String line) throws LogException {
+    return reader.read(line);
+  }
+
+  /** Counts the next line as one of another program, which is faster than reading it. */
+  public void skip(String line) {
+    reader.skip(line);
+  }
+
+  /** Whether a log has begun, so that any line may belong to it. */
+  public boolean hasBegun() {
+    return reader.isWithinLog();
+  }
+
+  private void hold(String member, LogEntry entry) throws LogException {
+    if (reader.provesServer()) {
+      release();
+      dated.entry(member, entry);
+      return;
+    }
+    if (unproven.size() == MAX_UNPROVEN) {
+      unproven.removeFirst();
+    }
+    unproven.add(new MemberLine(member, entry));
+  }
+
+  private void release() throws LogException {
+    for (MemberLine one = unproven.poll(); one != null; one = unproven.poll()) {
+      dated.entry(one.member(), one.entry());
+    }
+  }
+
+  /**
+   * Ends the input.
+   *
+   * @return why it is not a server's log; empty if it is one
+   * @throws LogException if the input is a log that cannot be analyzed
+   */
+  public Optional<String> end() throws LogException {
+    reader.end();
+    if (!reader.provesServer() && !(expected && reader.isServerLog())) {
+      return Optional.of(reader.withoutEtcd());
+    }
+    release();
+    dated.flush();
+    ordered.flush();
+    parts.end();
+    sources.accept(reader.summary(null));
+    return Optional.empty();
+  }
+}
