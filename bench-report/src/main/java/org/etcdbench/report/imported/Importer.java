@@ -214,7 +214,8 @@ public final class Importer {
     boolean any = false;
     TableContext context = new TableContext(name, given, notes);
     for (TextTable written : tables) {
-      TextTable upright = TransposedTable.of(written).orElse(written);
+      TextTable upright =
+          TransposedTable.of(written).or(() -> SizeColumns.of(written)).orElse(written);
       TextTable table = VariantColumns.of(name, upright, notes).orElse(upright);
       context.read(table.above());
       TableReader reader = new TableReader(name, table, notes);

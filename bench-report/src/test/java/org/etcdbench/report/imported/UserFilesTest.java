@@ -162,6 +162,7 @@ class UserFilesTest {
           version-column.md | members=3 operation=put | 3 put 16 旧 p990=19.0 qps=2400.0; 3 put 16 新 p990=13.0 qps=3100.0
           flags-in-titles.md | members=3 operation=put | 3 put 16 64 8 p990=11.0 qps=1900.0; 3 put 16 8192 8 p990=24.0 qps=1150.0
           annotated-size.md | target=leader | 1 put leader mean=0.9 p990=2.0; 3 put leader mean=2.2 p990=7.0; 7 put leader mean=3.0 p990=11.0
+          sizes-as-columns.md | target=all | 3 put all 50 qps=8200.0; 5 put all 50 qps=7100.0; 7 put all 50 qps=6150.0
           builds-as-columns.md | members=3 | 3 put 64 Stock qps=12400.0; 3 put 64 Tuned qps=13020.0; 3 range Stock qps=30000.0; 3 range Tuned qps=29700.0
           figures-in-one-cell.md | target=all | 3 put all 1 etcd-v3.5.20 p990=12.5 qps=210.0; 3 put all 1 etcd-v3.6.4 p990=11.0 qps=225.0; 3 put all 200 etcd-v3.5.20 p990=88.0 qps=6100.0; 3 put all 200 etcd-v3.6.4 p990=74.5 qps=6900.0
           """)
