@@ -23,7 +23,8 @@ class DiagnoseEvidenceTest {
   @TempDir private Path directory;
 
   private static String path(String name) {
-    return EVIDENCE.resolve(name).toString();
+    Path example = Repo.root().resolve("docs/examples").resolve(name);
+    return (Files.exists(example) ? example : EVIDENCE.resolve(name)).toString();
   }
 
   /** Each problem as its severity, its code and its members. */
@@ -45,7 +46,7 @@ class DiagnoseEvidenceTest {
       delimiter = '|',
       textBlock =
           """
-          leader-stopped.txt | warning member-down .11; note elections
+          failover.txt | warning member-down .11; note elections
           hashes-from-each-pod.txt | critical corruption member 7d08b3c6e1f2a459 (etcd-1)
           node-bundle.tar.gz | ''
           two-of-five-down.txt | warning member-down .14 .15
@@ -64,7 +65,7 @@ class DiagnoseEvidenceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "leader-stopped.txt, 3, 1, 0",
+    "failover.txt, 3, 1, 0",
     "two-of-five-down.txt, 5, 2, 0",
     "node-bundle.tar.gz, 3, 0, 1"
   })

@@ -37,13 +37,13 @@ public enum Fault {
   DISK_ERROR(
       Severity.CRITICAL,
       "the disk failed or became read-only",
-      "Back up first: run etcdctl snapshot save on a healthy member. Then check the device of {members} with dmesg. If it is faulty, move that member to another disk.",
+      "Back up first: run etcdctl snapshot save on a healthy member. Then check the device of the affected member ({members}) with dmesg. If it is faulty, move that member to another disk.",
       "input/output error",
       "read-only file system"),
   DAMAGED_DATA(
       Severity.CRITICAL,
       "damaged or missing data files",
-      "Back up first: copy the data directory of {members}, and run etcdctl snapshot save on a healthy member. If etcdctl endpoint health --cluster shows a healthy majority, remove the damaged member and add it again with an empty data directory. Restore a snapshot only if no majority can start, because that loses all later writes.",
+      "Back up first: copy the data directory of the damaged member ({members}), and run etcdctl snapshot save on a healthy member. If etcdctl endpoint health --cluster shows a healthy majority, remove that member and add it again with an empty data directory. Restore a snapshot only if no majority can start, because that loses all later writes.",
       "freepages: failed",
       "crc mismatch",
       "snap file is corrupt",
@@ -366,7 +366,7 @@ public enum Fault {
   /** The advice for these affected members, which it names if it concerns their data. */
   public String advice(List<String> members) {
     return advice.replace(
-        "{members}", members.isEmpty() ? "the member" : SlowMembers.list(members));
+        "{members}", members.isEmpty() ? "see its log" : SlowMembers.list(members));
   }
 
   /** An occurrence with the usual severity and title. */

@@ -104,11 +104,11 @@ final class FaultTally {
 
   /** A member that crashes repeatedly has not recovered just because it is running again. */
   private boolean isOver(Fault fault, Lines lines) {
-    boolean crashedOnce = lines.ending != null && lines.crashes < CRASH_LOOP;
     return lines.members.values().stream()
         .allMatch(
             member -> {
-              Instant end = crashedOnce ? served.get(member.name()) : disarmed.get(fault);
+              boolean crashed = lines.ending != null && member.lines() < CRASH_LOOP;
+              Instant end = crashed ? served.get(member.name()) : disarmed.get(fault);
               return end != null && member.last() != null && end.isAfter(member.last());
             });
   }

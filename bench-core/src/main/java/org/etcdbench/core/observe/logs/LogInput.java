@@ -57,6 +57,11 @@ public final class LogInput {
     return reader.isWithinLog();
   }
 
+  /** Whether the lines so far are those of a program that uses etcd. */
+  public boolean isClientLog() {
+    return reader.isClientLog();
+  }
+
   private void hold(String member, LogEntry entry) throws LogException {
     if (reader.provesServer()) {
       release();

@@ -136,7 +136,12 @@ final class LogReader {
 
   /** Whether the lines may be those of a server. */
   boolean isServerLog() {
-    return sawEtcd && (sawServer || clientError.isEmpty());
+    return sawEtcd && !isClientLog();
+  }
+
+  /** Whether the lines have errors that a client received, and none of a server. */
+  boolean isClientLog() {
+    return !sawServer && !clientError.isEmpty();
   }
 
   /** Whether no other program can have written them, not even by a crash of its own bbolt. */

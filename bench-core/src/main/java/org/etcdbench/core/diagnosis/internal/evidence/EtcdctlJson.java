@@ -64,7 +64,7 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
   }
 
   private List<Observation> alarms(List<ActiveAlarm> alarms) {
-    return transcript.prompt().has("alarm disarm")
+    return transcript.isDisarming()
         ? alarms.stream().<Observation>map(Observation.Disarmed::new).toList()
         : List.of(new Alarms(alarms));
   }

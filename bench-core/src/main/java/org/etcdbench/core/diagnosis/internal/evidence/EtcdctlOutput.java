@@ -190,9 +190,7 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
     }
     List<ActiveAlarm> alarms = AlarmText.parse(line);
     transcript.add(
-        transcript.prompt().has("alarm disarm")
-            ? new Observation.Disarmed(alarms.get(0))
-            : new Alarms(alarms));
+        transcript.isDisarming() ? new Observation.Disarmed(alarms.get(0)) : new Alarms(alarms));
     return true;
   }
 

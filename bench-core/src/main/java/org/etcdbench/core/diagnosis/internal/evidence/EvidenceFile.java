@@ -54,6 +54,7 @@ final class EvidenceFile {
   private boolean awaitsAlarms;
   private boolean withinLog;
   private boolean printsFile;
+  private boolean hasText;
   private long number;
   private long logLines;
   private String whyNoLog = "";
@@ -89,6 +90,14 @@ final class EvidenceFile {
     return whyNoLog;
   }
 
+  boolean isEmpty() {
+    return !hasText;
+  }
+
+  boolean isClientLog() {
+    return log.isClientLog();
+  }
+
   /** The first row of etcdctl that was cut short or altered. */
   Optional<EvidenceException> badRow() {
     return Optional.ofNullable(badRow);
@@ -115,6 +124,7 @@ final class EvidenceFile {
       signs = Signs.in(plain) | (plain.contains("\u276f") ? Signs.PROMPT : 0);
     }
     String line = INDENT.trimLeadingFrom(plain).strip();
+    hasText |= !line.isEmpty();
     boolean taken = false;
     try {
       taken = !line.isEmpty() && (isFrame(line, signs) || isOutput(line, signs));

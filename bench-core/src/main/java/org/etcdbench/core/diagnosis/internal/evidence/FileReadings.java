@@ -1,5 +1,6 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
@@ -29,11 +30,10 @@ final class FileReadings {
   private static final String FORMATS =
       "diagnose reads etcd's logs, a dump of /metrics, the output of fio, or the table, text or JSON of etcdctl endpoint status, health or hashkv, member list or alarm list";
 
-  /** A binary file has a NUL within this many characters. A log may only begin with some. */
+  /** A binary file has several NULs within this many characters. A log may only begin with some. */
   private static final int PROBE_CHARS = 512;
 
   private static final int MAX_NAMED = 3;
-  private static final String EMPTY = "empty";
 
   private final Collected collected;
   private final Conclusions found;
@@ -98,7 +98,7 @@ final class FileReadings {
     } else if (problem.isPresent()) {
       unreadable(source, problem.get());
     } else if (file.formats().isEmpty()) {
-      skip(source, text ? file.whyNoLog() : "is a binary file", named);
+      skip(source, file, text, named);
     }
     return file.formats();
   }
@@ -113,26 +113,29 @@ final class FileReadings {
       throws IOException, EvidenceException, LogException {
     BoundedLines lines = new BoundedLines(TextStream.open(in));
     int probed = 0;
+    int nuls = 0;
     for (String line = lines.next(); line != null; line = lines.next()) {
       if (probed < PROBE_CHARS) {
         String start = CharMatcher.is('\0').trimLeadingFrom(line);
-        int nul = start.indexOf('\0');
-        if (nul >= 0 && probed + nul < PROBE_CHARS && file.isWithoutEvidence()) {
+        String probe = Ascii.truncate(start, PROBE_CHARS - probed, "");
+        nuls += CharMatcher.is('\0').countIn(probe);
+        if (nuls > 1 && file.isWithoutEvidence()) {
           return false;
         }
-        probed += Math.min(PROBE_CHARS, start.length());
+        probed += probe.length();
       }
       file.read(line);
     }
     return true;
   }
 
-  private void skip(String source, String why, boolean named) {
+  private void skip(String source, EvidenceFile file, boolean text, boolean named) {
     if (named && firstWithout == null) {
-      firstWithout =
-          new EvidenceException(source, why + (why.startsWith("is the log") ? "" : ". " + FORMATS));
+      String why = text ? file.whyNoLog() : "is a binary file";
+      firstWithout = new EvidenceException(source, file.isClientLog() ? why : why + ". " + FORMATS);
     }
-    skipped.add(new Skipped(source, why.startsWith("is empty") ? EMPTY : "unrelated"));
+    String other = file.isClientLog() ? "client log" : "unrelated";
+    skipped.add(new Skipped(source, text && file.isEmpty() ? "empty" : other));
   }
 
   void unreadable(String source, String problem) {

@@ -23,7 +23,7 @@ record Prompt(String command, String shellHost, boolean prompted) {
   /** As in {@code [root@node-1 ~]# }, {@code me@node-1:~$ }, {@code sh-5.1# } or {@code $ }. */
   private static final Pattern SHELL =
       Pattern.compile(
-          "(?:\\[?[\\w.-]{1,60}@([\\w.-]{1,253}+)[^$#%]{0,200}[$#%]|[\\w./~-]{1,60} ?[$#]|[$%\u276f]|[#+](?= "
+          "(?:\\[?[\\w.-]{1,60}@([\\w.-]{1,253}+)[^$#%]{0,200}[$#%]|[\\w./~-]{1,60} ?[$#]|[$\u276f]|[#%+](?= "
               + TOOLS
               + ")) +(\\S.*)");
 
@@ -140,6 +140,11 @@ record Prompt(String command, String shellHost, boolean prompted) {
   /** Whether the command resets the terms and indexes. */
   boolean isRestore() {
     return has("snapshot restore") || has("force-new-cluster") || has("--cluster-reset");
+  }
+
+  /** Whether the alarms that it prints are those that it cleared. */
+  boolean disarms() {
+    return has("alarm disarm") && !has("alarm list");
   }
 
   /** Whether it prints nothing only if there is no alarm. */

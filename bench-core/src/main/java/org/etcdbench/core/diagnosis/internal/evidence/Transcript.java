@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MemberState;
+import org.etcdbench.core.diagnosis.internal.status.Addresses;
 import org.etcdbench.core.diagnosis.internal.status.Context;
 import org.etcdbench.core.diagnosis.internal.status.Observation;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Follows the commands and dates of one file, and groups the rows between them into outputs. */
 final class Transcript {
   private static final Prompt NONE = new Prompt("", "", false);
+
+  /** Two addresses for each member of a large cluster. */
+  private static final int MAX_ROWS = 18;
 
   private final Outputs outputs;
   private final String file;
@@ -35,6 +39,7 @@ final class Transcript {
   private boolean delimited;
 
   private boolean hasRows;
+  private boolean disarming;
 
   Transcript(String file, Outputs outputs) {
     this.outputs = outputs;
@@ -62,8 +67,14 @@ final class Transcript {
         || Ascii.toLowerCase(file.substring(file.lastIndexOf('/') + 1)).contains("alarm");
   }
 
+  /** Whether the next alarms are the output of {@code alarm disarm}. */
+  boolean isDisarming() {
+    return disarming;
+  }
+
   void command(Prompt next) {
     endOutput();
+    disarming = next.disarms();
     prompt = next;
     host = next.host();
     logged = null;
@@ -113,6 +124,7 @@ final class Transcript {
   void add(Observation row) throws EvidenceException {
     outputs.count(context(), row);
     hasRows = true;
+    disarming &= row instanceof Observation.Disarmed;
     if (!delimited && !rows.isEmpty() && !continues(row)) {
       List<Observation> strays = row instanceof Status status ? strays(status.state()) : List.of();
       Instant time = logged;
@@ -133,7 +145,26 @@ final class Transcript {
 
   private boolean continues(Observation row) {
     return kind(rows.get(0)).equals(kind(row))
-        && rows.stream().noneMatch(earlier -> subject(earlier).equals(subject(row)));
+        && (rows.stream().noneMatch(earlier -> subject(earlier).equals(subject(row)))
+            || isThroughService(row));
+  }
+
+  /** With {@code --cluster}, a service that each member advertises is asked once for each. */
+  private boolean isThroughService(Observation row) {
+    if (!(row instanceof Status status)
+        || Addresses.isGeneric(status.address())
+        || rows.size() > MAX_ROWS) {
+      return false;
+    }
+    List<MemberState> earlier = rows.stream().map(Status.class::cast).map(Status::state).toList();
+    // either the address or the ID has had another partner
+    return earlier.stream()
+            .anyMatch(
+                one -> one.name().equals(status.address()) != one.id().equals(status.state().id()))
+        && !earlier.get(0).name().equals(status.address())
+        && earlier.get(0).raftTerm() == status.state().raftTerm()
+        && Math.abs(earlier.get(0).raftIndex() - status.state().raftIndex())
+            < MemberState.MAX_UNAPPLIED;
   }
 
   private static Class<?> kind(Observation row) {

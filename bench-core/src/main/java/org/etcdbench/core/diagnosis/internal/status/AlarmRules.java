@@ -147,6 +147,7 @@ final class AlarmRules {
         && other.what() instanceof Status second
         && !one.when().isRoundsBefore(other.when())
         && !other.when().isRoundsBefore(one.when())
+        && one.when().context().restores() == other.when().context().restores()
         && Objects.equals(first.clusterId(), second.clusterId())
         && first.state().reachedIndex() != second.state().reachedIndex()) {
       return first.state().reachedIndex() < second.state().reachedIndex();

@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,13 @@ record HealthRules(Conclusions found) {
       pastFailures(member);
       slowChecks(member);
     }
-    long passed = members.stream().filter(one -> !one.passes().isEmpty()).count();
+    // beside members with an ID, an address without one is a service or another name for them
+    Map<Boolean, Long> passes =
+        members.stream()
+            .filter(one -> !one.passes().isEmpty())
+            .collect(
+                Collectors.groupingBy(one -> one.member().id().isPresent(), Collectors.counting()));
+    long passed = passes.getOrDefault(true, passes.getOrDefault(false, 0L));
     if (passed > 0 && failed.isEmpty()) {
       found.fact(Units.count(passed, "member") + " passed the health check.");
     }

@@ -1,7 +1,9 @@
 package org.etcdbench.core.diagnosis.internal.status;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
 import org.etcdbench.core.result.member.MemberEntry;
@@ -12,6 +14,10 @@ final class Member {
   private final @Nullable String id;
   private final @Nullable String clusterId;
   private final List<Seen<?>> seen = new ArrayList<>();
+
+  /** The results of {@link #all}, which rules ask for repeatedly. */
+  private final Map<Class<?>, List<Seen<?>>> byKind = new HashMap<>();
+
   private String name = "";
 
   /**
@@ -44,12 +50,15 @@ final class Member {
 
   void add(Seen<?> observation) {
     seen.add(observation);
+    byKind.clear();
   }
 
   /** Its observations of one kind, in the order in which they were read. */
   <T extends Observation> List<Seen<T>> all(Class<T> kind) {
-    return seen.stream()
-        .filter(one -> kind.isInstance(one.what()))
+    return byKind
+        .computeIfAbsent(
+            kind, first -> seen.stream().filter(one -> kind.isInstance(one.what())).toList())
+        .stream()
         .map(one -> new Seen<>(kind.cast(one.what()), one.when()))
         .toList();
   }

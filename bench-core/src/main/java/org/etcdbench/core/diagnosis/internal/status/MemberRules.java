@@ -16,6 +16,7 @@ import org.etcdbench.core.diagnosis.internal.KnownBugs;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
 import org.etcdbench.core.diagnosis.internal.Problem;
+import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.SpaceRules;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
@@ -32,6 +33,7 @@ record MemberRules(MemberCondition member, Conclusions found) {
     if (verdicts.size() > 1 || sizesContradict()) {
       found.unordered(member.name());
     }
+    checkTwins();
     // one example of each fault is enough for the history
     Map<Fault, Problem> past = new EnumMap<>(Fault.class);
     for (Seen<Status> status : member.member().all(Status.class)) {
@@ -57,6 +59,29 @@ record MemberRules(MemberCondition member, Conclusions found) {
     now.problems().forEach(found::add);
     now.gaps().forEach(gap -> found.missing(gap.what(), gap.how()));
     return now.problems().stream().map(Problem::fault).collect(Collectors.toSet());
+  }
+
+  /** Members that start with the default peer URL get the same ID, and each is a cluster. */
+  private void checkTwins() {
+    List<Seen<Status>> all = member.member().all(Status.class);
+    for (int i = 1; i < all.size(); i++) {
+      MemberState one = all.get(i - 1).what().state();
+      MemberState other = all.get(i).what().state();
+      boolean apart =
+          one.raftTerm() != other.raftTerm()
+              || Math.abs(one.raftIndex() - other.raftIndex()) > MemberState.MAX_UNAPPLIED;
+      if (apart
+          && one.leader()
+          && other.leader()
+          && all.get(i - 1).when().number() == all.get(i).when().number()) {
+        String sentence =
+            "%s and %s both have the ID %s, but lead with different terms or indexes."
+                .formatted(one.name(), other.name(), one.id());
+        found.add(
+            Fault.CLUSTER_MISMATCH.shownBy(Source.STATUS.onCluster(Signal.LEADERS, 2, sentence)));
+        return;
+      }
+    }
   }
 
   private boolean sizesContradict() {

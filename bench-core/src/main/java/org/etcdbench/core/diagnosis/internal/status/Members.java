@@ -47,7 +47,7 @@ final class Members {
   /** Addresses that reach one member from everywhere, since an output has them beside others. */
   private final Set<String> distinct = new HashSet<>();
 
-  /** Addresses at which several members answered in one output, or in outputs of one row. */
+  /** Addresses that several members have in one output, or in outputs of one row. */
   private final Set<String> shared = new HashSet<>();
 
   private final Membership membership;
@@ -152,6 +152,15 @@ final class Members {
   }
 
   private void findSharedAddresses(Timeline timeline) {
+    // a chart may make every member advertise the address of its service too
+    for (Timeline.Moment list : timeline.with(Listed.class)) {
+      Set<String> advertised = new HashSet<>();
+      list.output()
+          .rows(Listed.class)
+          .flatMap(row -> row.entry().clientUrls().stream().map(Addresses::plain).distinct())
+          .filter(address -> !advertised.add(address))
+          .forEach(shared::add);
+    }
     SetMultimap<String, Member> alone = HashMultimap.create();
     for (Timeline.Moment moment : timeline.with(AtAddress.class)) {
       List<String> addresses =
@@ -182,6 +191,7 @@ final class Members {
     List<Seen<AtAddress>> unnamed = all.stream().filter(one -> idOf(one.what()).isEmpty()).toList();
     Multiset<List<Object>> perCommand =
         HashMultiset.create(Lists.transform(unnamed, Members::question));
+    Multiset<List<Object>> positions = HashMultiset.create();
     for (Seen<AtAddress> one : unnamed) {
       String address = Addresses.plain(one.what().address());
       Member member;
@@ -189,10 +199,13 @@ final class Members {
         member = holder(address).orElseGet(() -> anonymous(address));
       } else if (perCommand.count(question(one)) > 1
           && perCommand.count(question(one)) <= MAX_PODS) {
-        // a loop over the pods prints the same address for each
-        member = anonymous(one.what());
-      } else {
+        // a loop over the pods prints the same address for each, so its place names a pod
+        member =
+            anonymous(address, perCommand.count(question(one)), positions.add(question(one), 1));
+      } else if (Addresses.isGeneric(address)) {
         member = onMachine(address, one.when().context());
+      } else {
+        member = anonymous(address);
       }
       member.add(one);
     }

@@ -145,7 +145,11 @@ final class QuorumRules {
     }
     if (connected.isEmpty() && !unconnected.isEmpty()) {
       String sentence =
-          member.name() + " has no connection to " + SlowMembers.list(unconnected) + ".";
+          "%s %s no connection to %s."
+              .formatted(
+                  SlowMembers.list(unconnected),
+                  unconnected.size() == 1 ? "has" : "have",
+                  member.name());
       found.add(
           Fault.MEMBER_DOWN.shownBy(Source.METRICS.on(member.name(), Signal.UP, 0, sentence)));
       return State.DOWN;

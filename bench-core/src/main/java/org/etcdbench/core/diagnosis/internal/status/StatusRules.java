@@ -99,6 +99,11 @@ public final class StatusRules {
     }
     new HealthRules(found).check(current);
     departures(found);
+    if (timeline.wentBack()) {
+      found.missing(
+          "whether the cluster was restored or rebuilt. A later status has lower terms or indexes, and so counts as earlier",
+          "If it was, pass only the output since then.");
+    }
     return !alarmed
         && alarms.known()
         && found.quorum().filter(Quorum::isWhole).isPresent()

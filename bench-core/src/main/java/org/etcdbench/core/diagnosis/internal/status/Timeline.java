@@ -74,13 +74,26 @@ final class Timeline {
         return !context.isLive();
       }
       if (context.restores() != other.context.restores()) {
-        return context.restores() < other.context.restores();
+        // another file may be from before or after the restore
+        return context.transcript() == other.context.transcript()
+            ? number < other.number
+            : isTimedBefore(other);
       }
       if (run == other.run) {
         return number < other.number;
       }
       int byRaft = compareRaft(other);
       return byRaft == 0 ? isTimedBefore(other) : byRaft < 0;
+    }
+
+    /** Whether the members are behind, although a date or a command says that this is later. */
+    private boolean suggestsRestoreSince(Round other) {
+      boolean afterAction =
+          context.transcript() == other.context.transcript()
+              && context.actions() > other.context.actions();
+      return (afterAction || other.isTimedBefore(this))
+          && context.restores() == other.context.restores()
+          && compareRaft(other) < 0;
     }
 
     private boolean isTimedBefore(Round other) {
@@ -103,6 +116,7 @@ final class Timeline {
   }
 
   private final List<Moment> moments = new ArrayList<>();
+  private boolean wentBack;
 
   Timeline(List<Output> outputs) {
     List<Round> rounds = new ArrayList<>();
@@ -156,9 +170,12 @@ final class Timeline {
   }
 
   /** Files that were joined in the wrong order show by terms, indexes or times that go back. */
-  private static void findRuns(List<Round> rounds) {
+  private void findRuns(List<Round> rounds) {
     Round reached = null;
+    Round previous = null;
     for (Round round : rounds) {
+      wentBack |= previous != null && round.suggestsRestoreSince(previous);
+      previous = round.states.isEmpty() ? previous : round;
       if (reached == null
           || reached.context.transcript() != round.context.transcript()
           || reached.context.restores() != round.context.restores()
@@ -170,6 +187,13 @@ final class Timeline {
       reached.states.putAll(round.states);
       reached.at = round.at == null ? reached.at : round.at;
     }
+  }
+
+  /**
+   * Whether terms or indexes went back over time, as they do in a restore that no command shows.
+   */
+  boolean wentBack() {
+    return wentBack;
   }
 
   /** The observations of one kind, in the order in which they were read. */

@@ -124,7 +124,7 @@ class LogsInFilesTest {
         "| ID | NAME |\n| 1 | a | b |\nweb:8080 is unhealthy: timeout\nmain.go:12, 34",
         "etcd_request_duration_seconds_count 3\nprocess_open_fds 99\nprocess_max_fds 100",
         "[{\"name\":\"a\",\"health\":\"bad\"}]",
-        "\0\0\0\4\0 2025-03-05 10:00:09.000000 C | wal: crc mismatch"
+        "\0\0\0\4\0\0 2025-03-05 10:00:09.000000 C | wal: crc mismatch"
       })
   void aBundledFileOfAnotherProgramIsSkipped(String text) throws Exception {
     Diagnoser diagnoser = new Diagnoser(Time.SYSTEM);

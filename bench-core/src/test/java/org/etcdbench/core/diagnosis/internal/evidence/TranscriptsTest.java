@@ -154,6 +154,72 @@ class TranscriptsTest {
   }
 
   @Test
+  void aRestoreInOneFileDoesNotEndAnAlarmInAnother() throws Exception {
+    String restored = "$ etcdutl snapshot restore backup.db\n" + status("a1", 2, 8, "");
+
+    assertThat(serious(diagnose(restored, status("a1", 2, 5, NOSPACE)))).containsExactly("quota");
+  }
+
+  @Test
+  void indexesThatGoBackAfterAnActionAreReported() throws Exception {
+    assertThat(
+            diagnose(
+                    status("a1", 9, 900, "")
+                        + "$ systemctl restart etcd\n"
+                        + status("a1", 2, 8, ""))
+                .gaps())
+        .anyMatch(gap -> gap.what().contains("restored"));
+  }
+
+  @Test
+  void anAlarmThatIsListedRightAfterItWasDisarmedIsActive() throws Exception {
+    assertThat(
+            serious(
+                diagnose(
+                    "$ etcdctl alarm disarm; etcdctl alarm list\n" + (NOSPACE + "\n").repeat(2))))
+        .containsExactly("quota");
+  }
+
+  @Test
+  void oneIdAtTwoAddressesIsOneMemberUnlessItsStatesDiffer() throws Exception {
+    String first = row("a:2379", "a1", true, 6, 900, "");
+
+    assertThat(serious(diagnose(first + row("b:2379", "a1", true, 6, 901, "")))).isEmpty();
+    assertThat(serious(diagnose(first + row("b:2379", "a1", true, 2, 7, ""))))
+        .containsExactly("cluster-mismatch");
+  }
+
+  @Test
+  void aRepeatedLoopOverPodsHasTheSameMembersEachTime() throws Exception {
+    String loop = "$ for p in $pods; do kubectl exec $p -- etcdctl endpoint health; done\n";
+    String up = "127.0.0.1:2379" + UP;
+
+    ClusterDiagnosis diagnosis =
+        diagnose(loop + up + "127.0.0.1:2379" + DOWN + up + loop + up.repeat(3));
+
+    assertThat(serious(diagnosis)).isEmpty();
+    assertThat(diagnosis.quorum()).isEqualTo(new Quorum(3, 3, 0, false));
+  }
+
+  @Test
+  void aServiceThatEveryMemberAdvertisesIsNoMember() throws Exception {
+    String service = "http://etcd:2379";
+    String status =
+        row("http://a:2379", "a1", true, 6, 900, "")
+            + row(service, "a1", true, 6, 900, "")
+            + row("http://b:2379", "b2", false, 6, 901, "")
+            + row(service, "a1", true, 6, 901, "")
+            + row("http://c:2379", "c3", false, 6, 902, "")
+            + row(service, "b2", false, 6, 902, "");
+
+    ClusterDiagnosis diagnosis =
+        diagnose(LIST.replace(", false", "," + service + ", false") + status + service + DOWN);
+
+    assertThat(diagnosis.problems()).flatExtracting(Problem::members).containsExactly(service);
+    assertThat(diagnosis.quorum()).isEqualTo(new Quorum(3, 3, 0, true));
+  }
+
+  @Test
   void printedFilesAreNotOrderedByTheirPlace() throws Exception {
     assertThat(serious(diagnose("$ cat one.txt\na:2379" + DOWN + "$ cat two.txt\na:2379" + UP)))
         .containsExactly("member-down");

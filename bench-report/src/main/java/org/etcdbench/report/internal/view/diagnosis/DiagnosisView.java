@@ -1,11 +1,13 @@
 package org.etcdbench.report.internal.view.diagnosis;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.Problem;
@@ -29,6 +31,9 @@ public final class DiagnosisView {
   private static final int MAX_FACTS = 3;
   private static final int MAX_FILES = 3;
   private static final int MAX_FULL_FILES = 100;
+
+  /** The bundle, two or more directories, and the file with its directory. */
+  private static final Pattern DEEP_PATH = Pattern.compile("^(/?[^/]+)/[^/]+/.+/([^/]+/[^/]+)$");
 
   private final ClusterDiagnosis diagnosis;
   private final List<Problem> problems;
@@ -158,8 +163,12 @@ public final class DiagnosisView {
   }
 
   /** A support bundle has thousands of files, so only JSON lists them all. */
-  private static String listed(List<String> files, boolean full) {
+  private static String listed(List<String> all, boolean full) {
     int most = full ? MAX_FULL_FILES : MAX_FILES;
+    List<String> files =
+        full
+            ? all
+            : Lists.transform(all, path -> DEEP_PATH.matcher(path).replaceFirst("$1/.../$2"));
     return files.size() <= most + 1
         ? String.join(", ", files)
         : String.join(", ", files.subList(0, most))
