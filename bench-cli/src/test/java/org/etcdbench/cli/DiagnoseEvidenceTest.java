@@ -111,6 +111,29 @@ class DiagnoseEvidenceTest {
         .doesNotContain("data-locked");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "W | etcdserver: alarm NOSPACE raised by peer 7d08, true, warning quota",
+    "C | wal: crc mismatch, true, warning damaged-data",
+    "C | wal: crc mismatch, false, critical damaged-data",
+    "C | etcdmain: member count is unequal, true, critical membership-rejected"
+  })
+  void aLaterStatusEndsOnlyTheLoggedFaultsThatItDisproves(
+      String line, boolean list, String expected) throws IOException {
+    String transcript =
+        "2026-02-03 10:00:09.000000 "
+            + line
+            + "\n"
+            + (list
+                ? Files.readString(EVIDENCE.resolve("must-gather/etcd_info/member_list.json"))
+                : "")
+            + Files.readString(EVIDENCE.resolve("omc-status.txt"));
+
+    JsonNode json = json(Files.writeString(directory.resolve("t"), transcript).toString());
+
+    assertThat(findings(json)).first().isEqualTo(expected + " t");
+  }
+
   @Test
   void skipsEmptyAndUnrelatedFilesUnlessThereIsNothingElse() throws IOException {
     String empty = Files.createFile(directory.resolve("alarms.txt")).toString();

@@ -159,7 +159,7 @@ class HistoryServersIT {
                     Instant.parse(period.path("from").asText()),
                     Instant.parse(period.path("to").asText()))
                 .toSeconds())
-        .isBetween(3600L - intervalSec, 3600L + 3 * intervalSec);
+        .isBetween(3600L - intervalSec, 3600L + 3L * intervalSec);
     assertThat(json.path("notChecked").findValuesAsText("what"))
         .noneMatch(what -> what.contains("no data"));
   }

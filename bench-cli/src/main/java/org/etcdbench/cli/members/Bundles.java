@@ -42,6 +42,8 @@ final class Bundles {
 
   private static final String DAMAGED = "is truncated or damaged; copy it again";
 
+  private static final String UNREADABLE = "is not readable; check its permissions";
+
   private final Diagnoser diagnoser;
   private final ReadingProgress progress;
 
@@ -92,7 +94,7 @@ final class Bundles {
           Files.size(file) == 0 ? InputStream.nullInputStream() : Files.newInputStream(file)) {
         readEntry(path, in, 0);
       } catch (IOException e) {
-        diagnoser.unreadable(path, "cannot be read; check its permissions");
+        diagnoser.unreadable(path, UNREADABLE);
       }
     }
   }
@@ -115,8 +117,7 @@ final class Bundles {
 
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException e) {
-            diagnoser.unreadable(
-                name + "/" + root.relativize(file), "cannot be read; check its permissions");
+            diagnoser.unreadable(name + "/" + root.relativize(file), UNREADABLE);
             return FileVisitResult.CONTINUE;
           }
         });

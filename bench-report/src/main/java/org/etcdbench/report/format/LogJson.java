@@ -108,7 +108,8 @@ public final class LogJson {
         .put("lines", fault.lines())
         .put("summary", fault.summary())
         .put("example", fault.example())
-        .put("fatal", fault.fatal());
+        .put("fatal", fault.fatal())
+        .put("over", fault.over());
     array(
         node,
         "members",

@@ -57,13 +57,16 @@ public record Problem(
    * @param recovery a sentence on what shows that
    */
   public Problem over(String recovery) {
-    boolean aboutData = fault == Fault.CORRUPTION || fault == Fault.DAMAGED_DATA;
+    String next =
+        switch (fault) {
+          case CORRUPTION, DAMAGED_DATA -> Fault.KEEP_AND_COMPARE;
+          // their advice prevents the next time
+          case OUT_OF_MEMORY, OUT_OF_FILES, DISK_ERROR -> advice;
+          default -> "Find and correct its cause, so that it does not return.";
+        };
     return withEach(one -> one.followedBy(" " + recovery))
         .as(Comparators.max(severity, Severity.WARNING))
-        .advising(
-            aboutData
-                ? Fault.KEEP_AND_COMPARE
-                : "This is over. Correct its cause, so that it does not return.");
+        .advising(next);
   }
 
   Problem rankedAs(Fault other) {

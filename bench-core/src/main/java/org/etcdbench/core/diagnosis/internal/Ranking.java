@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.log.LogCause;
@@ -25,15 +26,12 @@ public final class Ranking {
   private static final Set<Fault> SIGNS_OF_SLOW_DISK =
       Set.of(Fault.LATE_HEARTBEATS, Fault.MEMBER_STALLED, Fault.UNEXPLAINED);
 
-  /** Faults that may persist although every member reports a good status. */
-  private static final Set<Fault> UNSEEN_IN_STATUS =
-      Set.of(
-          Fault.CORRUPTION,
-          Fault.DISK_FULL,
-          Fault.DISK_ERROR,
-          Fault.CERTIFICATE_EXPIRED,
-          Fault.PEER_TLS,
-          Fault.OUT_OF_FILES);
+  /** The faults that a good status of the cluster disproves. */
+  private static final Set<Fault> OF_CLUSTER = Set.of(Fault.QUOTA, Fault.NO_LEADER);
+
+  /** The same if it has every listed member, of which one may have logged them. */
+  private static final Set<Fault> OF_PROCESS =
+      Set.of(Fault.CRASH, Fault.OUT_OF_MEMORY, Fault.DAMAGED_DATA, Fault.DATA_LOCKED);
 
   private Ranking() {}
 
@@ -82,20 +80,18 @@ public final class Ranking {
     return ranked;
   }
 
-  /**
-   * Judges the problems of logs in the light of other evidence, and ranks all together.
-   *
-   * @param recovered whether every member was in order after the last log line
-   */
-  public static List<Problem> of(List<Problem> logged, List<Problem> others, boolean recovered) {
+  /** Judges the problems of logs in the light of the other evidence, and ranks all together. */
+  public static List<Problem> of(List<Problem> logged, ClusterDiagnosis diagnosis) {
+    List<Problem> others = diagnosis.problems();
+    boolean listed = Optional.ofNullable(diagnosis.quorum()).filter(Quorum::complete).isPresent();
     boolean slowDisk =
         others.stream()
             .anyMatch(one -> one.fault() == Fault.SLOW_DISK && one.severity() != Severity.NOTE);
     List<Problem> all = new ArrayList<>();
     for (Problem problem : logged) {
-      if (recovered
-          && problem.severity() == Severity.CRITICAL
-          && !UNSEEN_IN_STATUS.contains(problem.fault())) {
+      boolean disproved =
+          OF_CLUSTER.contains(problem.fault()) || (listed && OF_PROCESS.contains(problem.fault()));
+      if (diagnosis.recovered() && disproved && problem.severity() == Severity.CRITICAL) {
         all.add(problem.over("A later status shows all members in order."));
       } else if (slowDisk && SIGNS_OF_SLOW_DISK.contains(problem.fault())) {
         all.add(

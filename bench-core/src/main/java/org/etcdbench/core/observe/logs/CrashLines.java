@@ -23,6 +23,9 @@ final class CrashLines {
   private static final Pattern SERVER_FRAME =
       Pattern.compile("etcd/(?:server|etcdserver|mvcc|wal|raft)\\b|etcd\\.io/(?:bbolt|raft)");
 
+  private static final Pattern OWN_FRAME =
+      Pattern.compile("etcd/(?:server|etcdserver|etcdmain)\\b");
+
   private CrashLines() {}
 
   /** The entry for the first line of a report; empty for other lines. */
@@ -41,6 +44,11 @@ final class CrashLines {
   /** Whether a line that follows a crash belongs to its stack traces. */
   static boolean isStack(String line) {
     return !line.startsWith("{") && STACK.matcher(line.stripLeading()).lookingAt();
+  }
+
+  /** Whether a line of a stack trace is in code that only the etcd server runs. */
+  static boolean isOwnFrame(String line) {
+    return OWN_FRAME.matcher(line).find();
   }
 
   /** Whether a line of a stack trace is in the etcd server or its storage. */

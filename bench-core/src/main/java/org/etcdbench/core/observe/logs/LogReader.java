@@ -305,6 +305,7 @@ final class LogReader {
       return false;
     }
     if (CrashLines.isServerFrame(line)) {
+      proven = proven || CrashLines.isOwnFrame(line);
       claimCrash(member(envelope));
     }
     return true;

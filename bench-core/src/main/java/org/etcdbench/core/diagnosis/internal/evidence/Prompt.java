@@ -20,10 +20,13 @@ record Prompt(String command, String shellHost, boolean prompted) {
   private static final String TOOLS =
       "(?:sudo |ETCDCTL_API=3 |export |for )?(?:\\S{0,100}/)?(?:etcd[cu]tl|kubectl|oc|omc|talosctl|docker|podman|crictl|ssh|curl|journalctl|systemctl|fio|cat) ";
 
-  /** As in {@code [root@node-1 ~]# }, {@code me@node-1:~$ }, {@code sh-5.1# } or {@code $ }. */
+  /**
+   * As in {@code [root@node-1 ~]# }, {@code me@node-1:~$ }, {@code sh-5.1# } or {@code $ }. A
+   * container may have no user name.
+   */
   private static final Pattern SHELL =
       Pattern.compile(
-          "(?:\\[?[\\w.-]{1,60}@([\\w.-]{1,253}+)[^$#%]{0,200}[$#%]|[\\w./~-]{1,60} ?[$#]|[$\u276f]|[#%+](?= "
+          "(?:\\[?(?:[\\w.-]{1,60}|I have no name!)@([\\w.-]{1,253}+)[^$#%]{0,200}[$#%]|[\\w./~-]{1,60} ?[$#]|[$\u276f]|[#%+](?= "
               + TOOLS
               + ")) +(\\S.*)");
 

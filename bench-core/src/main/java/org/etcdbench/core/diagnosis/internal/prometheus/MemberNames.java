@@ -3,6 +3,7 @@ package org.etcdbench.core.diagnosis.internal.prometheus;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
+import com.google.common.primitives.ImmutableDoubleArray;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.History;
@@ -43,9 +43,10 @@ final class MemberNames {
    *
    * @param startsSec at each point, the start time of its process; 1 if that is unknown
    */
-  record Target(Map<String, String> labels, double[] startsSec, IntSummaryStatistics span) {
+  record Target(
+      Map<String, String> labels, ImmutableDoubleArray startsSec, IntSummaryStatistics span) {
     Target(Map<String, String> labels, double[] startsSec) {
-      this(labels, startsSec, History.span(List.of(startsSec)));
+      this(labels, ImmutableDoubleArray.copyOf(startsSec), History.span(List.of(startsSec)));
     }
 
     String label(String name) {
@@ -102,7 +103,7 @@ final class MemberNames {
     int different = 0;
     int last = Math.min(one.span().getMax(), other.span().getMax());
     for (int point = Math.max(one.span().getMin(), other.span().getMin()); point <= last; point++) {
-      double apartSec = Math.abs(one.startsSec()[point] - other.startsSec()[point]);
+      double apartSec = Math.abs(one.startsSec().get(point) - other.startsSec().get(point));
       shared += Double.isNaN(apartSec) ? 0 : 1;
       different += !Double.isNaN(apartSec) && (!sameId || apartSec > START_TOLERANCE_SEC) ? 1 : 0;
     }
@@ -179,7 +180,7 @@ final class MemberNames {
             .toList();
     for (Target one : latestFirst) {
       Target last = latest.computeIfAbsent(one.label(ID), first -> one);
-      boolean hasStart = DoubleStream.of(one.startsSec()).anyMatch(sec -> sec > 1);
+      boolean hasStart = one.startsSec().stream().anyMatch(sec -> sec > 1);
       if (hasStart || one.span().getMax() <= last.span().getMin() + lagPoints) {
         renamed.put(literal(one.labels()), literal(last.labels()));
       }

@@ -1,6 +1,5 @@
 package org.etcdbench.core.diagnosis.internal.status;
 
-import com.google.common.collect.Iterables;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -98,11 +97,11 @@ final class AlarmRules {
               .filter(raise -> clears.stream().noneMatch(clear -> ends(clear, raise)))
               .toList();
       if (active.isEmpty()) {
-        cleared(kind, dataVerified.test(Iterables.getLast(raises).when()), found);
+        cleared(kind, dataVerified.test(raises.get(raises.size() - 1).when()), found);
       } else {
         anyActive = true;
         report(kind, active, found);
-        Seen<Observation> last = Iterables.getLast(active);
+        Seen<Observation> last = active.get(active.size() - 1);
         if (clears.stream().anyMatch(clear -> isUnordered(clear, last))) {
           found.unordered("the " + kind + " alarm");
         }

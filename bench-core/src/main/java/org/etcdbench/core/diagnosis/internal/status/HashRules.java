@@ -59,12 +59,13 @@ final class HashRules {
   private static boolean isBefore(Seen<Hash> one, Seen<Hash> other) {
     Revisions first = one.what().history();
     Revisions second = other.what().history();
-    boolean byRevision =
-        first != null
-            && second != null
-            && first.last() != second.last()
-            && one.when().context().restores() == other.when().context().restores();
-    return byRevision ? first.last() < second.last() : one.when().isBefore(other.when());
+    if (first != null
+        && second != null
+        && first.last() != second.last()
+        && one.when().context().restores() == other.when().context().restores()) {
+      return first.last() < second.last();
+    }
+    return one.when().isBefore(other.when());
   }
 
   /** Lowers a sign of different data that has a harmless explanation. */

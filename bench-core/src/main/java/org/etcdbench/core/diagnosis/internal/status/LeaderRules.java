@@ -1,6 +1,5 @@
 package org.etcdbench.core.diagnosis.internal.status;
 
-import com.google.common.collect.Iterables;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -53,7 +52,7 @@ final class LeaderRules {
     }
     boolean rivals = false;
     for (int i = 0; i + 1 < claims.size(); i++) {
-      rivals |= compare(claims.get(i), Iterables.getLast(claims));
+      rivals |= compare(claims.get(i), claims.get(claims.size() - 1));
     }
     if (!rivals) {
       changes();

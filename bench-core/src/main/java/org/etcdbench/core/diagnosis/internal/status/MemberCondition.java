@@ -90,7 +90,7 @@ record MemberCondition(
     Context first = one.when().context();
     Context second = other.when().context();
     boolean comparable = first.restores() == second.restores() && first.isLive() == second.isLive();
-    return order != 0 && comparable ? order < 0 : one.when().isBefore(other.when());
+    return (order != 0 && comparable) ? order < 0 : one.when().isBefore(other.when());
   }
 
   /**

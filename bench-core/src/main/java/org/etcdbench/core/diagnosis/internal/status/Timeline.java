@@ -1,6 +1,5 @@
 package org.etcdbench.core.diagnosis.internal.status;
 
-import com.google.common.collect.Iterables;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,10 +121,11 @@ final class Timeline {
     List<Round> rounds = new ArrayList<>();
     for (Output output : outputs) {
       Set<List<Object>> subjects = subjects(output);
-      if (rounds.isEmpty() || !continues(Iterables.getLast(rounds), output.context(), subjects)) {
+      if (rounds.isEmpty()
+          || !continues(rounds.get(rounds.size() - 1), output.context(), subjects)) {
         rounds.add(new Round(output.context(), rounds.size()));
       }
-      Round round = Iterables.getLast(rounds);
+      Round round = rounds.get(rounds.size() - 1);
       round.subjects.addAll(subjects);
       round.at = round.at == null ? output.context().at() : round.at;
       output

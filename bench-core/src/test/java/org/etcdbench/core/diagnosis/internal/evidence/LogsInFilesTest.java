@@ -54,7 +54,12 @@ class LogsInFilesTest {
         "panic: oops\n\ngoroutine 1 [running]:\ngo.etcd.io/etcd/server/v3/etcdserver.NewServer()"
       })
   void findsALogOfEachFormatFarIntoAFile(String log) throws Exception {
-    assertThat(logs(OTHER + log + "\n" + OTHER).members()).hasSize(1);
+    Diagnoser diagnoser = new Diagnoser(Time.SYSTEM);
+
+    diagnoser.readBundled("bundle/messages", bytes(OTHER + log + "\n" + OTHER));
+
+    assertThat(Objects.requireNonNull(diagnoser.finish(Optional.empty()).logs()).members())
+        .hasSize(1);
   }
 
   @Test

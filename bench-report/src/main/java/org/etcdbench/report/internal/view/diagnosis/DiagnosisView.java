@@ -40,11 +40,7 @@ public final class DiagnosisView {
 
   public DiagnosisView(ClusterDiagnosis diagnosis) {
     this.diagnosis = diagnosis;
-    this.problems =
-        Ranking.of(
-            logs().map(LogProblems::of).orElse(List.of()),
-            diagnosis.problems(),
-            diagnosis.recovered());
+    this.problems = Ranking.of(logs().map(LogProblems::of).orElse(List.of()), diagnosis);
   }
 
   private Optional<LogAnalysis> logs() {
