@@ -22,14 +22,14 @@ public final class Ranking {
    */
   private static final int UNEXPLAINED_DISCOUNT = 4;
 
-  /** What a log shows of syncs that are slow, but too fast for etcd to log them. */
+  /** The symptoms of slow syncs that stay below the 1 s from which etcd logs them. */
   private static final Set<Fault> SIGNS_OF_SLOW_DISK =
       Set.of(Fault.LATE_HEARTBEATS, Fault.MEMBER_STALLED, Fault.UNEXPLAINED);
 
   /** The faults that a good status of the cluster disproves. */
   private static final Set<Fault> OF_CLUSTER = Set.of(Fault.QUOTA, Fault.NO_LEADER);
 
-  /** The same if it has every listed member, of which one may have logged them. */
+  /** The faults that it disproves only if it covers every listed member. */
   private static final Set<Fault> OF_PROCESS =
       Set.of(Fault.CRASH, Fault.OUT_OF_MEMORY, Fault.DAMAGED_DATA, Fault.DATA_LOCKED);
 

@@ -3,7 +3,7 @@ package org.etcdbench.core.diagnosis.internal.evidence;
 import java.time.Instant;
 import org.etcdbench.core.observe.logs.LogAnalyzer;
 
-/** What the files have yielded so far. */
+/** The evidence from all files so far. */
 record Collected(Outputs outputs, MetricsText metrics, FioOutput disks, LogAnalyzer logs) {
   Collected(Instant now) {
     this(new Outputs(), new MetricsText(), new FioOutput(), new LogAnalyzer(now));

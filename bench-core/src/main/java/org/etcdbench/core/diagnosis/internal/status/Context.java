@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transcript tells about the circumstances of an output.
+ * The circumstances of an output, as far as its transcript shows them.
  *
  * @param file names the file, or the part of it that came from one file
  * @param transcript a number that is equal for outputs whose order is that of their lines

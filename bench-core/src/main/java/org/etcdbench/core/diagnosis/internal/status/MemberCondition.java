@@ -134,7 +134,7 @@ record MemberCondition(
     return statuses.stream().findFirst();
   }
 
-  /** The same, unless the member has failed since. Only such a status is compared with others. */
+  /** The latest status, unless the member has failed since. Only this is compared with others. */
   Optional<Seen<Status>> currentStatus() {
     return status()
         .filter(

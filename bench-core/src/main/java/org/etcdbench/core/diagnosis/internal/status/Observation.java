@@ -64,7 +64,7 @@ public sealed interface Observation {
 
   /** The confirmation of {@code member remove} or {@code member promote}. */
   record Change(String id, Kind kind) implements Observation {
-    /** What happened to the member. */
+    /** The kinds of change. */
     public enum Kind {
       REMOVED,
       PROMOTED

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What distinguishes the log of an etcd server from the logs of other programs. */
+/** The texts that distinguish the log of an etcd server from the logs of other programs. */
 public final class LogSigns {
   /** Directories of callers that only the etcd server has; many programs log with zap. */
   public static final Set<String> SERVER_PACKAGES =
