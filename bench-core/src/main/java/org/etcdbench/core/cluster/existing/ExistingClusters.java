@@ -340,7 +340,10 @@ public final class ExistingClusters implements ClusterProvider {
                 ". If "
                     + member.label()
                     + " is down, start it"
-                    + (removable ? ", or remove it with etcdctl member remove " + member.id() : ""))
+                    + (removable
+                        ? "; if it is lost for good, back up with etcdctl snapshot save, and then run etcdctl member remove "
+                            + member.id()
+                        : ""))
         .collect(Collectors.joining());
   }
 

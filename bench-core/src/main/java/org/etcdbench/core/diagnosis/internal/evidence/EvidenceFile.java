@@ -50,10 +50,12 @@ final class EvidenceFile {
   /** The pod or host of the last command, or else the file. It names logs, dumps and disks. */
   private String place;
 
+  /** The transcript that continues after the file that one of its commands prints. */
+  private @Nullable Transcript interrupted;
+
   private @Nullable Prompt unfinished;
   private boolean awaitsAlarms;
   private boolean withinLog;
-  private boolean printsFile;
   private boolean hasText;
   private long number;
   private long logLines;
@@ -161,7 +163,8 @@ final class EvidenceFile {
     if (line.startsWith("==> ")) {
       Matcher header = FILE_HEADER.matcher(line);
       if (header.matches()) {
-        beginFile(header.group(1));
+        switchTo(new Transcript(header.group(1), into.outputs()));
+        moveTo(transcript.file());
         return true;
       }
     }
@@ -177,20 +180,23 @@ final class EvidenceFile {
   private void command(Prompt prompt) throws EvidenceException, LogException {
     endOutput();
     Optional<String> printed = prompt.printedFile();
-    if (printed.isPresent() || printsFile) {
-      beginFile(printed.orElse(source));
+    if (interrupted != null) {
+      switchTo(interrupted);
+      interrupted = null;
     }
-    printsFile = printed.isPresent();
+    if (printed.isPresent()) {
+      interrupted = transcript;
+      switchTo(new Transcript(printed.get(), into.outputs()));
+    }
     transcript.command(prompt);
     awaitsAlarms = prompt.showsAlarms();
     moveTo(prompt.remote().orElse(transcript.file()));
   }
 
-  private void beginFile(String name) throws EvidenceException, LogException {
+  private void switchTo(Transcript other) throws EvidenceException {
     endTranscript();
-    transcript = new Transcript(name, into.outputs());
+    transcript = other;
     etcdctl = new EtcdctlOutput(transcript, errors);
-    moveTo(name);
   }
 
   private void moveTo(String other) throws LogException {

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * A command in a transcript.
  *
  * @param shellHost the host in the shell's prompt; empty if it has none
- * @param prompted false for a command without a prompt, which may be a line of a script
+ * @param prompted false for a command without a prompt, which may be a line of a script or of its
+ *     trace
  */
 record Prompt(String command, String shellHost, boolean prompted) {
   private static final int MAX_CHARS = 4000;
@@ -67,7 +68,8 @@ record Prompt(String command, String shellHost, boolean prompted) {
     }
     Matcher shell = SHELL.matcher(line);
     if (shell.matches()) {
-      return Optional.of(new Prompt(shell.group(2), Strings.nullToEmpty(shell.group(1)), true));
+      return Optional.of(
+          new Prompt(shell.group(2), Strings.nullToEmpty(shell.group(1)), !line.startsWith("+")));
     }
     return BARE.matcher(line).matches()
         ? Optional.of(new Prompt(line, "", false))
@@ -120,7 +122,7 @@ record Prompt(String command, String shellHost, boolean prompted) {
   /** The file that the command prints, whose content is older than its place suggests. */
   Optional<String> printedFile() {
     Matcher cat = CAT.matcher(command);
-    return cat.lookingAt() ? Optional.of(cat.group(1)) : Optional.empty();
+    return prompted && cat.lookingAt() ? Optional.of(cat.group(1)) : Optional.empty();
   }
 
   /** The revision that {@code hashkv} was given. */

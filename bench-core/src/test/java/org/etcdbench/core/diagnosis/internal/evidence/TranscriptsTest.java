@@ -220,6 +220,13 @@ class TranscriptsTest {
   }
 
   @Test
+  void aTranscriptContinuesAfterAPrintedFile() throws Exception {
+    String between = "$ cat /etc/etcd.conf\nETCD_NAME=a\n$ etcdctl endpoint health\n";
+
+    assertThat(serious(diagnose("a:2379" + DOWN + between + "a:2379" + UP))).isEmpty();
+  }
+
+  @Test
   void printedFilesAreNotOrderedByTheirPlace() throws Exception {
     assertThat(serious(diagnose("$ cat one.txt\na:2379" + DOWN + "$ cat two.txt\na:2379" + UP)))
         .containsExactly("member-down");
