@@ -2,11 +2,12 @@ package org.etcdbench.api;
 
 import com.google.common.collect.Comparators;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.result.Finding;
@@ -25,6 +26,7 @@ final class AsyncDriver<S> extends OwnDriver<S> {
   private final OwnOperation.WithState<S> operation;
   private final Time time;
   private final BlockingCheck check;
+  private final WaitCheck waits;
   private final Thread watchdog;
 
   /** The call that has not returned its stage yet. */
@@ -34,11 +36,17 @@ final class AsyncDriver<S> extends OwnDriver<S> {
 
   private record Starting(Completion completion, long sinceNs) {}
 
-  AsyncDriver(SetUp<S> setUp, OwnOperation.WithState<S> operation, Scenario test, Time time) {
-    super(setUp, test);
+  AsyncDriver(
+      SetUp<S> setUp,
+      OwnOperation.WithState<S> operation,
+      Scenario test,
+      CodeFailures failures,
+      Time time) {
+    super(setUp, test, failures);
     this.operation = operation;
     this.time = time;
     this.check = new BlockingCheck(test.name(), time);
+    this.waits = new WaitCheck(test.name());
     this.watchdog = daemons("own-operation-watchdog").newThread(this::watch);
   }
 
@@ -60,15 +68,32 @@ final class AsyncDriver<S> extends OwnDriver<S> {
     }
     Starting call = new Starting(completion, time.nanoTime());
     starting.set(call);
+    long index = nextIndex();
     CompletableFuture<?> stage =
-        CompletableFuture.completedFuture(nextIndex())
-            .thenCompose(index -> check.around(() -> operation.call(state(), index)));
+        CompletableFuture.completedFuture(index)
+            .thenCompose(same -> check.around(() -> operation.call(state(), index)));
     if (starting.compareAndSet(call, null)) {
+      boolean doneAtOnce = stage.isDone();
       var unused =
           stage
               .orTimeout(timeout().toNanos(), TimeUnit.NANOSECONDS)
-              .whenCompleteAsync((value, failure) -> report(completion, failure), thread);
+              .whenCompleteAsync(
+                  (value, failure) -> {
+                    if (failure == null && WaitCheck.samples(index)) {
+                      waits.addAsync(doneAtOnce, value);
+                    }
+                    end(completion, failure);
+                  },
+                  thread);
     }
+  }
+
+  /** The code's own failures arrive wrapped, and the one that {@code orTimeout} sets does not. */
+  private void end(Completion completion, @Nullable Throwable failure) {
+    if (failure != null && !(failure instanceof TimeoutException)) {
+      threw(failure);
+    }
+    report(completion, failure);
   }
 
   /**
@@ -95,8 +120,14 @@ final class AsyncDriver<S> extends OwnDriver<S> {
   }
 
   @Override
-  public List<Finding> findings() {
-    return check.finding().stream().toList();
+  Optional<Finding> misuse() {
+    // code that blocks also returns a completed stage
+    return check
+        .finding()
+        .or(
+            () ->
+                waits.finding(
+                    "return the request's future, and chain further requests with thenCompose"));
   }
 
   @Override

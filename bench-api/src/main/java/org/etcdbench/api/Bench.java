@@ -10,17 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.Resumption;
 import org.etcdbench.api.runner.RunOptions;
-import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.WorkerSeat;
-import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
@@ -31,7 +27,6 @@ import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.WorkerShare;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable description of a benchmark. Each configuration method returns a new instance. Unset
@@ -51,9 +46,10 @@ public final class Bench {
   private final OwnTests own;
   private final Optional<RunGoal> goal;
   private final boolean pprof;
+  private final Launch.Check check;
 
   Bench(Placement placement) {
-    this(placement, ONE_TEST, Map.of(), OwnTests.NONE, Optional.empty(), false);
+    this(placement, ONE_TEST, Map.of(), OwnTests.NONE, Optional.empty(), false, Launch.Check.NONE);
   }
 
   private Bench(
@@ -62,13 +58,15 @@ public final class Bench {
       Map<String, List<String>> settings,
       OwnTests own,
       Optional<RunGoal> goal,
-      boolean pprof) {
+      boolean pprof,
+      Launch.Check check) {
     this.placement = placement;
     this.profile = profile;
     this.settings = settings;
     this.own = own;
     this.goal = goal;
     this.pprof = pprof;
+    this.check = check;
   }
 
   /**
@@ -103,7 +101,9 @@ public final class Bench {
    */
   public <S> Bench measure(String name, SetUp<S> setUp, OwnOperation.WithState<S> operation) {
     OwnTests.Code code =
-        new OwnTests.Code(false, test -> new AsyncDriver<>(setUp, operation, test, Time.SYSTEM));
+        new OwnTests.Code(
+            false,
+            (test, failures) -> new AsyncDriver<>(setUp, operation, test, failures, Time.SYSTEM));
     return running(own.withOperation(name, code));
   }
 
@@ -122,7 +122,10 @@ public final class Bench {
   public <S> Bench measureBlocking(
       String name, SetUp<S> setUp, BlockingOperation.WithState<S> operation) {
     OwnTests.Code code =
-        new OwnTests.Code(true, test -> new BlockingDriver<>(setUp, operation, test, Time.SYSTEM));
+        new OwnTests.Code(
+            true,
+            (test, failures) ->
+                new BlockingDriver<>(setUp, operation, test, failures, Time.SYSTEM));
     return running(own.withOperation(name, code));
   }
 
@@ -144,7 +147,7 @@ public final class Bench {
   }
 
   private Bench running(OwnTests tests) {
-    return new Bench(placement, profile, settings, tests, goal, pprof);
+    return new Bench(placement, profile, settings, tests, goal, pprof, check);
   }
 
   /**
@@ -178,7 +181,8 @@ public final class Bench {
         settings,
         own,
         goal,
-        pprof);
+        pprof,
+        check);
   }
 
   /**
@@ -240,7 +244,7 @@ public final class Bench {
   }
 
   private Bench until(RunGoal other) {
-    return new Bench(placement, profile, settings, own, Optional.of(other), pprof);
+    return new Bench(placement, profile, settings, own, Optional.of(other), pprof, check);
   }
 
   /**
@@ -254,7 +258,8 @@ public final class Bench {
         with(settings, key, Stream.of(values).map(String::valueOf).toList()),
         own,
         goal,
-        pprof);
+        pprof,
+        check);
   }
 
   static <T> Map<String, T> with(Map<String, T> map, String key, T value) {
@@ -314,11 +319,16 @@ public final class Bench {
    * required.
    */
   public Bench pprof() {
-    return new Bench(placement, profile, settings, own, goal, true);
+    return new Bench(placement, profile, settings, own, goal, true, check);
+  }
+
+  /** Adds a check of the plan, which runs after the earlier ones. */
+  Bench checkedBy(Launch.Check more) {
+    return new Bench(placement, profile, settings, own, goal, pprof, check.andThen(more));
   }
 
   private Bench at(Placement other) {
-    return new Bench(other, profile, settings, own, goal, pprof);
+    return new Bench(other, profile, settings, own, goal, pprof, check);
   }
 
   /**
@@ -344,7 +354,8 @@ public final class Bench {
   public List<Prediction> predict(ScaleOut change) {
     Bench bench = (profile.equals(ONE_TEST) ? profile("writes") : this).allMembers();
     return (placement.isManaged() || setsHeavierLoad() ? bench : bench.gentle())
-        .execute(new Experiment.Run(goal, Optional.empty()), change::check)
+        .checkedBy((launch, runner) -> change.check(runner))
+        .execute(new Experiment.Run(goal, Optional.empty()))
         .get(0)
         .predict(change);
   }
@@ -469,29 +480,10 @@ public final class Bench {
   }
 
   private List<Result> execute(Experiment experiment) {
-    return execute(experiment, runner -> {});
+    return launch(experiment).run(check);
   }
 
-  private List<Result> execute(Experiment experiment, Consumer<Runner> check) {
-    LogListener listener = new LogListener();
-    AtomicReference<@Nullable Throwable> setUpFailure = new AtomicReference<>();
-    List<RunOutcome> outcomes =
-        BenchException.unchecked(
-            () -> {
-              Runner runner = prepare(experiment, setUpFailure::set);
-              check.accept(runner);
-              runner.preview().notice().forEach(listener::progress);
-              runner.preview().warnings().forEach(listener::warning);
-              return runner.run(listener);
-            });
-    outcomes.forEach(outcome -> BenchException.requireComplete(outcome, setUpFailure.get()));
-    return outcomes.stream()
-        .map(outcome -> new Result(outcome.result(), outcome.directory()))
-        .toList();
-  }
-
-  Runner prepare(Experiment experiment, Consumer<Throwable> setUpFailures)
-      throws ClusterException, InterruptedException {
+  Launch launch(Experiment experiment) {
     boolean builtIn = settings.containsKey("operation") || !profile.equals(ONE_TEST);
     if (!builtIn && own.operations().isEmpty()) {
       throw new IllegalArgumentException(
@@ -516,6 +508,7 @@ public final class Bench {
               + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC
               + " requests/s, so it cannot be combined with clients, load, a higher rate, capacity() or observe(); remove one of them");
     }
+    CodeFailures failures = new CodeFailures();
     RunOptions options =
         new RunOptions(
             runProfile(),
@@ -524,14 +517,12 @@ public final class Bench {
             placement.worker(),
             own.operations().isEmpty()
                 ? Optional.empty()
-                : Optional.of(own.forRun(builtIn, setUpFailures)),
+                : Optional.of(own.forRun(builtIn, failures)),
             List.of(),
             System.getenv(),
             Time.SYSTEM,
             Optional.empty());
-    return pprof
-        ? Runner.prepareWithPprof(options, experiment, new LogListener()::progress)
-        : Runner.prepare(options, experiment, new LogListener()::progress);
+    return new Launch(options, experiment, pprof, failures);
   }
 
   private boolean setsHeavierLoad() {

@@ -10,7 +10,10 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when a benchmark cannot be run, or when requests failed. The message gives the reason. */
+/**
+ * Thrown when a benchmark cannot be run, or when requests failed. The message gives the reason. If
+ * custom code failed, the cause is its first {@link AssertionError}, or else its first exception.
+ */
 public final class BenchException extends RuntimeException {
   private final transient @Nullable Result partial;
 
@@ -28,12 +31,8 @@ public final class BenchException extends RuntimeException {
     return Optional.ofNullable(partial);
   }
 
-  /**
-   * Throws unless the outcome is complete and saved. An interrupted thread stays interrupted.
-   *
-   * @param setUpFailure what a set-up of custom code threw, if anything
-   */
-  static void requireComplete(RunOutcome outcome, @Nullable Throwable setUpFailure) {
+  /** Throws unless the outcome is complete and saved. An interrupted thread stays interrupted. */
+  static void requireComplete(RunOutcome outcome, CodeFailures failures) {
     List<String> problems = new ArrayList<>();
     boolean interrupted = outcome.result().status() == BenchResult.Status.INTERRUPTED;
     if (interrupted) {
@@ -47,13 +46,12 @@ public final class BenchException extends RuntimeException {
             step -> step.failed().ifPresent(why -> problems.add(step.event() + " failed: " + why)));
     problems.addAll(outcome.saveErrors());
     if (!problems.isEmpty()) {
+      Optional<Throwable> cause = failures.ofSetUp().or(failures::ofCalls);
       throw new BenchException(
-          (setUpFailure == null
-                  ? ProgramHints.PLAIN
-                  : new ProgramHints(List.of(setUpFailure.toString())))
+          new ProgramHints(cause.map(Throwable::toString).stream().toList())
               .reword(String.join("; ", problems)),
-          interrupted ? new InterruptedException() : setUpFailure,
-          outcome.measured() ? new Result(outcome.result(), outcome.directory()) : null);
+          interrupted ? new InterruptedException() : cause.orElse(null),
+          outcome.measured() ? new Result(outcome.result(), outcome.directory(), failures) : null);
     }
   }
 

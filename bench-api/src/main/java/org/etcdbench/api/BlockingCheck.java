@@ -1,7 +1,5 @@
 package org.etcdbench.api;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.etcdbench.core.result.Finding;
@@ -12,7 +10,6 @@ import org.etcdbench.core.time.Time;
  * cannot show this, because a busy machine also delays the thread. One thread makes the calls.
  */
 final class BlockingCheck {
-  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /** Shorter waits occur on contended locks within client libraries. */
   private static final long MIN_WAIT_NS = 100_000;
@@ -41,8 +38,7 @@ final class BlockingCheck {
   }
 
   <T> T around(Supplier<T> call) {
-    long waitsBefore = waits();
-    long cpuBeforeNs = THREADS.getCurrentThreadCpuTime();
+    ThreadUse before = ThreadUse.now();
     long beganNs = time.nanoTime();
     try {
       return call.get();
@@ -50,8 +46,8 @@ final class BlockingCheck {
       long endedNs = time.nanoTime();
       long tookNs = endedNs - beganNs;
       boolean slow = tookNs >= MIN_WAIT_NS;
-      long offCpuNs = slow ? tookNs - (THREADS.getCurrentThreadCpuTime() - cpuBeforeNs) : 0;
-      add(slow && waits() > waitsBefore, tookNs, offCpuNs, endedNs);
+      long offCpuNs = slow ? tookNs - (ThreadUse.currentCpuNs() - before.cpuNs()) : 0;
+      add(slow && ThreadUse.currentWaits() > before.waits(), tookNs, offCpuNs, endedNs);
     }
   }
 
@@ -68,12 +64,6 @@ final class BlockingCheck {
                 was.offCpuCalls() + (offCpuNs >= MIN_OFF_CPU_NS ? 1 : 0),
                 was.firstNs(),
                 endedNs);
-  }
-
-  /** How often this thread has parked, slept or called {@link Object#wait}. */
-  @SuppressWarnings("deprecation") // threadId() needs Java 19
-  private static long waits() {
-    return THREADS.getThreadInfo(Thread.currentThread().getId()).getWaitedCount();
   }
 
   /** Records that a call has not returned within its timeout. Thread-safe. */

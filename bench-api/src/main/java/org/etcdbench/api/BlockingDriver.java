@@ -1,7 +1,7 @@
 package org.etcdbench.api;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -32,6 +32,7 @@ final class BlockingDriver<S> extends OwnDriver<S> {
 
   private final BlockingOperation.WithState<S> operation;
   private final Time time;
+  private final WaitCheck waits;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(daemons(ThreadNames.BLOCKING_CLIENT));
   private final boolean openLoad;
@@ -44,10 +45,15 @@ final class BlockingDriver<S> extends OwnDriver<S> {
   private final ThreadLocal<Worker> current = new ThreadLocal<>();
 
   BlockingDriver(
-      SetUp<S> setUp, BlockingOperation.WithState<S> operation, Scenario test, Time time) {
-    super(setUp, test);
+      SetUp<S> setUp,
+      BlockingOperation.WithState<S> operation,
+      Scenario test,
+      CodeFailures failures,
+      Time time) {
+    super(setUp, test, failures);
     this.operation = operation;
     this.time = time;
+    this.waits = new WaitCheck(test.name());
     this.openLoad = test.load() instanceof OpenLoad;
   }
 
@@ -74,6 +80,19 @@ final class BlockingDriver<S> extends OwnDriver<S> {
     } catch (RejectedExecutionException e) {
       completion.failed(Outcome.FAILED, "the run has ended");
     }
+  }
+
+  private void callCode(long index) throws Exception {
+    if (!WaitCheck.samples(index)) {
+      operation.call(state(), index);
+      return;
+    }
+    ThreadUse before = ThreadUse.now();
+    long beganNs = time.nanoTime();
+    operation.call(state(), index);
+    long tookNs = time.nanoTime() - beganNs;
+    long cpuNs = ThreadUse.currentCpuNs() - before.cpuNs();
+    waits.addBlocking(ThreadUse.currentWaits() > before.waits(), tookNs - cpuNs);
   }
 
   private void enforceTimeouts() {
@@ -137,12 +156,19 @@ final class BlockingDriver<S> extends OwnDriver<S> {
       begin(completion);
       Throwable failure = null;
       try {
-        operation.call(state(), nextIndex());
+        callCode(nextIndex());
       } catch (Throwable e) {
         // includes the AssertionError of a test's own check
         failure = e;
       }
-      if (end()) {
+      boolean inTime = end();
+      // after a timeout or the end of the run, an exception is the effect of our interrupt
+      if (failure != null
+          && !threads.isShutdown()
+          && (inTime || ExceptionCheck.isAssertion(failure))) {
+        threw(failure);
+      }
+      if (inTime) {
         report(completion, failure);
       }
     }
@@ -176,8 +202,8 @@ final class BlockingDriver<S> extends OwnDriver<S> {
   }
 
   @Override
-  public List<Finding> findings() {
-    return List.of();
+  Optional<Finding> misuse() {
+    return waits.finding("call get() on the request's future, or return it from measure");
   }
 
   @Override

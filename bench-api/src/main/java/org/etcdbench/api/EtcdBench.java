@@ -104,7 +104,8 @@ public final class EtcdBench {
             new Members(
                 bench
                     .measure("put")
-                    .prepare(new Experiment.Run(), failure -> {})
+                    .launch(new Experiment.Run())
+                    .prepare()
                     .openClusters(new LogListener()),
                 members));
   }

@@ -6,6 +6,7 @@ import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.TerminalWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of comparing a result with its baseline on throughput, latency, error rate, and the
@@ -23,15 +24,16 @@ public final class GateDecision {
    * Returns the decision, or throws if there is none.
    *
    * @param failed whether the result itself is at fault if it is invalid, rather than the machine
+   * @param cause what its custom code threw, if anything
    */
-  static GateDecision of(GateRunner.Answer answer, boolean failed) {
+  static GateDecision of(GateRunner.Answer answer, boolean failed, @Nullable Throwable cause) {
     if (answer instanceof GateRunner.Answer.Decided decided) {
       return new GateDecision(decided.report());
     }
     GateRefusal refusal = ((GateRunner.Answer.Refused) answer).refusal();
     String message = refusal.what() + ": " + String.join("; ", refusal.reasons());
     throw failed && refusal.kind() == GateRefusal.Kind.INVALID
-        ? new BenchException(message, null)
+        ? new BenchException(message, cause)
         : new InconclusiveException(message);
   }
 

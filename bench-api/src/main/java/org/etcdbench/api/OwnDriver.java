@@ -3,6 +3,8 @@ package org.etcdbench.api;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -12,11 +14,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.run.internal.load.CustomDriver;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Outcome;
@@ -28,13 +31,16 @@ import org.jspecify.annotations.Nullable;
 abstract class OwnDriver<S> implements CustomDriver {
   private final SetUp<S> setUp;
   private final Scenario test;
+  private final CodeFailures failures;
+  private final ExceptionCheck exceptions;
   private final AtomicLong calls = new AtomicLong();
   private volatile SetUpState state = new SetUpState(null);
-  private Consumer<Throwable> setUpFailures = failure -> {};
 
-  OwnDriver(SetUp<S> setUp, Scenario test) {
+  OwnDriver(SetUp<S> setUp, Scenario test, CodeFailures failures) {
     this.setUp = setUp;
     this.test = test;
+    this.failures = failures;
+    this.exceptions = new ExceptionCheck(test, failures);
   }
 
   /** Starts the driver's own threads, once the set-up has succeeded. */
@@ -46,8 +52,19 @@ abstract class OwnDriver<S> implements CustomDriver {
   /** Starts one call without blocking, and completes it within the timeout. */
   abstract void start(Completion completion);
 
-  final void reportSetUpFailuresTo(Consumer<Throwable> receiver) {
-    setUpFailures = receiver;
+  /** Returns the finding if the code blocks, or does not wait, against its form's contract. */
+  abstract Optional<Finding> misuse();
+
+  @Override
+  public final List<Finding> findings() {
+    Optional<Finding> misuse = misuse();
+    misuse.ifPresent(finding -> failures.warn(test, finding));
+    return Stream.concat(exceptions.findings().stream(), misuse.stream()).toList();
+  }
+
+  /** Records what the code threw. Call it before the call is reported, which may end the run. */
+  final void threw(Throwable failure) {
+    exceptions.add(failure);
   }
 
   @Override
@@ -55,7 +72,7 @@ abstract class OwnDriver<S> implements CustomDriver {
     try {
       return new SetUpState(setUp.open(new TestContext(cluster, test.parameters())));
     } catch (Throwable e) {
-      setUpFailures.accept(e);
+      failures.setUpFailed(e);
       throw e;
     }
   }

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.RunOptions;
@@ -31,22 +30,22 @@ import org.etcdbench.core.scenario.Target;
  * @param operations by test name
  * @param parameters the values of each parameter, by name
  * @param withBuiltIn whether the plan's built-in tests also run
- * @param setUpFailures receives what a set-up throws, of which a result keeps only the text
+ * @param failures receives what the code throws
  */
 record OwnTests(
     Map<String, Code> operations,
     Map<String, List<String>> parameters,
     boolean withBuiltIn,
-    Consumer<Throwable> setUpFailures)
+    CodeFailures failures)
     implements RunOptions.OwnTests {
-  static final OwnTests NONE = new OwnTests(Map.of(), Map.of(), false, failure -> {});
+  static final OwnTests NONE = new OwnTests(Map.of(), Map.of(), false, new CodeFailures());
 
   private static final Pattern VALUE =
       Pattern.compile("[^,\\p{C}\\s]([^,\\p{C}]{0,58}[^,\\p{C}\\s])?");
   private static final int MAX_COMBINATIONS = 1000;
 
   /** A custom operation, as the drivers that call it. */
-  record Code(boolean blocking, Function<Scenario, OwnDriver<?>> driver) {}
+  record Code(boolean blocking, BiFunction<Scenario, CodeFailures, OwnDriver<?>> driver) {}
 
   OwnTests withOperation(String name, Code code) {
     if (!Call.NAME.matcher(name).matches()
@@ -57,7 +56,7 @@ record OwnTests(
               + name
               + "'");
     }
-    return new OwnTests(Bench.with(operations, name, code), parameters, withBuiltIn, setUpFailures);
+    return new OwnTests(Bench.with(operations, name, code), parameters, withBuiltIn, failures);
   }
 
   OwnTests withParameter(String name, List<String> values) {
@@ -83,11 +82,11 @@ record OwnTests(
       throw new IllegalArgumentException(
           "the parameters have more than " + MAX_COMBINATIONS + " combinations; use fewer values");
     }
-    return new OwnTests(operations, all, withBuiltIn, setUpFailures);
+    return new OwnTests(operations, all, withBuiltIn, failures);
   }
 
-  OwnTests forRun(boolean builtIn, Consumer<Throwable> failures) {
-    return new OwnTests(operations, parameters, builtIn, failures);
+  OwnTests forRun(boolean builtIn, CodeFailures ofRun) {
+    return new OwnTests(operations, parameters, builtIn, ofRun);
   }
 
   /** Writes a target such as {@code increment.p99<20ms} in the form that profiles accept. */
@@ -118,9 +117,7 @@ record OwnTests(
 
   @Override
   public Driver driver(Scenario test) {
-    OwnDriver<?> driver = Objects.requireNonNull(operations.get(test.name())).driver().apply(test);
-    driver.reportSetUpFailuresTo(setUpFailures);
-    return driver;
+    return Objects.requireNonNull(operations.get(test.name())).driver().apply(test, failures);
   }
 
   private Scenario calls(String name, Code code, List<String> values, Scenario like) {

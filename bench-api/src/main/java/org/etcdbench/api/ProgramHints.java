@@ -1,13 +1,17 @@
 package org.etcdbench.api;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ScenarioResult;
 
 /**
  * Names the library's methods where a message names an option, because a program has no command
@@ -18,6 +22,9 @@ import org.etcdbench.core.result.BenchResult;
 record ProgramHints(List<String> userTexts) {
   /** For messages that quote nothing from custom code. */
   static final ProgramHints PLAIN = new ProgramHints(List.of());
+
+  private static final Set<Finding.Code> QUOTING_CODE =
+      Set.of(Finding.Code.ASSERTION_FAILED, Finding.Code.CODE_THREW);
 
   private static final Map<String, String> METHODS =
       Map.ofEntries(
@@ -52,14 +59,19 @@ record ProgramHints(List<String> userTexts) {
     return new ProgramHints(
         result.scenarios().stream()
             .filter(row -> row.scenario().custom())
-            .flatMap(
-                row ->
-                    Stream.concat(
-                        row.scenario().parameters().values().stream(),
-                        row.runs().stream()
-                            .flatMap(run -> run.iterations().stream())
-                            .flatMap(iteration -> iteration.errorTexts().keySet().stream())))
+            .flatMap(ProgramHints::userTexts)
             .toList());
+  }
+
+  private static Stream<String> userTexts(ScenarioResult row) {
+    return Streams.concat(
+        row.scenario().parameters().values().stream(),
+        row.runs().stream()
+            .flatMap(run -> run.iterations().stream())
+            .flatMap(iteration -> iteration.errorTexts().keySet().stream()),
+        row.verdict().findings().stream()
+            .filter(finding -> QUOTING_CODE.contains(finding.code()))
+            .map(Finding::message));
   }
 
   String reword(String text) {

@@ -36,15 +36,21 @@ public final class Result {
   private final BenchResult details;
 
   private final Optional<Path> directory;
+  private final CodeFailures failures;
 
   Result(BenchResult details, Optional<Path> directory) {
+    this(details, directory, new CodeFailures());
+  }
+
+  Result(BenchResult details, Optional<Path> directory, CodeFailures failures) {
+    this.failures = failures;
     this.details = details;
     this.directory = directory;
   }
 
   /** Returns all rows: one for each test, and one for each request type in a mix. */
   public List<Row> rows() {
-    return details.scenarios().stream().map(row -> new Row(details, row)).toList();
+    return details.scenarios().stream().map(row -> new Row(details, row, failures)).toList();
   }
 
   /**
@@ -218,12 +224,12 @@ public final class Result {
   private GateDecision decide(Supplier<GateRunner.Answer> comparison) {
     Optional<GateRefusal> stale = directory.flatMap(source -> StaleLatest.refusal(source, details));
     if (stale.isPresent()) {
-      return GateDecision.of(new GateRunner.Answer.Refused(stale.get()), false);
+      return GateDecision.of(new GateRunner.Answer.Refused(stale.get()), false, null);
     }
     // the gate refuses a valid result only if it lacks a test or a figure
     boolean failed =
         details.valid() || rows().stream().anyMatch(row -> row.faulty() || row.tooSlow());
-    return GateDecision.of(comparison.get(), failed);
+    return GateDecision.of(comparison.get(), failed, failures.of(details.scenarios()).orElse(null));
   }
 
   /**

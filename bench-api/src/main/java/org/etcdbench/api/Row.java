@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.internal.ParameterText;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
+import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
@@ -28,10 +28,10 @@ import org.etcdbench.report.summary.DefaultQuota;
  * requests.
  *
  * <p>Invalid measurements cannot be read. Their accessors throw a {@link BenchException} if
- * requests failed or etcd violated a correctness guarantee, and an {@link InconclusiveException} if
- * the validity checks of the measurement itself failed. Latencies also throw an {@link
- * InconclusiveException} if they include the pauses of a CPU quota that was not requested, or if
- * delays of the load generator distorted them.
+ * requests or an assertion in custom code failed, or etcd violated a correctness guarantee, and an
+ * {@link InconclusiveException} if the validity checks of the measurement itself failed. Latencies
+ * also throw an {@link InconclusiveException} if they include the pauses of a CPU quota that was
+ * not requested, or if delays of the load generator distorted them.
  */
 public final class Row {
   /** Findings that a busy machine cannot explain. */
@@ -40,7 +40,8 @@ public final class Row {
           Finding.Code.ERRORS,
           Finding.Code.PROMISE_BROKEN,
           Finding.Code.DATA_DIFFERS,
-          Finding.Code.CODE_BLOCKED);
+          Finding.Code.CODE_BLOCKED,
+          Finding.Code.ASSERTION_FAILED);
 
   /** Findings of a test that was too slow for its load. */
   private static final Set<Finding.Code> TOO_SLOW =
@@ -55,8 +56,14 @@ public final class Row {
 
   private final BenchResult result;
   private final ScenarioResult details;
+  private final CodeFailures failures;
 
   Row(BenchResult result, ScenarioResult details) {
+    this(result, details, new CodeFailures());
+  }
+
+  Row(BenchResult result, ScenarioResult details, CodeFailures failures) {
+    this.failures = failures;
     this.result = result;
     this.details = details;
   }
@@ -219,7 +226,7 @@ public final class Row {
     return reasons().stream().map(Finding::code).anyMatch(codes::contains);
   }
 
-  /** Whether requests failed, or etcd violated a guarantee. */
+  /** Whether requests or an assertion failed, or etcd violated a guarantee. */
   boolean faulty() {
     return hasAny(FAULTS);
   }
@@ -244,17 +251,24 @@ public final class Row {
     if (reasons.isEmpty()) {
       return details;
     }
-    Stream<String> errors =
-        details.runs().stream()
-            .flatMap(run -> run.measured().stream())
-            .flatMap(iteration -> iteration.errorTexts().keySet().stream())
-            .limit(1);
-    String message =
-        Stream.concat(
-                reasons.stream().map(reason -> reason.code() + ": " + reason.message()), errors)
+    String described =
+        reasons.stream()
             .collect(
-                Collectors.joining("; ", "the measurements of " + name() + " are invalid: ", ""));
-    throw faulty() ? new BenchException(message, null) : new InconclusiveException(message);
+                Collectors.toMap(
+                    Finding::code, Finding::message, (first, later) -> first, LinkedHashMap::new))
+            .entrySet()
+            .stream()
+            .map(reason -> reason.getKey() + ": " + reason.getValue())
+            .collect(Collectors.joining("; "));
+    String error =
+        RequestError.mostFrequent(details)
+            .filter(most -> !faulty() && !described.contains(most.text()))
+            .map(most -> "; " + most.text())
+            .orElse("");
+    String message = "the measurements of " + name() + " are invalid: " + described + error;
+    throw faulty()
+        ? new BenchException(message, failures.of(List.of(details)).orElse(null))
+        : new InconclusiveException(message);
   }
 
   /** Returns the details if the metric describes etcd rather than the test setup. */

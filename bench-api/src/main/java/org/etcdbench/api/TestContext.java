@@ -1,8 +1,11 @@
 package org.etcdbench.api;
 
 import com.google.common.primitives.Ints;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.access.Access;
@@ -30,9 +33,22 @@ public final class TestContext {
     return cluster.access();
   }
 
-  /** Returns a jetcd builder that has the {@link #endpoints} and the {@link #access}. */
+  /**
+   * Returns a jetcd builder that has the {@link #endpoints} and the {@link #access}. Its client
+   * uses keys as given, so begin the keys that you write with {@link #keyPrefix}.
+   */
   public ClientBuilder clientBuilder() {
     return JetcdClients.builder(endpoints(), access());
+  }
+
+  /**
+   * Returns a new jetcd client that puts {@link #keyPrefix} before every key. Code that uses it
+   * needs no change to be safe on an existing cluster, and sees no other client's keys.
+   */
+  public Client prefixedClient() {
+    return clientBuilder()
+        .namespace(ByteSequence.from(keyPrefix(), StandardCharsets.UTF_8))
+        .build();
   }
 
   /**

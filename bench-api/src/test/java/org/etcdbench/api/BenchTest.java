@@ -14,6 +14,7 @@ import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.table.Row;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,7 +116,8 @@ class BenchTest {
             .profile("quick")
             .rate(250.5)
             .runs(7)
-            .prepare(new Experiment.Run(), failure -> {})
+            .launch(new Experiment.Run())
+            .prepare()
             .preview()
             .plan();
 

@@ -30,6 +30,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.compare.internal.ImportLimits;
 import org.etcdbench.report.compare.internal.ImportMatching;
+import org.etcdbench.report.compare.internal.ParameterKeys;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
@@ -79,7 +80,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "KEY",
       completionCandidates = KeyNames.class,
       description =
-          "Key to compare by: ${COMPLETION-CANDIDATES}. The last one compares whole results. Default for one result: db_size for a storage run, and otherwise the first of members, driver, the db_ keys, watchers and rate that varies. Default for several results: result, or members if each is imported or from an existing cluster, and has another size.")
+          "Key to compare by: ${COMPLETION-CANDIDATES}. The last one compares whole results. Results of the Java library can also be compared by a parameter of your code. Default for one result: db_size for a storage run, and otherwise the first of members, driver, the db_ keys, watchers and rate that varies. Default for several results: result, or members if each is imported or from an existing cluster, and has another size.")
   private @Nullable String by;
 
   @Option(
@@ -113,8 +114,8 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Optional<ComparedKey> asked = Optional.ofNullable(by).map(CompareCommand::key);
     List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
+    Optional<ComparedKey> asked = Optional.ofNullable(by).map(label -> key(label, results));
     Comparison comparison = comparison(asked.orElseGet(() -> defaultKey(results)), results);
     Comparability comparability = new Comparability(results, ImportLimits.measured(comparison));
     boolean capacities =
@@ -288,7 +289,7 @@ public final class CompareCommand implements Callable<Integer> {
     spec.commandLine().getErr().println("WARNING " + text);
   }
 
-  private static ComparedKey key(String label) {
-    return Options.read("--by", () -> ComparedKey.parse(label));
+  private static ComparedKey key(String label, List<BenchResult> results) {
+    return Options.read("--by", () -> ParameterKeys.parse(label, results));
   }
 }

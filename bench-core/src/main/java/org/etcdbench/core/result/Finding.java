@@ -166,7 +166,13 @@ public record Finding(Code code, String message) {
     /** etcd granted a longer TTL than a mass expiry requested; lateness is measured from it. */
     LEASE_TTL_RAISED(Severity.NOTE),
     /** The clients of an imported test had no request in flight for part of the time. */
-    CLIENTS_IDLE(Severity.NOTE);
+    CLIENTS_IDLE(Severity.NOTE),
+    /** Custom code threw an {@link AssertionError}, also if only once or during warm-up. */
+    ASSERTION_FAILED(Severity.INVALID),
+    /** Gives the first exception that custom code threw in a run, also during warm-up. */
+    CODE_THREW(Severity.NOTE),
+    /** Custom code ended without waiting for a response, so it may time only the submission. */
+    CODE_DID_NOT_WAIT(Severity.NOTE);
 
     private final Severity severity;
 

@@ -43,7 +43,10 @@ public final class Judge {
     List<Finding> findings = new ArrayList<>();
     runs.forEach(run -> findings.addAll(run.findings()));
     errors(unjudged, findings);
-    littlesLaw(unjudged, findings);
+    // a client pauses after each failure, which the law would report as a second problem
+    if (findings.stream().noneMatch(finding -> finding.code() == Code.ERRORS)) {
+      littlesLaw(unjudged, findings);
+    }
     findings.addAll(GeneratorChecks.of(unjudged));
     PauseChecks.of(unjudged).ifPresent(findings::add);
     // members that are saturated under a quota log its pauses as slow requests and syncs

@@ -13,7 +13,7 @@ public sealed interface ComparedKey {
   /** The name used on the command line and in tables. */
   String label();
 
-  /** The scenario key; empty for other kinds of key. */
+  /** The scenario key, which is the variant for a parameter; empty for other kinds of key. */
   default Optional<ScenarioKey> ofScenario() {
     return this instanceof OfScenario of ? Optional.of(of.key()) : Optional.empty();
   }
@@ -32,6 +32,18 @@ public sealed interface ComparedKey {
     @Override
     public String label() {
       return key.label();
+    }
+  }
+
+  /** Compares by one parameter of custom code. Results store all of them as the variant. */
+  record OfParameter(String label) implements ComparedKey {
+    public OfParameter {
+      Objects.requireNonNull(label, "label is null");
+    }
+
+    @Override
+    public Optional<ScenarioKey> ofScenario() {
+      return Optional.of(ScenarioKey.VARIANT);
     }
   }
 

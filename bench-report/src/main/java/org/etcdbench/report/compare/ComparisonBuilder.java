@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -34,9 +35,8 @@ final class ComparisonBuilder {
     this.rows = rows();
   }
 
-  /** Environment and result keys apply to every row. */
   private boolean hasKey(ScenarioResult row) {
-    return key.ofScenario().map(of -> row.key(of).isPresent()).orElse(true);
+    return ComparedKeys.applies(key, row);
   }
 
   /** In a comparison of variants, the rows without one that other rows are variants of. */
@@ -88,7 +88,11 @@ final class ComparisonBuilder {
     ValueOrder order = ValueOrder.of(key, rows.stream().map(Row::value).toList());
     List<Group> groups = new ArrayList<>();
     for (List<Row> alike : alike()) {
-      Group group = new Group(labels.of(alike.get(0).result()), order.sort(alike, Row::value));
+      ScenarioResult first = alike.get(0).result();
+      String label =
+          Stream.concat(Stream.of(labels.of(first)), keys.otherParameters(first).stream())
+              .collect(Collectors.joining(" "));
+      Group group = new Group(label, order.sort(alike, Row::value));
       rejectDuplicates(group);
       groups.add(group);
     }

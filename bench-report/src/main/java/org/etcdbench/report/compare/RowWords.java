@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +49,13 @@ public final class RowWords {
   private final boolean namesLoad;
   private final boolean namesArrival;
   private final boolean hasWholeMix;
+  private final Function<ScenarioResult, List<String>> otherParameters;
 
-  private RowWords(List<ScenarioResult> rows, Set<ScenarioKey> leftOut) {
+  private RowWords(
+      List<ScenarioResult> rows,
+      Set<ScenarioKey> leftOut,
+      Function<ScenarioResult, List<String>> otherParameters) {
+    this.otherParameters = otherParameters;
     this.namesLoad =
         Stream.of(ScenarioKey.CLIENTS, ScenarioKey.CONNS, ScenarioKey.RATE)
             .noneMatch(leftOut::contains);
@@ -80,7 +86,15 @@ public final class RowWords {
    * @param leftOut the keys to omit; omitting any load key omits the whole load
    */
   public static RowWords of(List<ScenarioResult> rows, Set<ScenarioKey> leftOut) {
-    return new RowWords(rows, leftOut);
+    return new RowWords(rows, leftOut, row -> List.of());
+  }
+
+  /** Creates names for the rows of a comparison, which omit the compared key. */
+  public static RowWords without(ComparedKey key, List<ScenarioResult> rows) {
+    return new RowWords(
+        rows,
+        key.ofScenario().map(Set::of).orElse(Set.of()),
+        ComparedKeys.of(key, rows)::otherParameters);
   }
 
   /**
@@ -220,6 +234,7 @@ public final class RowWords {
     if (named.contains(ScenarioKey.VARIANT)) {
       row.key(ScenarioKey.VARIANT).ifPresent(parts::add);
     }
+    parts.addAll(otherParameters.apply(row));
     return String.join(", ", parts);
   }
 

@@ -46,7 +46,10 @@ public record DisturbAnswer(
           Finding.Code.MEMBER_UNOBSERVED, Finding.Code.LEARNER_LEFT_OUT, Finding.Code.LOAD_PAUSED);
 
   private static final Set<Finding.Code> WARNINGS =
-      EnumSet.of(Finding.Code.COMPACTION_BUG, Finding.Code.DB_SIZE_DIFFERS);
+      EnumSet.of(
+          Finding.Code.COMPACTION_BUG,
+          Finding.Code.DB_SIZE_DIFFERS,
+          Finding.Code.CODE_DID_NOT_WAIT);
 
   public DisturbAnswer {
     Objects.requireNonNull(title, "title is null");

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -41,7 +40,7 @@ final class KeyFigures {
     this.effects = new MachineEffects(results, comparison);
     this.estimates = new SizeEstimates(effects);
     Optional<ScenarioKey> key = comparison.key().ofScenario();
-    this.words = RowWords.of(ImportMatching.naming(comparison), key.map(Set::of).orElse(Set.of()));
+    this.words = RowWords.without(comparison.key(), ImportMatching.naming(comparison));
     this.ratios =
         key.filter(ScenarioKey.RATE::equals).isEmpty()
             && comparison.groups().stream().anyMatch(group -> group.rows().size() > 1);

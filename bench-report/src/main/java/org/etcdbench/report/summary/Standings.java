@@ -17,6 +17,7 @@ import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
+import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.summary.internal.status.GentleRun;
 import org.etcdbench.report.summary.internal.status.ReliableResult;
 import org.etcdbench.report.summary.internal.status.RequestErrors;
@@ -128,6 +129,7 @@ final class Standings {
     return Standing.of(
         Badge.INVALID,
         Stream.of(
+                FailedCalls.assertion(results).stream(),
                 errors.sentences().stream(),
                 Stream.of(invalid(tests)),
                 Stream.of(lowerRate(last)).filter(advice -> overloaded && !kubernetes),

@@ -37,6 +37,7 @@ import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.etcdbench.report.summary.internal.run.Title;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
+import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.summary.internal.status.ProblemWords;
 import org.etcdbench.report.table.PhaseLine;
 
@@ -62,7 +63,7 @@ final class Summarizer {
     this.slos = List.copyOf(slos);
     this.differences = Differences.of(comparison);
     List<ScenarioResult> rows = ImportMatching.naming(comparison);
-    this.words = RowWords.of(rows, comparison.key().ofScenario().map(Set::of).orElse(Set.of()));
+    this.words = RowWords.without(comparison.key(), rows);
     this.effects = new MachineEffects(results, comparison);
     this.keyFigures = new KeyFigures(results, comparison);
     this.figures = keyFigures.all();
@@ -112,6 +113,7 @@ final class Summarizer {
     if (headline.isEmpty() && !remarks.isEmpty()) {
       text = Texts.join(" ", remarks.remove(0), text);
     }
+    remarks.addAll(FailedCalls.sentences(results));
     remarks.addAll(aboutMembers(explanation));
     return new Summary(
         Title.of(results, comparison),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -16,13 +17,24 @@ public final class ComparedKeys {
   private final Set<ScenarioKey> compared;
   private final Set<ScenarioKey> others;
 
+  /** The compared parameter of custom code. Its other parameters must be equal. */
+  private final Optional<String> parameter;
+
   private ComparedKeys(EnumSet<ScenarioKey> compared) {
+    this(compared, Optional.empty());
+  }
+
+  private ComparedKeys(EnumSet<ScenarioKey> compared, Optional<String> parameter) {
+    this.parameter = parameter;
     this.compared = Collections.unmodifiableSet(compared);
     this.others = Collections.unmodifiableSet(EnumSet.complementOf(compared));
   }
 
   /** Returns the compared key together with the keys that necessarily vary with it. */
   public static ComparedKeys of(ComparedKey key, List<ScenarioResult> rows) {
+    if (key instanceof ComparedKey.OfParameter) {
+      return new ComparedKeys(EnumSet.of(ScenarioKey.VARIANT), Optional.of(key.label()));
+    }
     return key.ofScenario()
         .map(of -> ofScenarios(of, rows))
         .orElseGet(() -> new ComparedKeys(EnumSet.noneOf(ScenarioKey.class)));
@@ -72,6 +84,21 @@ public final class ComparedKeys {
     };
   }
 
+  /** Whether the row has a value for the key. Environment and result keys apply to every row. */
+  public static boolean applies(ComparedKey key, ScenarioResult row) {
+    return key instanceof ComparedKey.OfParameter
+        ? row.scenario().parameters().containsKey(key.label())
+        : key.ofScenario().map(of -> row.key(of).isPresent()).orElse(true);
+  }
+
+  /** The row's parameters besides the compared one, as {@code mode=fast}; none for other keys. */
+  public List<String> otherParameters(ScenarioResult row) {
+    return row.scenario().parameters().entrySet().stream()
+        .filter(one -> parameter.isPresent() && !parameter.get().equals(one.getKey()))
+        .map(one -> one.getKey() + "=" + one.getValue())
+        .toList();
+  }
+
   public static boolean connectsOncePerMember(ScenarioResult row) {
     return row.importedRow().isEmpty()
         && row.scenario().load() instanceof OpenLoad load
@@ -92,13 +119,20 @@ public final class ComparedKeys {
     return others;
   }
 
-  /** The row's values of {@link #others}, each empty if absent or unknown. */
+  /**
+   * The row's values of {@link #others}, each empty if absent or unknown, and its other parameters.
+   */
   public List<Optional<String>> otherValues(ScenarioResult row) {
-    return others.stream().map(row::key).toList();
+    return Stream.concat(
+            others.stream().map(row::key), otherParameters(row).stream().sorted().map(Optional::of))
+        .toList();
   }
 
   /** The row's value of the compared keys; a conns/clients pair if both are compared. */
   public String value(ScenarioResult row) {
+    if (parameter.isPresent()) {
+      return row.scenario().parameters().getOrDefault(parameter.get(), "");
+    }
     if (compared.contains(ScenarioKey.MEMBERS)) {
       return row.key(ScenarioKey.MEMBERS).orElse("");
     }

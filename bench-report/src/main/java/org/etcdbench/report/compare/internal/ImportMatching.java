@@ -34,7 +34,10 @@ public final class ImportMatching {
   /** Like {@link Comparison#by}, but an unknown key matches any value in another result. */
   public static Comparison by(ComparedKey key, List<BenchResult> results) {
     Comparison exact = Comparison.by(key, results);
-    return results.size() > 1 && results.stream().anyMatch(BenchResult::imported)
+    // imported rows have no parameters
+    return results.size() > 1
+            && results.stream().anyMatch(BenchResult::imported)
+            && !(key instanceof ComparedKey.OfParameter)
         ? new ImportMatching(exact).joined()
         : exact;
   }

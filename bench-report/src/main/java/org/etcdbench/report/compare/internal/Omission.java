@@ -71,7 +71,7 @@ public record Omission(int source, ScenarioResult row, Reason reason, List<Scena
           .filter(row -> row.source() == own)
           .forEach(row -> included.add(row.result()));
       for (ScenarioResult row : results.get(source).scenarios()) {
-        if (row.key(key).isEmpty() && !included.contains(row)) {
+        if (!ComparedKeys.applies(comparison.key(), row) && !included.contains(row)) {
           boolean unknown =
               row.importedRow().filter(one -> one.unknown().contains(key)).isPresent();
           omissions.add(

@@ -53,6 +53,7 @@ public final class RateTrials {
           Code.RUN_FAILED,
           Code.PROMISE_BROKEN,
           Code.CODE_BLOCKED,
+          Code.ASSERTION_FAILED,
           Code.DATA_DIFFERS,
           Code.TIMED_OUT);
 

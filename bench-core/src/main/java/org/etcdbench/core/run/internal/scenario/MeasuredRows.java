@@ -1,11 +1,13 @@
 package org.etcdbench.core.run.internal.scenario;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
@@ -17,6 +19,14 @@ import org.etcdbench.core.verdict.Judge;
 
 /** Collects runs by row. Caches verdicts, because a result is built after every run. */
 public final class MeasuredRows {
+  /** Faults of etcd or of custom code. A test inherits them from its extra runs on one CPU. */
+  private static final Set<Finding.Code> FAULTS_UNDER_ANY_LOAD =
+      EnumSet.of(
+          Finding.Code.DATA_DIFFERS,
+          Finding.Code.PROMISE_BROKEN,
+          Finding.Code.ASSERTION_FAILED,
+          Finding.Code.CODE_THREW);
+
   private final Judge judge;
   private final Map<Scenario, List<RunResult>> runs = new LinkedHashMap<>();
   private final Map<Scenario, List<ScenarioResult>> judged = new HashMap<>();
@@ -111,7 +121,6 @@ public final class MeasuredRows {
         .toList();
   }
 
-  /** A violated guarantee is a fault of etcd under any load, so it invalidates the test too. */
   private ScenarioResult withOneCpu(ScenarioResult row) {
     ScenarioResult extra = onOneCpuById.get(row.scenario().id());
     if (extra == null || row.scenario().partOfAnother()) {
@@ -121,10 +130,8 @@ public final class MeasuredRows {
         Stream.concat(
                 row.verdict().findings().stream(),
                 extra.verdict().findings().stream()
-                    .filter(
-                        finding ->
-                            finding.code() == Finding.Code.DATA_DIFFERS
-                                || finding.code() == Finding.Code.PROMISE_BROKEN))
+                    .filter(finding -> FAULTS_UNDER_ANY_LOAD.contains(finding.code())))
+            .distinct()
             .toList();
     return new ScenarioResult(
         row.scenario(),

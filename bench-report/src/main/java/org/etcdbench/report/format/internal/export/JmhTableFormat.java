@@ -12,6 +12,7 @@ import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
+import org.etcdbench.report.summary.internal.status.FailedCalls;
 
 /** JMH's text table. It has no validity column, so validity follows in comment lines. */
 public final class JmhTableFormat {
@@ -22,14 +23,15 @@ public final class JmhTableFormat {
   public static void write(BenchResult result, Appendable out) throws IOException {
     JmhTable.writeWithLatency(result, out);
     out.append('\n');
-    for (String note : notes(Summary.of(result))) {
+    for (String note : notes(result)) {
       for (String line : Wrap.at(Tint.plain(note), COMMENT_WIDTH)) {
         out.append("# ").append(line).append('\n');
       }
     }
   }
 
-  private static List<String> notes(Summary summary) {
+  private static List<String> notes(BenchResult result) {
+    Summary summary = Summary.of(result);
     List<String> notes = new ArrayList<>();
     notes.add(summary.standing().badge() + ": " + summary.standing().reason());
     for (TestRow test : summary.tests()) {
@@ -47,6 +49,7 @@ public final class JmhTableFormat {
               .map(TestRow::label)
               .collect(Collectors.joining("; ", mark.footnote() + " Affected: ", ".")));
     }
+    notes.addAll(FailedCalls.sentences(List.of(result)));
     notes.addAll(summary.caveats());
     notes.add(
         "Error treats the samples of a run as independent, as JMH does. To compare tests, use the intervals in the summary.");

@@ -13,6 +13,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.ResultNames;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.Omission;
+import org.etcdbench.report.compare.internal.ParameterKeys;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -116,10 +117,15 @@ public final class OmissionView {
     if (results.size() > 1 || !comparison.shared().groups().isEmpty()) {
       return Optional.empty();
     }
+    List<ComparedKey> parameters = ParameterKeys.of(results);
     String options =
-        Stream.of(ScenarioKey.values())
-            .filter(key -> !comparison.key().equals(new ComparedKey.OfScenario(key)))
-            .filter(key -> compares(key, results.get(0)))
+        Stream.concat(
+                parameters.stream(),
+                Stream.of(ScenarioKey.values())
+                    .filter(key -> key != ScenarioKey.VARIANT || parameters.isEmpty())
+                    .map(ComparedKey.OfScenario::new))
+            .filter(key -> !comparison.key().equals(key))
+            .filter(key -> !Comparison.by(key, results).shared().groups().isEmpty())
             .map(key -> "--by " + key.label())
             .collect(Collectors.joining(" or "));
     return options.isEmpty()

@@ -62,11 +62,7 @@ public record ReportContext(Comparison comparison, Summary summary, List<Group> 
 
   /** The row's value of the compared key, such as {@code 3 members}. */
   String value(Row row) {
-    return comparison
-        .key()
-        .ofScenario()
-        .map(key -> ValueLabels.value(key, row.value()))
-        .orElse(row.value());
+    return ValueLabels.value(comparison.key(), row.value());
   }
 
   Stream<Row> rows() {

@@ -35,12 +35,7 @@ public final class SummaryLabels {
   /** A value of the compared key, such as {@code 3 members}. */
   static String value(Summary summary, String value) {
     // the targets of a storage result are checked by database instead
-    return summary
-        .key()
-        .ofScenario()
-        .filter(key -> summary.values().contains(value))
-        .map(key -> ValueLabels.value(key, value))
-        .orElse(value);
+    return summary.values().contains(value) ? ValueLabels.value(summary.key(), value) : value;
   }
 
   /** A compared value as a column heading. Long values are numbered; see {@link #legend}. */

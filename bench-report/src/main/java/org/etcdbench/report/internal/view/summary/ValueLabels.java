@@ -2,6 +2,7 @@ package org.etcdbench.report.internal.view.summary;
 
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
 
 /** Readable labels for the values of the compared key, such as "3 members". */
@@ -12,6 +13,13 @@ public final class ValueLabels {
   public static String step(ScenarioKey key, String base, String other) {
     String with = key == ScenarioKey.MEMBERS ? base : value(key, base);
     return value(key, other) + " compared with " + with;
+  }
+
+  /** Like {@link #value(ScenarioKey, String)}, for any kind of key. */
+  public static String value(ComparedKey key, String value) {
+    return key instanceof ComparedKey.OfParameter
+        ? key.label() + "=" + value
+        : key.ofScenario().map(of -> value(of, value)).orElse(value);
   }
 
   /** A value of the compared key: {@code 3 members}. */

@@ -1,0 +1,51 @@
+package org.etcdbench.report.compare.internal;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.internal.Results;
+
+/** The parameters of custom code, as keys to compare by. */
+public final class ParameterKeys {
+  /** As in {@code results.csv}. It selects a parameter that has the name of another key. */
+  private static final String COLUMN_PREFIX = "param_";
+
+  private ParameterKeys() {}
+
+  /** Returns a key for each parameter that a test of these results has. */
+  public static List<ComparedKey> of(List<BenchResult> results) {
+    return Results.rows(results)
+        .flatMap(row -> row.scenario().parameters().keySet().stream())
+        .distinct()
+        .<ComparedKey>map(ComparedKey.OfParameter::new)
+        .toList();
+  }
+
+  /**
+   * Like {@link ComparedKey#parse}, but also accepts the parameters of these results.
+   *
+   * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
+   */
+  public static ComparedKey parse(String label, List<BenchResult> results) {
+    List<ComparedKey> parameters = of(results);
+    try {
+      return ComparedKey.parse(label);
+    } catch (IllegalArgumentException unknown) {
+      return parameters.stream()
+          .filter(key -> label.equals(key.label()) || label.equals(COLUMN_PREFIX + key.label()))
+          .findFirst()
+          .orElseThrow(() -> parameters.isEmpty() ? unknown : listing(parameters, unknown));
+    }
+  }
+
+  private static IllegalArgumentException listing(
+      List<ComparedKey> parameters, IllegalArgumentException unknown) {
+    return new IllegalArgumentException(
+        parameters.stream()
+            .map(ComparedKey::label)
+            .collect(
+                Collectors.joining(", ", unknown.getMessage() + "; parameters of your code: ", "")),
+        unknown);
+  }
+}
