@@ -23,7 +23,7 @@ public class Sample3Parameters {
     Result result = EtcdBench.local(3)
         .param("counters", 1, 100)
         .measureBlocking("increment",
-            test -> new State(test.clientBuilder().build(), test.intParam("counters")),
+            test -> new State(test.prefixedClient(), test.intParam("counters")),
             (state, i) -> increment(state.client(), "counter-" + i % state.counters()))
         .clients(4).warmup(ofSeconds(2)).time(ofSeconds(2))
         .run();

@@ -17,7 +17,7 @@ public class Sample4FixedRate {
   public static void main(String[] args) {
     Result result = EtcdBench.local(3)
         .measure("lookup",
-            test -> test.clientBuilder().build(),
+            test -> test.prefixedClient(),
             (client, i) -> client.getKVClient().get(KEY))
         .rate(100).set("slo", "lookup.p99<100ms").warmup(ofSeconds(2)).time(ofSeconds(3))
         .run();

@@ -14,7 +14,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** An ordinary JMH benchmark on members that etcd-bench starts. */
+/**
+ * An ordinary JMH benchmark on members that etcd-bench starts, and deletes with their data. JMH has
+ * no guards and deletes no keys, so use {@link Sample6ExistingCluster} for a cluster that you keep.
+ */
 @State(Scope.Benchmark)
 public class Sample5Jmh {
   private static final ByteSequence KEY = ByteSequence.from("key", UTF_8);

@@ -1,10 +1,8 @@
 package org.etcdbench.api;
 
-import com.google.common.primitives.Doubles;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +11,11 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.Resumption;
-import org.etcdbench.api.runner.RunOptions;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.WorkerSeat;
-import org.etcdbench.core.profile.ProfileOverride;
-import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.text.BuiltInProfiles;
@@ -29,60 +25,42 @@ import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.WorkerShare;
 
 /**
- * An immutable description of a benchmark. Each configuration method returns a new instance. Unset
- * values have the same defaults as in a profile: one client, and 5 runs of 15 s. Values are
- * validated by {@link #run}, before anything is started.
+ * An immutable description of a benchmark. Each configuration method returns a new instance, and
+ * states the default that applies if neither it nor a {@linkplain #profile(String) profile} sets a
+ * value.
+ *
+ * <p>{@link #run}, {@link #predict}, {@link #resume}, {@link #capacity}, {@link #disturb}, {@link
+ * #observe}, {@link #compareVersions} and {@link #runAsWorker} run it. A setting applies to all of
+ * them unless its description says otherwise. They throw an {@link IllegalArgumentException} for a
+ * setting that is invalid or refused, before anything is started.
  */
 public final class Bench {
-  private static final ProfileSource ONE_TEST =
-      new ProfileSource(
-          "library", "scenarios:\n  - operation: put\n", List.of(), null, null, null, null, null);
-
   private static final Duration WORKER_TIMEOUT = Duration.ofMinutes(5);
 
-  private final Placement placement;
-  private final ProfileSource profile;
-  private final Map<String, List<String>> settings;
-  private final OwnTests own;
-  private final Optional<RunGoal> goal;
-  private final boolean pprof;
-  private final Launch.Check check;
+  private final BenchSettings settings;
 
   Bench(Placement placement) {
-    this(placement, ONE_TEST, Map.of(), OwnTests.NONE, Optional.empty(), false, Launch.Check.NONE);
+    this(BenchSettings.at(placement));
   }
 
-  private Bench(
-      Placement placement,
-      ProfileSource profile,
-      Map<String, List<String>> settings,
-      OwnTests own,
-      Optional<RunGoal> goal,
-      boolean pprof,
-      Launch.Check check) {
-    this.placement = placement;
-    this.profile = profile;
+  private Bench(BenchSettings settings) {
     this.settings = settings;
-    this.own = own;
-    this.goal = goal;
-    this.pprof = pprof;
-    this.check = check;
   }
 
   /**
    * Adds a test for each operation. Operations have the same names as in profiles, such as {@code
-   * put}, {@code range} and {@code lock}.
+   * put}, {@code range} and {@code lock}. By default, they use 10,000 keys of 8 bytes with values
+   * of 256 bytes; writes go to the leader, and reads to all members. {@link #set} changes that.
    */
   public Bench measure(String... operations) {
-    return set(
-        "operation",
-        Stream.concat(settings.getOrDefault("operation", List.of()).stream(), Stream.of(operations))
-            .toArray());
+    List<String> earlier = settings.values().getOrDefault("operation", List.of());
+    return set("operation", Stream.concat(earlier.stream(), Stream.of(operations)).toArray());
   }
 
   /**
    * Adds a test of asynchronous code that already has its client. It alternates with the other
-   * tests, under the same load.
+   * tests, under the same load. The keys that it writes are not deleted; on a cluster that you
+   * keep, use a {@link SetUp} and its {@link TestContext#keyPrefix}.
    *
    * @param name letters, digits, {@code -} and {@code _}; must differ from all built-in operations
    *     and other tests
@@ -95,7 +73,8 @@ public final class Bench {
   }
 
   /**
-   * Adds a test of asynchronous code that connects to each cluster in a set-up.
+   * Adds a test of asynchronous code that connects to each cluster in a set-up. {@link
+   * #runAsWorker} refuses custom code.
    *
    * @throws IllegalArgumentException if the name is invalid
    */
@@ -104,7 +83,7 @@ public final class Bench {
         new OwnTests.Code(
             false,
             (test, failures) -> new AsyncDriver<>(setUp, operation, test, failures, Time.SYSTEM));
-    return running(own.withOperation(name, code));
+    return new Bench(settings.withOwn(settings.own().withOperation(name, code)));
   }
 
   /** Like {@link #measure(String, OwnOperation)}, for blocking code. */
@@ -115,7 +94,8 @@ public final class Bench {
 
   /**
    * Adds a test of blocking code that connects to each cluster in a set-up. A closed load has one
-   * thread for each client, and an open load one for each call in progress, up to 2,000.
+   * thread for each client, and an open load one for each call in progress, up to 2,000. {@link
+   * #runAsWorker} refuses custom code.
    *
    * @throws IllegalArgumentException if the name is invalid
    */
@@ -126,37 +106,35 @@ public final class Bench {
             true,
             (test, failures) ->
                 new BlockingDriver<>(setUp, operation, test, failures, Time.SYSTEM));
-    return running(own.withOperation(name, code));
+    return new Bench(settings.withOwn(settings.own().withOperation(name, code)));
   }
 
   private void requireFixedEndpoints() {
-    if (placement.isManaged()) {
+    if (settings.placement().isManaged()) {
       throw new IllegalArgumentException(
-          "these members are restarted for each run, so connect to them in a set-up, as in (name, test -> test.clientBuilder().build(), (client, i) -> ...), or use EtcdBench.start");
+          "these members are restarted for each run, so connect to them in a set-up, as in (name, TestContext::prefixedClient, (client, i) -> ...), or use EtcdBench.start");
     }
   }
 
   /**
    * Declares a parameter of the custom code, like JMH's {@code @Param}. Each combination of values
-   * is a test, whose set-up reads them with {@link TestContext#param}.
+   * is a test, whose set-up reads them with {@link TestContext#param}. Default: no parameters.
    *
    * @throws IllegalArgumentException if the name or a value is invalid
    */
   public Bench param(String name, Object... values) {
-    return running(own.withParameter(name, Stream.of(values).map(String::valueOf).toList()));
-  }
-
-  private Bench running(OwnTests tests) {
-    return new Bench(placement, profile, settings, tests, goal, pprof, check);
+    return new Bench(settings.withOwn(settings.own().withParameter(name, texts(values))));
   }
 
   /**
    * Uses the tests of a built-in profile, such as {@code kubernetes}. All other settings of this
-   * benchmark override the profile.
+   * benchmark override the profile. Default: only the tests of {@link #measure(String...)} and of
+   * custom code.
+   *
+   * @throws IllegalArgumentException if there is no such profile
    */
   public Bench profile(String name) {
-    return profile(
-        name,
+    String text =
         BuiltInProfiles.text(name)
             .orElseThrow(
                 () ->
@@ -164,30 +142,24 @@ public final class Bench {
                         "unknown profile '"
                             + name
                             + "'; built-in profiles: "
-                            + String.join(", ", BuiltInProfiles.names()))));
+                            + String.join(", ", BuiltInProfiles.names())));
+    return new Bench(settings.withProfile(name, text));
   }
 
   /**
-   * Uses the tests of a profile file. All other settings of this benchmark override the profile.
+   * Like {@link #profile(String)}, for a profile file.
+   *
+   * @throws BenchException if the file cannot be read
    */
   public Bench profile(Path file) {
-    return profile(file.toString(), BenchException.unchecked(() -> TextFile.read(file, 1 << 20)));
-  }
-
-  private Bench profile(String name, String text) {
-    return new Bench(
-        placement,
-        new ProfileSource(name, text, List.of(), null, null, null, null, null),
-        settings,
-        own,
-        goal,
-        pprof,
-        check);
+    String text = BenchException.unchecked(() -> TextFile.read(file, 1 << 20));
+    return new Bench(settings.withProfile(file.toString(), text));
   }
 
   /**
    * Sets a closed-loop load: each of {@code count} clients sends its next request when the previous
-   * one completes.
+   * one completes. Default: 1. {@link #disturb} and {@link #observe} refuse it, because they need a
+   * {@link #rate}. {@link #capacity} chooses its own load, and logs a warning.
    */
   public Bench clients(int count) {
     return set("clients", count);
@@ -195,29 +167,47 @@ public final class Bench {
 
   /**
    * Sets an open-loop load: requests are scheduled at this rate per second, regardless of how fast
-   * the cluster responds.
+   * the cluster responds. Default: the closed load of {@link #clients}. {@link #capacity} chooses
+   * its own rates, and logs a warning.
    */
   public Bench rate(double perSec) {
+    if (!Double.isFinite(perSec)) {
+      throw new IllegalArgumentException("the rate must be a finite number, got: " + perSec);
+    }
     return set("rate", BigDecimal.valueOf(perSec).stripTrailingZeros().toPlainString());
   }
 
-  /** Sets the number of connections. */
+  /**
+   * Sets the number of connections of the built-in operations. A closed load needs at least as many
+   * {@link #clients}. Default: 1, or one for each member with {@link #gentle}.
+   */
   public Bench conns(int count) {
     return set("conns", count);
   }
 
-  /** Sets the measurement time of each run. */
+  /**
+   * Sets the measurement time of each run. Default: 15 s, in three iterations. {@link #observe}
+   * refuses it. {@link #capacity} and {@link #disturb} choose their own times, and log a warning.
+   */
   public Bench time(Duration length) {
     return set("measurement.iterations", 1).set("measurement.time", Durations.format(length));
   }
 
-  /** Sets the warm-up time of each run, and of the load generator's one-time warm-up. */
+  /**
+   * Sets the warm-up time of each run, and of the load generator's one-time warm-up. Default: 2 s
+   * and 5 s. {@link #capacity}, {@link #disturb} and {@link #observe} use only the second.
+   */
   public Bench warmup(Duration length) {
     return set("warmup.time", Durations.format(length))
         .set("generator-warmup", Durations.format(length));
   }
 
-  /** Sets the number of repetitions of each test. A {@link Ratio} requires at least 2. */
+  /**
+   * Sets the number of repetitions of each test. A {@link Ratio} requires at least 2. Default: 5,
+   * or 1 for {@link #disturb}. With {@link #precisionPct} it is the minimum, and {@link #maxTime}
+   * alone replaces it. {@link #observe} refuses it. {@link #capacity} chooses its own trials, and
+   * logs a warning.
+   */
   public Bench runs(int count) {
     return set("runs", count);
   }
@@ -225,41 +215,39 @@ public final class Bench {
   /**
    * Adds runs until every headline interval is within this many percent, like {@code --precision}.
    * The time limit is 30 minutes unless {@link #maxTime} sets another. See {@link
-   * Result#precisionReached}.
+   * Result#precisionReached}. Default: a fixed number of {@link #runs}. Only {@link #run}, {@link
+   * #predict} and {@link #resume} accept it.
    *
    * @throws IllegalArgumentException unless the value is above 0 and below 100
    */
   public Bench precisionPct(double percent) {
-    return until(new RunGoal(percent, goal.map(RunGoal::maxTime).orElse(RunGoal.DEFAULT_MAX_TIME)));
+    Duration limit = settings.goal().map(RunGoal::maxTime).orElse(RunGoal.DEFAULT_MAX_TIME);
+    return new Bench(settings.withGoal(new RunGoal(percent, limit)));
   }
 
   /**
    * Adds runs while another one fits this time, or until {@link #precisionPct} is reached, like
-   * {@code --max-time}.
+   * {@code --max-time}. Default: a fixed number of {@link #runs}. Only {@link #run}, {@link
+   * #predict}, {@link #resume} and {@link #compareVersions} accept it.
    *
    * @throws IllegalArgumentException unless the time is positive
    */
   public Bench maxTime(Duration limit) {
-    return until(new RunGoal(goal.flatMap(RunGoal::targetPct).orElse(null), limit));
-  }
-
-  private Bench until(RunGoal other) {
-    return new Bench(placement, profile, settings, own, Optional.of(other), pprof, check);
+    Double percent = settings.goal().flatMap(RunGoal::targetPct).orElse(null);
+    return new Bench(settings.withGoal(new RunGoal(percent, limit)));
   }
 
   /**
-   * Sets any profile key, like {@code -p} on the command line: {@code set("value-size", "1KiB",
-   * "64KiB")}.
+   * Sets any profile key except {@code forks}, like {@code -p} on the command line: {@code
+   * set("value-size", "1KiB", "64KiB")}. Each key's default is in {@code
+   * docs/reference/profile-keys.md}.
    */
   public Bench set(String key, Object... values) {
-    return new Bench(
-        placement,
-        profile,
-        with(settings, key, Stream.of(values).map(String::valueOf).toList()),
-        own,
-        goal,
-        pprof,
-        check);
+    return new Bench(settings.withValue(key, texts(values)));
+  }
+
+  private static List<String> texts(Object... values) {
+    return Stream.of(values).map(String::valueOf).toList();
   }
 
   static <T> Map<String, T> with(Map<String, T> map, String key, T value) {
@@ -270,65 +258,75 @@ public final class Bench {
 
   /**
    * On an existing cluster: replaces the profile's load with 50 requests per second, as the command
-   * line does for built-in profiles. The benchmark is refused if it also sets {@link #clients} or a
-   * higher {@link #rate}, and for {@link #capacity} and {@link #observe}, which choose their own
-   * load.
+   * line does for built-in profiles. Default: <b>the full load</b>. The benchmark is refused if it
+   * also sets {@link #clients} or a higher {@link #rate}; for {@link #capacity} and {@link
+   * #observe}, which choose their own load; and to {@link #resume} a result with a heavier load.
+   *
+   * @throws IllegalArgumentException for managed members
    */
   public Bench gentle() {
-    return at(placement.protecting(true, placement.allowGrowth(), placement.quotaBytes()));
+    Placement now = settings.placement();
+    return at(now.protecting(true, now.allowGrowth(), now.quotaBytes()));
   }
 
   /**
    * On an existing cluster: uses all members in its member list, like {@code --cluster-members}.
-   * Managed members are always all used.
+   * Default: only the given endpoints. Managed members are always all used.
    */
   public Bench allMembers() {
-    return at(placement.onAllMembers());
+    return at(settings.placement().onAllMembers());
   }
 
   /**
    * On an existing cluster: sets the quota for members that do not report it, like {@code --quota}.
+   * By default, such a member's database may grow by only 8 MiB or 5%, whichever is more.
+   *
+   * @throws IllegalArgumentException for managed members, or unless the quota is positive
    */
   public Bench quota(long bytes) {
     if (bytes <= 0) {
       throw new IllegalArgumentException("the quota must be > 0 bytes, got: " + bytes);
     }
-    return at(
-        placement.protecting(placement.gentle(), placement.allowGrowth(), OptionalLong.of(bytes)));
+    Placement now = settings.placement();
+    return at(now.protecting(now.gentle(), now.allowGrowth(), OptionalLong.of(bytes)));
   }
 
   /**
    * On an existing cluster: starts even if the writes could fill a database, like {@code
-   * --allow-growth}. The load still stops before the quota is reached.
+   * --allow-growth}. The load still stops before the quota is reached. By default, such a benchmark
+   * is refused.
+   *
+   * @throws IllegalArgumentException for managed members
    */
   public Bench allowGrowth() {
-    return at(placement.protecting(placement.gentle(), true, placement.quotaBytes()));
+    Placement now = settings.placement();
+    return at(now.protecting(now.gentle(), true, now.quotaBytes()));
   }
 
   /**
    * Saves the result to a new subdirectory of {@code folder} during the run. It has the same files
-   * as a result from the command line.
+   * as a result from the command line. By default, only {@link #resume} saves its result.
    */
   public Bench saveTo(Path folder) {
-    return at(placement.savingTo(folder));
+    return at(settings.placement().savingTo(folder));
   }
 
   /**
    * After measuring, collects CPU and heap profiles from managed members in an extra run that is
    * not scored, like {@code --pprof}. They are saved with the result, so {@link #saveTo} is
-   * required.
+   * required. Default: no profiles. Only {@link #run}, {@link #predict}, {@link #resume} and {@link
+   * #compareVersions} accept it.
    */
   public Bench pprof() {
-    return new Bench(placement, profile, settings, own, goal, true, check);
+    return new Bench(settings.withPprof());
   }
 
-  /** Adds a check of the plan, which runs after the earlier ones. */
-  Bench checkedBy(Launch.Check more) {
-    return new Bench(placement, profile, settings, own, goal, pprof, check.andThen(more));
+  Bench checkedBy(Launch.Check check) {
+    return new Bench(settings.checkedBy(check));
   }
 
   private Bench at(Placement other) {
-    return new Bench(other, profile, settings, own, goal, pprof, check);
+    return new Bench(settings.withPlacement(other));
   }
 
   /**
@@ -338,7 +336,11 @@ public final class Bench {
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public Result run() {
-    return execute(new Experiment.Run(goal, Optional.empty())).get(0);
+    return execute(RunMethod.RUN, newRuns()).get(0);
+  }
+
+  private Experiment newRuns() {
+    return new Experiment.Run(settings.goal(), Optional.empty());
   }
 
   /**
@@ -347,98 +349,116 @@ public final class Bench {
    * #allMembers}, and with a {@link #gentle} load unless one is set.
    *
    * @return see {@link Result#predict}
-   * @throws IllegalArgumentException if a setting is invalid, or the change does not fit the
-   *     cluster
+   * @throws IllegalArgumentException if a setting is invalid, no test sends {@code put} to the
+   *     leader, or the change does not fit the cluster
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public List<Prediction> predict(ScaleOut change) {
-    Bench bench = (profile.equals(ONE_TEST) ? profile("writes") : this).allMembers();
-    return (placement.isManaged() || setsHeavierLoad() ? bench : bench.gentle())
+    Bench bench = (settings.hasProfile() ? this : profile("writes")).allMembers();
+    return (settings.placement().isManaged() || settings.setsHeavierLoad() ? bench : bench.gentle())
         .checkedBy((launch, runner) -> change.check(runner))
-        .execute(new Experiment.Run(goal, Optional.empty()))
+        .execute(RunMethod.PREDICT, newRuns())
         .get(0)
         .predict(change);
   }
 
   /**
    * Finishes a saved result, or adds runs to it as {@link #runs}, {@link #precisionPct} or {@link
-   * #maxTime} specify. Unset values come from the result. The original is not changed: a new result
-   * with all runs is saved beside it, or to the folder of {@link #saveTo}.
+   * #maxTime} specify. Unset values come from the result, but custom code must be given again. The
+   * original is not changed: a new result with all runs is saved beside it, or to the folder of
+   * {@link #saveTo}.
    *
-   * @throws IllegalArgumentException if the tests or the environment differ from the result's, or
-   *     there is nothing to add
+   * @throws IllegalArgumentException if a setting changes the tests, the environment differs from
+   *     the result's, or there is nothing to add
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public Result resume(Path result) {
     Resumption resumed = Resumption.of(result);
     RunProfile stored = resumed.profile();
     Bench bench =
-        profile.equals(ONE_TEST) && own.operations().isEmpty()
-            ? profile(stored.fileName(), stored.text())
-            : this;
-    return bench.execute(new Experiment.Run(goal, Optional.of(resumed))).get(0);
+        settings.hasProfile() || settings.hasCustomCode()
+            ? this
+            : new Bench(settings.withProfile(stored.fileName(), stored.text()));
+    return (settings.placement().gentle() ? bench.checkedBy(Bench::requireGentle) : bench)
+        .execute(RunMethod.RESUME, new Experiment.Run(settings.goal(), Optional.of(resumed)))
+        .get(0);
+  }
+
+  /** A resumed result keeps its own load. */
+  private static void requireGentle(Launch launch, Runner runner) {
+    LoadFootprint.Peak peak = LoadFootprint.of(runner.preview().plan()).peak();
+    if (peak.clients() > 0 || peak.requestsPerSec() > BuiltInProfiles.GENTLE_REQUESTS_PER_SEC) {
+      throw new IllegalArgumentException(
+          "the result was measured with a heavier load than gentle() allows; remove gentle() to resume it with that load, or start a new run");
+    }
   }
 
   /**
    * Searches for the highest rate that meets the targets, for each test. See {@link
-   * Result#capacityPerSec}.
+   * Result#capacityEstimate}.
    *
    * @throws IllegalArgumentException if a setting is invalid
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public Result capacity(CapacitySearch search) {
-    return set("slo", search.targets().toArray()).execute(search.experiment()).get(0);
+    return set("slo", search.targets().toArray())
+        .execute(RunMethod.CAPACITY, search.experiment())
+        .get(0);
   }
 
   /**
    * Applies events to managed members while all tests run at their rates, and audits the writes.
    * See {@link Result#lostWrites}. The events run once, or {@link #runs} times on new members.
+   * Without a profile, writes go to all members by default.
    *
    * @param events such as {@code kill-leader@30s}; if empty, the profile's events are used
-   * @throws IllegalArgumentException if a setting is invalid, or an event would cause quorum loss
+   * @throws IllegalArgumentException for an existing cluster, if a setting is invalid, or if an
+   *     event would cause quorum loss
    * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
    */
   public Result disturb(String... events) {
     return (events.length == 0 ? this : set("events", (Object[]) events))
-        .execute(new Experiment.Disturb(false, List.of()))
+        .execute(RunMethod.DISTURB, new Experiment.Disturb(false, List.of()))
         .get(0);
   }
 
   /**
    * Runs all tests at their rates on an existing cluster while you change it, and audits the
-   * writes.
+   * writes. Without a profile, writes go to all members by default.
    *
-   * @throws IllegalArgumentException if a setting is invalid
+   * @throws IllegalArgumentException for managed members, or if a setting is invalid
    * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
    */
   public Result observe(Duration length) {
-    return execute(new Experiment.Observe(length)).get(0);
+    return execute(RunMethod.OBSERVE, new Experiment.Observe(length)).get(0);
   }
 
   /**
    * Runs the tests on managed members of several etcd versions, alternating between the versions.
-   * Compare the results with {@link Result#gate(Result)}. A {@link #maxTime} without a precision
-   * applies to all versions together.
+   * Compare the results with {@link Result#gate(Result)}. A {@link #maxTime} applies to all
+   * versions together.
    *
    * @return one result for each version, in the same order
-   * @throws IllegalArgumentException if a setting is invalid
+   * @throws IllegalArgumentException for an existing cluster, or if a setting is invalid
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public List<Result> compareVersions(String baseline, String... others) {
-    Bench limited =
-        goal.filter(until -> until.targetPct().isEmpty())
-            .map(until -> set("max-time", Durations.format(until.maxTime())))
-            .orElse(this);
-    return execute(
-        new Experiment.Compare(
-            Stream.concat(Stream.of(baseline), Stream.of(others))
-                .map(
-                    version ->
-                        new Experiment.Compare.Variant(
-                            version,
-                            limited.set("etcd.version", version).runProfile(),
-                            placement.site()))
-                .toList()));
+    BenchSettings limited =
+        settings
+            .goal()
+            .map(goal -> List.of(Durations.format(goal.maxTime())))
+            .map(limit -> settings.withoutValue("runs").withValue("max-time", limit))
+            .orElse(settings);
+    List<Experiment.Compare.Variant> variants =
+        Stream.concat(Stream.of(baseline), Stream.of(others))
+            .map(
+                version ->
+                    new Experiment.Compare.Variant(
+                        version,
+                        limited.withValue("etcd.version", List.of(version)).runProfile(),
+                        settings.placement().site()))
+            .toList();
+    return execute(RunMethod.COMPARE_VERSIONS, new Experiment.Compare(variants));
   }
 
   /**
@@ -448,19 +468,18 @@ public final class Bench {
    * @param number this worker's number, from 1 to {@code workers}
    * @param runName a name that is shared by the workers of this run and unique to it
    * @return the combined result on worker 1; empty on the other workers
-   * @throws IllegalArgumentException if a setting is invalid
+   * @throws IllegalArgumentException for managed members or custom code, or if a setting is invalid
    * @throws BenchException if the run fails, or a worker does not join within five minutes
    */
   public Optional<Result> runAsWorker(int number, int workers, String runName) {
     if (number < 1
         || number > workers
         || workers > Crew.MOST
-        || !own.operations().isEmpty()
         || !Call.NAME.matcher(runName).matches()) {
       throw new IllegalArgumentException(
           "a worker needs a number between 1 and the worker count (at most "
               + Crew.MOST
-              + "), a run name that contains only letters, digits, '-' and '_', and only built-in operations; got: "
+              + "), and a run name that contains only letters, digits, '-' and '_'; got: "
               + number
               + " of "
               + workers
@@ -475,72 +494,15 @@ public final class Bench {
             Optional.of(runName),
             WORKER_TIMEOUT,
             "etcd-bench " + Runner.version());
-    return at(placement.as(seat)).execute(new Experiment.Run(goal, Optional.empty())).stream()
+    return at(settings.placement().as(seat)).execute(RunMethod.WORKER, newRuns()).stream()
         .findFirst();
   }
 
-  private List<Result> execute(Experiment experiment) {
-    return launch(experiment).run(check);
+  private List<Result> execute(RunMethod method, Experiment experiment) {
+    return launch(method, experiment).run(settings.check());
   }
 
-  Launch launch(Experiment experiment) {
-    boolean builtIn = settings.containsKey("operation") || !profile.equals(ONE_TEST);
-    if (!builtIn && own.operations().isEmpty()) {
-      throw new IllegalArgumentException(
-          "no tests specified; call a method such as measure(\"put\") or profile(\"quick\")");
-    }
-    if (own.operations().isEmpty() && !own.parameters().isEmpty()) {
-      throw new IllegalArgumentException(
-          "param() applies only to custom code; for built-in operations, use set()");
-    }
-    if (goal.isPresent() && !(experiment instanceof Experiment.Run)) {
-      throw new IllegalArgumentException(
-          "precisionPct and maxTime apply only to run() and resume()");
-    }
-    boolean runs = experiment instanceof Experiment.Run || experiment instanceof Experiment.Compare;
-    if (pprof && (!runs || placement.results().isEmpty())) {
-      throw new IllegalArgumentException(
-          "pprof() requires saveTo(), and applies only to run(), resume() and compareVersions()");
-    }
-    if (placement.gentle() && (!(experiment instanceof Experiment.Run) || setsHeavierLoad())) {
-      throw new IllegalArgumentException(
-          "gentle() limits run() to "
-              + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC
-              + " requests/s, so it cannot be combined with clients, load, a higher rate, capacity() or observe(); remove one of them");
-    }
-    CodeFailures failures = new CodeFailures();
-    RunOptions options =
-        new RunOptions(
-            runProfile(),
-            placement.site(),
-            placement.results(),
-            placement.worker(),
-            own.operations().isEmpty()
-                ? Optional.empty()
-                : Optional.of(own.forRun(builtIn, failures)),
-            List.of(),
-            System.getenv(),
-            Time.SYSTEM,
-            Optional.empty());
-    return new Launch(options, experiment, pprof, failures);
-  }
-
-  private boolean setsHeavierLoad() {
-    return settings.containsKey("clients")
-        || settings.containsKey("load")
-        || settings.getOrDefault("rate", List.of()).stream()
-            .map(Doubles::tryParse)
-            .anyMatch(perSec -> perSec == null || perSec > BuiltInProfiles.GENTLE_REQUESTS_PER_SEC);
-  }
-
-  private RunProfile runProfile() {
-    List<ProfileOverride> overrides = new ArrayList<>();
-    settings.forEach(
-        (key, values) -> {
-          List<String> given =
-              key.equals("slo") ? values.stream().map(own::target).toList() : values;
-          overrides.add(new ProfileOverride(key, given, key + "=" + String.join(",", given)));
-        });
-    return new RunProfile(profile.name(), profile.text(), overrides);
+  Launch launch(RunMethod method, Experiment experiment) {
+    return Launch.of(settings, method, experiment);
   }
 }

@@ -2,13 +2,15 @@ package org.etcdbench.api;
 
 /**
  * Blocking code to benchmark, such as {@code kv.put(key, value).get()}. Each client has its own
- * thread, so the code must be thread-safe.
+ * thread, so the code must be thread-safe. It must wait for its requests; if it does not, the
+ * summary warns of that.
  */
 @FunctionalInterface
 public interface BlockingOperation {
   /**
-   * Makes one call. A call that throws counts as an error. One that exceeds the {@code timeout}
-   * counts as a timeout, and its thread is interrupted.
+   * Makes one call. A call that throws counts as an error, and a single {@link AssertionError}
+   * makes the test invalid. A call that exceeds the {@code timeout} counts as a timeout, and its
+   * thread is interrupted.
    *
    * @param index the number of the call within its run, starting at 0
    */

@@ -29,21 +29,27 @@ public final class CapacitySearch {
   }
 
   /**
-   * Sets the maximum rate, in requests per second. An existing cluster requires this or {@link
-   * #atLeast}.
+   * Sets the maximum rate, in requests per second. Default: 200,000. An existing cluster requires
+   * this or {@link #atLeast}.
    */
   public CapacitySearch upTo(double perSec) {
     return new CapacitySearch(
         targets, new Experiment.Capacity(experiment.effort(), experiment.atLeastPerSec(), perSec));
   }
 
-  /** Checks only whether this rate meets the targets. */
+  /**
+   * Checks only whether this rate meets the targets. By default, the search finds the highest such
+   * rate.
+   */
   public CapacitySearch atLeast(double perSec) {
     return new CapacitySearch(
         targets, new Experiment.Capacity(experiment.effort(), perSec, experiment.maxPerSec()));
   }
 
-  /** Shortens the search to at most 3 minutes per test. The interval is then wider. */
+  /**
+   * Shortens the search to at most 3 minutes per test, from the default of 15. The interval is then
+   * wider.
+   */
   public CapacitySearch quick() {
     return new CapacitySearch(
         targets,

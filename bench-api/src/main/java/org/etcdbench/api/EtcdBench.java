@@ -45,17 +45,26 @@ public final class EtcdBench {
   }
 
   /**
-   * Creates a benchmark on an existing cluster, given the client URLs of all its members. Keys are
-   * written under {@code /etcd-bench/} and deleted afterwards. The load stops if it slows down
-   * other clients.
+   * Creates a benchmark on an existing cluster, given the client URLs of all its members. It logs
+   * what it will do, but <b>never asks, and sends the full load</b> unless you call {@link
+   * Bench#gentle}. The load stops if it slows down other clients.
+   *
+   * <p>Built-in operations write under {@code /etcd-bench/}, and their keys are deleted afterwards.
+   * Custom code can write any key, and only those under {@link TestContext#keyPrefix} are deleted.
+   * {@link TestContext#prefixedClient} puts all keys there.
+   *
+   * @throws IllegalArgumentException if an endpoint is not a URL with a port
    */
   public static Bench existing(String... endpoints) {
     return existing(Optional.empty(), endpoints);
   }
 
   /**
-   * Like {@link #existing(String...)}, but with TLS or user credentials, as returned by {@link
-   * org.etcdbench.core.access.AccessSettings#read}.
+   * Like {@link #existing(String...)}, but with TLS or user credentials.
+   *
+   * <pre>{@code
+   * EtcdBench.existing(Access.mutualTls(caCert, cert, key), "https://etcd-1.example.org:2379")
+   * }</pre>
    *
    * @throws IllegalArgumentException if an endpoint is not a URL with a port
    */
@@ -104,7 +113,7 @@ public final class EtcdBench {
             new Members(
                 bench
                     .measure("put")
-                    .launch(new Experiment.Run())
+                    .launch(RunMethod.RUN, new Experiment.Run())
                     .prepare()
                     .openClusters(new LogListener()),
                 members));

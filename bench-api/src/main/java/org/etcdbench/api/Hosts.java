@@ -67,20 +67,26 @@ public final class Hosts {
     return with(new SshSettings(ssh.hosts(), file, ssh.order(), ssh.allowOtherEtcd(), ssh.ports()));
   }
 
-  /** Always puts a cluster of n members on the first n hosts, like {@code --placement fixed}. */
+  /**
+   * Always puts a cluster of n members on the first n hosts, like {@code --placement fixed}. By
+   * default, the hosts rotate between runs.
+   */
   public Hosts inFixedOrder() {
     return with(
         new SshSettings(
             ssh.hosts(), ssh.config(), HostSetup.Order.FIXED, ssh.allowOtherEtcd(), ssh.ports()));
   }
 
-  /** Also uses hosts on which another etcd is running, like {@code --allow-other-etcd}. */
+  /**
+   * Also uses hosts on which another etcd is running, like {@code --allow-other-etcd}. By default,
+   * such a host is refused.
+   */
   public Hosts allowOtherEtcd() {
     return with(new SshSettings(ssh.hosts(), ssh.config(), ssh.order(), true, ssh.ports()));
   }
 
   /**
-   * Sets the ports that members listen on, like {@code --ports}.
+   * Sets the ports that members listen on, like {@code --ports}. Default: 23790 and 23791.
    *
    * @throws IllegalArgumentException unless they differ and are unprivileged
    */
@@ -98,7 +104,8 @@ public final class Hosts {
   }
 
   /**
-   * Turns mutual TLS off, like {@code --no-tls}. Anyone who reaches the members can then use them.
+   * Turns off mutual TLS, which is the default, like {@code --no-tls}. Anyone who reaches the
+   * members can then use them.
    */
   public Hosts withoutTls() {
     return new Hosts(ssh, false);

@@ -1,18 +1,26 @@
 package org.etcdbench.api;
 
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.RunOptions;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.time.Time;
 
 /**
  * One call of a {@link Bench}, ready to be planned and run.
  *
  * @param failures receives what the custom code of these options throws
+ * @param warnings about settings that have no effect
  */
-record Launch(RunOptions options, Experiment experiment, boolean pprof, CodeFailures failures) {
+record Launch(
+    RunOptions options,
+    Experiment experiment,
+    boolean pprof,
+    CodeFailures failures,
+    List<String> warnings) {
   /** Sees the plan before anything is started or written. It refuses the plan by throwing. */
   interface Check {
     Check NONE = (launch, runner) -> {};
@@ -25,6 +33,31 @@ record Launch(RunOptions options, Experiment experiment, boolean pprof, CodeFail
         next.accept(launch, runner);
       };
     }
+  }
+
+  /**
+   * Checks the settings, and translates them for the runner.
+   *
+   * @throws IllegalArgumentException if the method does not support them
+   */
+  static Launch of(BenchSettings given, RunMethod method, Experiment experiment) {
+    method.requireSupported(given);
+    BenchSettings settings = method.withDefaults(given);
+    CodeFailures failures = new CodeFailures();
+    RunOptions options =
+        new RunOptions(
+            settings.runProfile(),
+            settings.placement().site(),
+            settings.placement().results(),
+            settings.placement().worker(),
+            settings.hasCustomCode()
+                ? Optional.of(settings.own().forRun(settings.hasBuiltInTests(), failures))
+                : Optional.empty(),
+            List.of(),
+            System.getenv(),
+            Time.SYSTEM,
+            Optional.empty());
+    return new Launch(options, experiment, settings.pprof(), failures, method.warnings(given));
   }
 
   Runner prepare() throws ClusterException, InterruptedException {
@@ -42,6 +75,7 @@ record Launch(RunOptions options, Experiment experiment, boolean pprof, CodeFail
               Runner runner = prepare();
               check.accept(this, runner);
               runner.preview().notice().forEach(listener::progress);
+              warnings.forEach(listener::warning);
               runner.preview().warnings().forEach(listener::warning);
               return runner.run(listener);
             });

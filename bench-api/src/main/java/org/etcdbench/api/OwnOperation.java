@@ -14,7 +14,7 @@ public interface OwnOperation {
    *
    * @param index the number of the call within its run, starting at 0
    * @return a stage that completes when the call does; a call that fails or throws counts as an
-   *     error
+   *     error, and a single {@link AssertionError} makes the test invalid
    */
   CompletionStage<?> call(long index);
 

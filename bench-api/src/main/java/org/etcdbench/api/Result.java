@@ -123,8 +123,9 @@ public final class Result {
 
   /**
    * Returns the highest rate that met the targets, in requests per second, or empty if no rate did.
-   * With several tests or searches, this is the lowest of their capacities; {@link #details} has
-   * each one.
+   * The summary reports {@link #capacityEstimate} as the capacity, which is usually a little
+   * higher. With several tests or searches, this is the lowest of their capacities; {@link
+   * #details} has each one.
    *
    * @throws IllegalStateException if this is not the result of {@link Bench#capacity}
    */

@@ -13,6 +13,8 @@ import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.Site;
 import org.etcdbench.core.cluster.ssh.SshClusters;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.scaleout.Forecast;
@@ -54,22 +56,28 @@ public final class ScaleOut {
         MembershipPlan.of(sizes, NewMembers.EQUAL), List.of(), List.of(), Optional.empty());
   }
 
-  /** Removes these members. */
+  /** Removes these members. By default, a smaller cluster loses its slowest. */
   public ScaleOut remove(String... members) {
     return with(List.of(members), plan.replaced(), plan.leader(), plan.linkBytesPerSec());
   }
 
-  /** Replaces each of these members with a new one. */
+  /** Replaces each of these members with a new one. Default: none. */
   public ScaleOut replace(String... members) {
     return with(plan.removed(), List.of(members), plan.leader(), plan.linkBytesPerSec());
   }
 
-  /** Moves the leadership to this member. New members are named {@code new-1} and so on. */
+  /**
+   * Moves the leadership to this member. New members are named {@code new-1} and so on. By default,
+   * the leader stays.
+   */
   public ScaleOut leader(String member) {
     return with(plan.removed(), plan.replaced(), Optional.of(member), plan.linkBytesPerSec());
   }
 
-  /** Sets the speed of the leader's network link, such as {@code 1e9} for 1 Gbit/s. */
+  /**
+   * Sets the speed of the leader's network link, such as {@code 1e9} for 1 Gbit/s. Default: the
+   * speed in the result, if it has one.
+   */
   public ScaleOut linkBitsPerSec(double speed) {
     return with(
         plan.removed(),
@@ -89,7 +97,7 @@ public final class ScaleOut {
 
   /**
    * Sets the new members' mean WAL sync times, in the order in which they join. The last one also
-   * applies to any further member.
+   * applies to any further member. Default: like the current members.
    */
   public ScaleOut sync(Duration... times) {
     return new ScaleOut(plan, ms(times), roundTripMs, hosts);
@@ -100,7 +108,10 @@ public final class ScaleOut {
     return new ScaleOut(plan, syncMs, ms(times), hosts);
   }
 
-  /** Sets the CPUs that the leader can use, for a result that does not show them. */
+  /**
+   * Sets the CPUs that the leader can use, for a result that does not show them. Default: those in
+   * the result.
+   */
   public ScaleOut cpus(double count) {
     return new ScaleOut(
         plan.with(new NewMembers(List.of(), OptionalDouble.of(positive("cpus", count)))),
@@ -128,8 +139,14 @@ public final class ScaleOut {
     return Stream.of(times).map(time -> time.toNanos() / NS_PER_MS).toList();
   }
 
-  /** Refuses a change that does not fit an existing cluster, before it gets any load. */
+  /** Refuses tests or a change that allow no prediction, before the cluster gets any load. */
   void check(Runner runner) {
+    if (runner.preview().plan().scenarios().stream()
+        .noneMatch(
+            test -> test.operation() == Operation.PUT && test.target().equals(Target.LEADER))) {
+      throw new IllegalArgumentException(
+          "predict() needs a test of put with the target leader; add one, or leave the tests to predict()");
+    }
     if (!runner.existingVoters().isEmpty()) {
       plan.check(runner.existingVoters());
     }

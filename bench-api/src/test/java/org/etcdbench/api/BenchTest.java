@@ -8,13 +8,16 @@ import static org.assertj.core.api.Assertions.within;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.FreePorts;
+import org.etcdbench.core.result.CapacityEstimate;
+import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.MemberCost;
+import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.table.Row;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +38,68 @@ class BenchTest {
     assertThat(puts(7).against(puts(3)).throughput().what())
         .isEqualTo("qps of put (members=7) / put (members=3)");
     assertThat(REFERENCE.toString()).contains("7 members compared with 3");
+  }
+
+  @Test
+  void theHeadlineHasTheRatioOfTheRowsThatItMeasured() {
+    Map<String, Object> writes = Map.of("clients", 100, "target", "leader");
+    Row three = REFERENCE.row("put", Bench.with(writes, "members", 3));
+    Row seven = REFERENCE.row("put", Bench.with(writes, "members", 7));
+
+    assertThat(REFERENCE.headline().get(0).ratio())
+        .isCloseTo(seven.against(three).throughput().value(), within(1e-9));
+  }
+
+  @Test
+  void findsARowByItsSize() {
+    Result result = new Result(ResultSamples.twoSizes(), Optional.empty());
+
+    Row seven = result.row("put", 7);
+
+    assertThat(seven.details().scenario().members()).isEqualTo(7);
+    assertThat(seven.valid()).isTrue();
+    assertThat(seven.params()).isEmpty();
+    assertThat(seven.p50()).isBetween(result.row("put", 3).p50(), seven.max());
+  }
+
+  @Test
+  void hasTheLowestEstimateAndPlanningRateOfItsSearches() {
+    Result stored =
+        EtcdBench.load(
+            Path.of(
+                "../bench-core/src/test/resources/org/etcdbench/core/result/store/e668f1c/capacity"));
+    CapacityResult checked = stored.details().searches().get(0);
+    CapacityEstimate low = new CapacityEstimate(1000, 900, 1100);
+    Result searched =
+        new Result(
+            stored
+                .details()
+                .withSearches(
+                    List.of(
+                        search(checked, new CapacityEstimate(2000, 1900, 2100)),
+                        search(checked, low))),
+            Optional.empty());
+
+    assertThat(searched.capacityEstimate()).contains(low);
+    assertThat(searched.planningPerSec()).hasValue(720);
+    assertThat(stored.capacityEstimate()).isEmpty();
+    assertThat(stored.planningPerSec()).isEmpty();
+    assertThatThrownBy(REFERENCE::capacityEstimate).isInstanceOf(IllegalStateException.class);
+  }
+
+  private static CapacityResult search(CapacityResult like, CapacityEstimate found) {
+    return new CapacityResult(
+        like.scenario(),
+        1,
+        like.targets(),
+        null,
+        found.lowPerSec(),
+        found.highPerSec(),
+        true,
+        like.end(),
+        "",
+        like.trials(),
+        found);
   }
 
   @Test
@@ -116,7 +181,7 @@ class BenchTest {
             .profile("quick")
             .rate(250.5)
             .runs(7)
-            .launch(new Experiment.Run())
+            .launch(RunMethod.RUN, new Experiment.Run())
             .prepare()
             .preview()
             .plan();
@@ -153,7 +218,7 @@ class BenchTest {
   void refusesAPrecisionForAnythingButRuns() {
     assertThatThrownBy(() -> EtcdBench.local(3).measure("put").precisionPct(5).disturb())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("apply only to run() and resume()");
+        .hasMessageContaining("precisionPct() applies only to");
   }
 
   @Test

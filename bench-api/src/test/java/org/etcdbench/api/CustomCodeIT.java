@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
+import io.etcd.jetcd.options.GetOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class CustomCodeIT {
 
   @BeforeAll
   static void startOneMember() {
-    members = EtcdBench.start(1);
+    members = EtcdBench.start(1, "");
   }
 
   @AfterAll
@@ -246,6 +247,32 @@ class CustomCodeIT {
 
       assertThat(result.row("mine").details().ok().count()).isEqualTo(5);
       assertThat(kv.get(keys.get(0)).get().getCount()).isZero();
+    }
+  }
+
+  @Test
+  void aPrefixedClientLeavesNoKeyOnAnExistingCluster() throws Exception {
+    ByteSequence own = ByteSequence.from("own", StandardCharsets.UTF_8);
+    GetOption all = GetOption.builder().withRange(ByteSequence.from(new byte[1])).build();
+    SetUp<Client> setUp =
+        test -> {
+          assertThat(test.endpoints()).isEqualTo(members.endpoints());
+          assertThat(test.access()).isEqualTo(members.access());
+          return test.prefixedClient();
+        };
+    try (Client observer = members.clientBuilder().build()) {
+      long before =
+          observer.getKVClient().get(ByteSequence.from(new byte[1]), all).get().getCount();
+
+      Result result =
+          calls(5)
+              .measureBlocking(
+                  "mine", setUp, (client, i) -> client.getKVClient().put(own, KEY).get())
+              .run();
+
+      assertThat(result.row("mine").details().ok().count()).isEqualTo(5);
+      assertThat(observer.getKVClient().get(ByteSequence.from(new byte[1]), all).get().getCount())
+          .isEqualTo(before);
     }
   }
 

@@ -15,7 +15,6 @@ class DisturbExampleIT {
     Result result =
         EtcdBench.local(3)
             .measure("put")
-            .set("target", "all")
             .conns(3)
             .rate(50)
             .warmup(ofMillis(200))

@@ -1,13 +1,14 @@
 package org.etcdbench.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.etcdbench.core.access.Access;
-import org.etcdbench.core.access.Credentials;
+import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.RawEtcd;
@@ -55,7 +56,9 @@ class ExistingClusterIT {
   }
 
   private static Bench puts(String user, URI url) {
-    Access access = new Access(cluster.access().tls(), new Credentials(user, "secret"));
+    Tls files = cluster.access().tls().files();
+    Access access =
+        Access.mutualTls(files.caCert(), files.cert(), files.key()).withUser(user, "secret");
     return EtcdBench.existing(access, url.toString())
         .measure("put")
         .runs(1)
@@ -77,6 +80,17 @@ class ExistingClusterIT {
     assertThat(result.row("put").details().ok().count()).isEqualTo(100);
     assertThat(raw.revision()).isGreaterThan(before + 100);
     assertThat(raw.all()).extracting(pair -> pair.getKey().toStringUtf8()).containsExactly(THEIRS);
+  }
+
+  @Test
+  void namesAnUnusableCertificateBeforeItConnects() {
+    Tls files = cluster.access().tls().files();
+
+    assertThat(Access.serverTls(files.caCert()).tls().authorities())
+        .isEqualTo(cluster.access().tls().authorities());
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Access.mutualTls(files.caCert(), files.key(), files.cert()))
+        .withMessageContaining("cert " + files.key());
   }
 
   @Test

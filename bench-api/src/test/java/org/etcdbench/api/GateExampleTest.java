@@ -58,6 +58,7 @@ class GateExampleTest {
     assertThatThrownBy(this::gate)
         .isInstanceOf(InconclusiveException.class)
         .hasMessageStartingWith("INCONCLUSIVE");
+    assertThat(result.gate(folder).inconclusive()).isTrue();
     assertThat(result.gate(folder).regression()).isFalse();
   }
 

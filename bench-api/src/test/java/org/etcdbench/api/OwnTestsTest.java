@@ -18,7 +18,7 @@ class OwnTestsTest {
       EtcdBench.local(3, 7).measureBlocking("cas", test -> test, (test, i) -> {});
 
   private static List<Scenario> tests(Bench bench, Experiment experiment) throws Exception {
-    return bench.launch(experiment).prepare().preview().plan().scenarios();
+    return bench.launch(RunMethod.RUN, experiment).prepare().preview().plan().scenarios();
   }
 
   @Test

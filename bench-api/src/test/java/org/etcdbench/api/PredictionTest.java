@@ -42,6 +42,49 @@ class PredictionTest {
   }
 
   @Test
+  void describesWhatItPredictsFrom() {
+    Prediction light = reference.predict(ScaleOut.to(5)).get(0);
+    Prediction.Estimate mean = light.meanLatencyMs().orElseThrow();
+
+    assertThat(light.from().name()).isEqualTo("put");
+    assertThat(mean.value()).isStrictlyBetween(mean.low(), mean.high());
+    assertThat(light.withheld()).isEmpty();
+    assertThat(light.newMembers()).isEmpty();
+    assertThat(light.remarks()).isNotEmpty();
+  }
+
+  @Test
+  void aQuorumOfDistantMembersAddsItsRoundTrip() {
+    ScaleOut distant = ScaleOut.to(7).roundTrip(Duration.ofMillis(20));
+
+    assertThat(reference.predict(distant).get(0).meanLatencyMs().orElseThrow().value())
+        .isBetween(20.0, 24.0);
+  }
+
+  @Test
+  void replacingAMinorityWithSlowMembersKeepsWritesFast() {
+    Prediction replaced =
+        reference.predict(ScaleOut.change().replace("m7").sync(Duration.ofMillis(28))).get(0);
+
+    assertThat(replaced.members()).isEqualTo(7);
+    assertThat(replaced.meanLatencyMs().orElseThrow().value()).isLessThan(10);
+  }
+
+  @Test
+  void withholdsAPredictionIfTheStatedLinkOrCpusContradictTheMeasurement() {
+    ScaleOut five = ScaleOut.to(5);
+
+    assertThat(saturated(five.linkBitsPerSec(1e9)).throughputPerSec()).isPresent();
+    // the measured 800 writes/s need 4 Mbit/s, and were limited by a quota of 0.12 CPU
+    assertThat(saturated(five.linkBitsPerSec(1e6)).withheld()).isPresent();
+    assertThat(saturated(five.cpus(4)).withheld()).isPresent();
+  }
+
+  private Prediction saturated(ScaleOut change) {
+    return reference.predict(change).get(1);
+  }
+
+  @Test
   void refusesAnUnknownMember() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> reference.predict(ScaleOut.change().leader("m8")));

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.assertj.core.data.Percentage;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
+import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.tier.TimingTest;
 import org.junit.jupiter.api.Test;
@@ -85,9 +86,18 @@ class CaptureRunIT {
       // these keys are not prefilled, so they show that the load has started
       Await.until("the load", () -> keysOf(member, "/users/") == 50);
 
-      CliRun.run(
-              "capture", "--endpoints", member.url(), "--time", "6s", "--out", captured.toString())
-          .endsWith(ExitCode.OK);
+      CliRun capture =
+          CliRun.run(
+                  "capture",
+                  "--endpoints",
+                  member.url(),
+                  "--time",
+                  "6s",
+                  "--out",
+                  captured.toString(),
+                  "--json")
+              .endsWith(ExitCode.OK);
+      new JsonContract("capture", "Other commands as JSON").requireMetBy(capture.out());
 
       running.signal("TERM");
       assertThat(running.exitWithin(Await.LIMIT)).as(running.err()).isEqualTo(ExitCode.INTERRUPTED);

@@ -20,6 +20,7 @@ import java.util.List;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.FreePorts;
+import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
@@ -138,7 +139,9 @@ class HistoryServersIT {
     checkSlowHour(300);
   }
 
-  private static void checkElections(JsonNode json) {
+  private static void checkElections(JsonNode json) throws IOException {
+    new JsonContract("diagnose-history", "diagnose and logs as JSON")
+        .requireMetBy(json.required("history").toString());
     assertThat(findings(json)).containsExactly("warning elections");
     assertThat(json.at("/problems/0/observations/0/value").asInt()).isEqualTo(30);
     assertThat(json.path("notChecked").findValuesAsText("how"))

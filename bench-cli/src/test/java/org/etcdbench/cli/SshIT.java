@@ -15,9 +15,12 @@ import java.util.stream.Stream;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Hosts;
 import org.etcdbench.api.Members;
+import org.etcdbench.api.Prediction;
 import org.etcdbench.api.Result;
+import org.etcdbench.api.ScaleOut;
 import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.ssh.HostList;
 import org.etcdbench.core.cluster.ssh.MemberPorts;
@@ -303,11 +306,12 @@ class SshIT {
       assertThat(cli("preflight --hosts h1 --allow-other-etcd").endsWith(ExitCode.FAILED).err())
           .contains("h1: port 23790 is in use");
       String alias = "bench@h1";
-      assertThat(
-              cli("preflight --allow-other-etcd --ports 24000,24001 -o json --hosts h1," + alias)
-                  .endsWith(ExitCode.OK)
-                  .out())
-          .contains("\"sharing\": \"all hosts are one machine\"");
+      String json =
+          cli("preflight --allow-other-etcd --ports 24000,24001 -o json --hosts h1," + alias)
+              .endsWith(ExitCode.OK)
+              .out();
+      assertThat(json).contains("\"sharing\": \"all hosts are one machine\"");
+      new JsonContract("preflight-hosts", "cluster and preflight as JSON").requireMetBy(json);
       CliRun.run("cluster", "health", "--name", name).endsWith(ExitCode.OK);
     } finally {
       CliRun.run("cluster", "down", "--name", name).endsWith(ExitCode.OK);
@@ -342,6 +346,11 @@ class SshIT {
               false,
               new SshClusters.Context(System.getenv(), Time.SYSTEM, line -> {}, line -> {}));
 
+      assertThat(
+              measured.predict(
+                  ScaleOut.to(3).on(Hosts.of("h3").sshConfig(hosts.sshConfig()).withoutTls())))
+          .extracting(Prediction::members)
+          .containsExactly(3);
       assertThat(found)
           .singleElement()
           .matches(

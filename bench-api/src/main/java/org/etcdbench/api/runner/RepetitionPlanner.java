@@ -62,7 +62,11 @@ final class RepetitionPlanner {
   private int fitting(RunGoal goal, boolean existing) {
     Plan once = withRuns(profile, 1);
     Duration first = existing ? LoadFootprint.of(once).duration() : Estimate.of(once);
-    return RunSchedule.estimate(goal, first, first.minus(Estimate.ofGeneratorWarmup(once)));
+    Duration later =
+        existing
+            ? LoadFootprint.of(withRuns(profile, 2)).duration().minus(first)
+            : first.minus(Estimate.ofGeneratorWarmup(once));
+    return RunSchedule.estimate(goal, first, later);
   }
 
   private void requireSomethingToAdd(Resumption resumed) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.MemberStatus;
@@ -13,6 +14,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RepeatedBenchmark;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.scenario.Scenario;
 
 /** Refuses to add runs that would not be comparable with those of a stored result. */
 record ResumeCheck(Resumption resumed) {
@@ -36,6 +38,9 @@ record ResumeCheck(Resumption resumed) {
       throw resumed.refusal(
           "its stored profile does not produce the tests that it contains; start a new run");
     }
+    if (addsCustomCode(asked)) {
+      throw resumed.refusal("it has no runs of this custom code; start a new run");
+    }
     if (!whatIsMeasured(stored).equals(whatIsMeasured(asked))) {
       throw resumed.refusal(
           "the given profile or options change its tests; remove the profile argument and options such as -p, or start a new run");
@@ -43,6 +48,14 @@ record ResumeCheck(Resumption resumed) {
     if (asked.etcdArgs().stream().anyMatch(arg -> arg.contains(Secrets.HIDDEN))) {
       throw resumed.refusal("its etcd.args contain a secret that was not stored; start a new run");
     }
+  }
+
+  /** A result stores no code, so only its rows show which custom tests it had. */
+  private boolean addsCustomCode(Plan asked) {
+    List<Scenario> measured =
+        resumed.stored().scenarios().stream().map(ScenarioResult::scenario).toList();
+    return resumed.stored().status() == BenchResult.Status.COMPLETE
+        && asked.scenarios().stream().anyMatch(test -> test.custom() && !measured.contains(test));
   }
 
   private static List<Object> whatIsMeasured(Plan plan) {

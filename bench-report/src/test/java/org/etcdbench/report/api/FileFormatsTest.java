@@ -2,8 +2,6 @@ package org.etcdbench.report.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.etcdbench.core.api.ApiList;
+import org.etcdbench.core.api.JsonPaths;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.format.ReportFormats;
 import org.junit.jupiter.api.Test;
@@ -29,9 +28,6 @@ class FileFormatsTest {
 
   private static final String STORED = "/org/etcdbench/core/result/store/";
   private static final String FORMATS = "report --format";
-
-  /** Maps whose keys are data rather than field names: quantiles, messages and metric names. */
-  private static final Set<String> KEYED_BY_DATA = Set.of("quantilesNs", "errorTexts", "metrics");
 
   private final Map<String, Set<String>> offered = new TreeMap<>();
 
@@ -103,22 +99,6 @@ class FileFormatsTest {
   }
 
   private void collectFields(String file, String json) throws IOException {
-    collect(
-        "", new ObjectMapper().readTree(json), offered.computeIfAbsent(file, f -> new TreeSet<>()));
-  }
-
-  private static void collect(String path, JsonNode node, Set<String> fields) {
-    if (node.isArray()) {
-      node.forEach(element -> collect(path + "[]", element, fields));
-    }
-    boolean keyedByData = KEYED_BY_DATA.contains(path.substring(path.lastIndexOf('.') + 1));
-    node.properties()
-        .forEach(
-            field -> {
-              String key = keyedByData ? "*" : field.getKey();
-              String name = path.isEmpty() ? key : path + "." + key;
-              fields.add(name);
-              collect(name, field.getValue(), fields);
-            });
+    offered.computeIfAbsent(file, f -> new TreeSet<>()).addAll(JsonPaths.of(json));
   }
 }

@@ -76,7 +76,7 @@ class DisturbEffectsTest {
         .withDisturbance(new DisturbResult(List.of(steps), CLEAN));
   }
 
-  private static BenchResult kills(double... gapsMs) {
+  static BenchResult kills(double... gapsMs) {
     return result(
         IntStream.range(0, gapsMs.length)
             .mapToObj(
@@ -102,7 +102,7 @@ class DisturbEffectsTest {
     return new ObjectMapper().readTree(out.toString());
   }
 
-  private static DisturbComparison compare(BenchResult old, BenchResult newer) {
+  static DisturbComparison compare(BenchResult old, BenchResult newer) {
     return new DisturbComparison(
         List.of(new DisturbComparison.Side("old", old), new DisturbComparison.Side("new", newer)));
   }

@@ -18,7 +18,7 @@ import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
 
 class TurnsTextTest {
-  private static final GateRules RULES =
+  static final GateRules RULES =
       new GateRules(GateRules.DEFAULT_METRICS, Tolerances.parse(List.of()), 0.001);
 
   @Test
@@ -50,7 +50,7 @@ class TurnsTextTest {
         .containsPattern("all, 100 clients .*% to .*%");
   }
 
-  private static BenchResult variant(String version, int runs, double putMs, Finding... findings) {
+  static BenchResult variant(String version, int runs, double putMs, Finding... findings) {
     BenchResult result =
         new ResultSamples()
             .environment(ResultSamples.environment(version))

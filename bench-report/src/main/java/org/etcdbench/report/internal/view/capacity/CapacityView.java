@@ -22,6 +22,7 @@ import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
+import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.table.CapacityCells;
 
 /** The answers and trials of a capacity result. */
@@ -43,6 +44,7 @@ public final class CapacityView {
 
   private final List<CapacityAnswer> answers;
   private final List<String> changes;
+  private final List<String> mistakes;
 
   /** How much a summary shows of each answer, from most to least. */
   private enum Detail {
@@ -54,6 +56,7 @@ public final class CapacityView {
 
   private CapacityView(BenchResult result) {
     this.answers = CapacityAnswer.of(result);
+    this.mistakes = FailedCalls.notWaiting(result.scenarios());
     this.changes =
         CapacityChange.bySize(result).stream()
             .map(change -> RowWords.capitalized(change.sentence()))
@@ -90,6 +93,7 @@ public final class CapacityView {
           .filter(trials -> !trials.isEmpty())
           .forEach(trials -> blocks.add(table("", trials, SUMMARY_COLUMNS)));
     }
+    mistakes.forEach(sentence -> blocks.add(new Block.Prose(sentence)));
     return blocks;
   }
 

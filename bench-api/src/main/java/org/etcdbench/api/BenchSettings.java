@@ -1,0 +1,114 @@
+package org.etcdbench.api;
+
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Doubles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.text.BuiltInProfiles;
+
+/**
+ * Everything that a {@link Bench} has been told.
+ *
+ * @param values the profile keys that override the profile, in the order in which they were set
+ * @param goal when to stop adding runs; empty for a fixed number
+ */
+record BenchSettings(
+    Placement placement,
+    ProfileSource profile,
+    Map<String, List<String>> values,
+    OwnTests own,
+    Optional<RunGoal> goal,
+    boolean pprof,
+    Launch.Check check) {
+
+  private static final ProfileSource ONE_TEST =
+      source("library", "scenarios:\n  - operation: put\n");
+
+  static BenchSettings at(Placement placement) {
+    return new BenchSettings(
+        placement, ONE_TEST, Map.of(), OwnTests.NONE, Optional.empty(), false, Launch.Check.NONE);
+  }
+
+  private static ProfileSource source(String name, String text) {
+    return new ProfileSource(name, text, List.of(), null, null, null, null, null);
+  }
+
+  BenchSettings withPlacement(Placement other) {
+    return new BenchSettings(other, profile, values, own, goal, pprof, check);
+  }
+
+  BenchSettings withProfile(String name, String text) {
+    return new BenchSettings(placement, source(name, text), values, own, goal, pprof, check);
+  }
+
+  BenchSettings withValue(String key, List<String> given) {
+    return withValues(Bench.with(values, key, given));
+  }
+
+  BenchSettings withoutValue(String key) {
+    return withValues(Maps.filterKeys(values, other -> !other.equals(key)));
+  }
+
+  private BenchSettings withValues(Map<String, List<String>> others) {
+    return new BenchSettings(placement, profile, others, own, goal, pprof, check);
+  }
+
+  BenchSettings withOwn(OwnTests tests) {
+    return new BenchSettings(placement, profile, values, tests, goal, pprof, check);
+  }
+
+  BenchSettings withGoal(RunGoal other) {
+    return new BenchSettings(placement, profile, values, own, Optional.of(other), pprof, check);
+  }
+
+  BenchSettings withPprof() {
+    return new BenchSettings(placement, profile, values, own, goal, true, check);
+  }
+
+  /** Adds a check of the plan, which runs before the earlier ones. */
+  BenchSettings checkedBy(Launch.Check more) {
+    return new BenchSettings(placement, profile, values, own, goal, pprof, more.andThen(check));
+  }
+
+  boolean sets(String key) {
+    return values.containsKey(key);
+  }
+
+  boolean hasProfile() {
+    return !profile.equals(ONE_TEST);
+  }
+
+  boolean hasBuiltInTests() {
+    return sets("operation") || hasProfile();
+  }
+
+  boolean hasCustomCode() {
+    return !own.operations().isEmpty();
+  }
+
+  /** Whether the load that was set exceeds that of {@link Bench#gentle}. */
+  boolean setsHeavierLoad() {
+    return sets("clients")
+        || sets("load")
+        || values.getOrDefault("rate", List.of()).stream()
+            .map(Doubles::tryParse)
+            .anyMatch(perSec -> perSec == null || perSec > BuiltInProfiles.GENTLE_REQUESTS_PER_SEC);
+  }
+
+  RunProfile runProfile() {
+    List<ProfileOverride> overrides = new ArrayList<>();
+    values.forEach(
+        (key, stated) -> {
+          List<String> given =
+              key.equals("slo") ? stated.stream().map(own::target).toList() : stated;
+          overrides.add(new ProfileOverride(key, given, key + "=" + String.join(",", given)));
+        });
+    return new RunProfile(profile.name(), profile.text(), overrides);
+  }
+}

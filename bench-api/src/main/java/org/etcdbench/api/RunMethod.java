@@ -1,0 +1,123 @@
+package org.etcdbench.api;
+
+import com.google.common.collect.ImmutableMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.text.BuiltInProfiles;
+
+/** The methods that run a {@link Bench}, and which settings each of them accepts. */
+enum RunMethod {
+  RUN("run()"),
+  PREDICT("predict()"),
+  RESUME("resume()"),
+  CAPACITY("capacity()"),
+  DISTURB("disturb()"),
+  OBSERVE("observe()"),
+  COMPARE_VERSIONS("compareVersions()"),
+  WORKER("runAsWorker()");
+
+  private final String call;
+
+  RunMethod(String call) {
+    this.call = call;
+  }
+
+  /**
+   * Refuses settings that do not apply to this method. The runner refuses some of them too, but in
+   * the terms of the command line.
+   */
+  void requireSupported(BenchSettings settings) {
+    requireTests(settings);
+    requirePlacement(settings.placement());
+    boolean repeats = is(RUN, PREDICT, RESUME);
+    refuseIf(
+        settings.goal().flatMap(RunGoal::targetPct).isPresent() && !repeats,
+        "precisionPct() applies only to run(), predict() and resume()");
+    refuseIf(
+        settings.goal().isPresent() && !repeats && this != COMPARE_VERSIONS,
+        "maxTime() applies only to run(), predict(), resume() and compareVersions()");
+    refuseIf(
+        settings.pprof()
+            && (!(repeats || this == COMPARE_VERSIONS)
+                || settings.placement().results().isEmpty()
+                || !settings.placement().isManaged()),
+        "pprof() requires saveTo() and members from EtcdBench.local or EtcdBench.ssh, and applies only to run(), predict(), resume() and compareVersions()");
+    refuseIf(
+        settings.placement().gentle() && (is(CAPACITY, OBSERVE) || settings.setsHeavierLoad()),
+        "gentle() limits run() to "
+            + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC
+            + " requests/s, so it cannot be combined with clients, load, a higher rate, capacity() or observe(); remove one of them");
+    refuseIf(
+        this == OBSERVE && (settings.sets("runs") || settings.sets("measurement.time")),
+        "observe() measures once, for the time that you pass to it; remove runs() and time()");
+  }
+
+  private void requireTests(BenchSettings settings) {
+    refuseIf(
+        !settings.hasBuiltInTests() && !settings.hasCustomCode(),
+        "no tests specified; call a method such as measure(\"put\") or profile(\"quick\")");
+    refuseIf(
+        !settings.hasCustomCode() && !settings.own().parameters().isEmpty(),
+        "param() applies only to custom code; for built-in operations, use set()");
+    refuseIf(
+        this == WORKER && settings.hasCustomCode(),
+        "runAsWorker() supports only built-in operations; use run() for custom code");
+  }
+
+  private void requirePlacement(Placement placement) {
+    refuseIf(
+        is(OBSERVE, WORKER) && placement.isManaged(),
+        call + " requires a running cluster; start from EtcdBench.existing");
+    refuseIf(
+        is(DISTURB, COMPARE_VERSIONS) && !placement.isManaged(),
+        call + " starts its own members; start from EtcdBench.local or EtcdBench.ssh");
+  }
+
+  /**
+   * Returns a warning for each setting that this method replaces with its own choice. They are not
+   * refused, so that one {@link Bench} can serve several methods.
+   */
+  List<String> warnings(BenchSettings settings) {
+    Map<String, String> unused =
+        switch (this) {
+          case CAPACITY ->
+              ImmutableMap.of(
+                  "clients", "clients()",
+                  "rate", "rate()",
+                  "measurement.time", "time()",
+                  "runs", "runs()");
+          case DISTURB -> Map.of("measurement.time", "time()");
+          case RUN, PREDICT, RESUME, OBSERVE, COMPARE_VERSIONS, WORKER -> Map.of();
+        };
+    return unused.entrySet().stream()
+        .filter(option -> settings.sets(option.getKey()))
+        .map(option -> option.getValue() + " has no effect on " + call)
+        .toList();
+  }
+
+  /** Fills in the settings whose usual default this method would refuse. */
+  BenchSettings withDefaults(BenchSettings settings) {
+    if (settings.hasProfile()) {
+      return settings;
+    }
+    if (is(DISTURB, OBSERVE) && !settings.sets("target")) {
+      return settings.withValue("target", List.of("all"));
+    }
+    boolean onlyConns =
+        settings.sets("conns") && Stream.of("clients", "rate", "load").noneMatch(settings::sets);
+    // a profile refuses more connections than clients, and a search replaces the load anyway
+    return this == CAPACITY && onlyConns ? settings.withValue("rate", List.of("1")) : settings;
+  }
+
+  private boolean is(RunMethod... methods) {
+    return List.of(methods).contains(this);
+  }
+
+  private static void refuseIf(boolean refused, String message) {
+    if (refused) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+}

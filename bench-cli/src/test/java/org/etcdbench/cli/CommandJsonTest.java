@@ -1,0 +1,94 @@
+package org.etcdbench.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.etcdbench.core.api.JsonContract;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The JSON of the commands that need no members, from inputs that produce every optional field.
+ * {@code MeasuringJsonTest} and {@code FileFormatsTest} have the others.
+ */
+class CommandJsonTest {
+  private static final String STORED =
+      "bench-core/src/test/resources/org/etcdbench/core/result/store/";
+  private static final String REFERENCE = "results/reference/20261227T051019Z-cluster-size";
+  private static final String OTHERS = "Other commands as JSON";
+  private static final String LOGS = "diagnose and logs as JSON";
+
+  @TempDir private Path directory;
+
+  /** A copy, because commands write a cache beside a result. */
+  private String copyOf(String result) throws IOException {
+    Path copy = Files.createTempDirectory(directory, "result");
+    Files.copy(Repo.root().resolve(result).resolve("run.json"), copy.resolve("run.json"));
+    return copy.toString();
+  }
+
+  private static String path(String file) {
+    return Repo.root().resolve(file).toString();
+  }
+
+  private static String json(String... args) {
+    return CliRun.runBare(
+            Stream.concat(Stream.of(args), Stream.of("-o", "json")).toArray(String[]::new))
+        .out();
+  }
+
+  @Test
+  void predictKeepsItsFields() throws IOException {
+    new JsonContract("predict", "predict as JSON")
+        .requireMetBy(json("predict", copyOf(REFERENCE), "--members", "5,7", "--slo", "p99<1s"));
+  }
+
+  @Test
+  void compareKeepsItsFields() throws IOException {
+    String capacity = STORED + "e668f1c/capacity";
+
+    new JsonContract("compare", "comparison.json")
+        .requireMetBy(
+            json("compare", copyOf(REFERENCE)),
+            json("compare", copyOf(REFERENCE), "--by", "consistency"),
+            json("compare", copyOf(capacity), copyOf(capacity)));
+  }
+
+  @Test
+  void logsKeepsItsFields() throws IOException {
+    new JsonContract("logs", LOGS)
+        .requireMetBy(
+            json("logs", path("docs/examples/large-lists.log")),
+            json(
+                "logs",
+                path("bench-core/src/test/resources/org/etcdbench/core/observe/logs/etcd-3.5.log")),
+            json("logs", path("bench-cli/src/test/resources/faults/3.5/authentication.log")),
+            json("logs", path("docs/examples/crash.log")));
+  }
+
+  @Test
+  void diagnoseKeepsItsFields() throws IOException {
+    Path unusual =
+        Files.writeString(
+            directory.resolve("etcd.log"),
+            "{\"level\":\"error\",\"ts\":\"2026-01-31T12:00:00.000Z\",\"caller\":\"etcdserver/server.go:1\",\"msg\":\"something new\"}\n");
+    Path empty = Files.createFile(directory.resolve("empty.txt"));
+
+    new JsonContract("diagnose", LOGS)
+        .requireMetBy(
+            json("diagnose", path("docs/examples/endpoint-status.txt")),
+            json("diagnose", unusual.toString(), empty.toString()));
+  }
+
+  @Test
+  void profilesKeepsItsFields() throws IOException {
+    new JsonContract("profiles", OTHERS).requireMetBy(json("profiles"));
+  }
+
+  @Test
+  void clusterDownKeepsItsFields() throws IOException {
+    new JsonContract("cluster-down", OTHERS)
+        .requireMetBy(json("cluster", "down", "--name", "none"));
+  }
+}

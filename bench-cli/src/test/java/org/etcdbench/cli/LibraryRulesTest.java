@@ -1,0 +1,52 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.etcdbench.api.EtcdBench;
+import org.etcdbench.core.api.PublicTypes;
+import org.etcdbench.core.tier.LintRules;
+import org.junit.jupiter.api.Test;
+
+/** What is public becomes permanent with the next release, so it must be intended and tested. */
+@LintRules
+class LibraryRulesTest {
+  private static final Set<String> GENERATED = Set.of("equals", "hashCode", "toString");
+
+  @Test
+  void everyPublicTypeOutsideInternalPackagesIsListed() throws IOException {
+    PublicTypes.requireListed("types", ArchitectureTest.CLASSES);
+  }
+
+  @Test
+  void aTestCallsEveryPublicMethodOfTheLibrary() {
+    Set<String> called =
+        new ClassFileImporter()
+            .importPaths("../bench-api/target/test-classes", "target/test-classes").stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .map(access -> access.getTarget().getFullName())
+                .collect(Collectors.toSet());
+
+    assertThat(ArchitectureTest.CLASSES.getPackage(EtcdBench.class.getPackageName()).getClasses())
+        .filteredOn(PublicTypes::isOffered)
+        .flatExtracting(JavaClass::getMethods)
+        .filteredOn(LibraryRulesTest::isPublicWithCode)
+        .extracting(JavaMethod::getFullName)
+        .as("public methods that no test calls")
+        .filteredOn(Predicate.not(called::contains))
+        .isEmpty();
+  }
+
+  private static boolean isPublicWithCode(JavaMethod method) {
+    return method.getModifiers().contains(JavaModifier.PUBLIC)
+        && !method.getModifiers().contains(JavaModifier.ABSTRACT)
+        && !GENERATED.contains(method.getName());
+  }
+}
