@@ -354,6 +354,7 @@ record Planner(
   private Planned planned(
       List<Job> jobs, Duration expected, List<String> notice, List<String> warnings, Body body)
       throws InterruptedException {
+    Optional<String> unmeasurable = SystemCheck.here().check(jobs.get(0));
     for (Job job : jobs) {
       ResourceCheck.of(job, options.environment()).require(job.plan());
       DatabaseSpaceCheck.of(job, options.environment()).require(job.plan());
@@ -361,6 +362,7 @@ record Planner(
     existing.ifPresent(
         there -> new ReachableTargets(there).require(jobs.get(0).plan(), options.invocation()));
     List<String> all = new ArrayList<>(warnings);
+    unmeasurable.ifPresent(all::add);
     if (jobs.get(0).plan().machine().pairing() == Pairing.SIDE_BY_SIDE
         && !jobs.get(0).sideBySide()) {
       all.add(

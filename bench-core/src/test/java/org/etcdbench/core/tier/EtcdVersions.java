@@ -12,7 +12,8 @@ public final class EtcdVersions implements ArgumentsProvider {
   /** The only version that {@code mvn verify} needs. */
   public static final String DEFAULT = "3.5";
 
-  static final List<String> OTHERS = List.of("3.4");
+  /** 3.5.30 is the default of tests that compact, such as those of the Kubernetes load. */
+  static final List<String> OTHERS = List.of("3.4", "3.5.30");
   private static final List<String> ALL =
       Stream.concat(Stream.of(DEFAULT), OTHERS.stream()).toList();
 

@@ -278,6 +278,13 @@ final class KeyFigures {
         : Optional.empty();
   }
 
+  /** Whether an estimate was preferred to the figure, but the members' CPU time is unknown. */
+  boolean lacksCpuTime(KeyFigure figure) {
+    Comparison.Row base = figure.source().base();
+    Comparison.Row row = figure.source().row();
+    return base != null && estimates.isPreferred(base, row) && estimates.lacksCpuTime(base, row);
+  }
+
   private String name(Comparison.Row row) {
     String details = words.details(row.result());
     return RowWords.capitalized(words.request(row.result()))

@@ -13,8 +13,18 @@ final class SeparateMachines {
 
   private SeparateMachines() {}
 
-  /** A sentence for each reason; empty if no estimate is withheld. */
+  /** How to read a headline that has no estimate at all for lack of CPU time; otherwise empty. */
+  static String onlyMeasured(KeyFigures keyFigures, List<KeyFigure> headline) {
+    return !headline.isEmpty() && headline.stream().allMatch(keyFigures::lacksCpuTime)
+        ? "All members shared this machine, which favors the smaller cluster, so more members should cost less on separate machines. An estimate needs the members' CPU time, which is unknown."
+        : "";
+  }
+
+  /** A sentence for each reason; empty if no estimate is withheld, or the headline explains it. */
   static Optional<String> withheld(KeyFigures keyFigures, List<KeyFigure> headline) {
+    if (!onlyMeasured(keyFigures, headline).isEmpty()) {
+      return Optional.empty();
+    }
     Map<String, Set<String>> operationsByReason = new LinkedHashMap<>();
     for (KeyFigure figure : headline) {
       keyFigures

@@ -87,9 +87,22 @@ final class SizeEstimates {
     return Stream.of(base, row).flatMap(one -> obstacle(one, method).stream()).findFirst();
   }
 
+  /** Whether the members reported no CPU time, as on macOS or with {@code --no-metrics}. */
+  boolean lacksCpuTime(Comparison.Row base, Comparison.Row row) {
+    CpuTimeMethod method = method(base, row);
+    return !effects.isPlaced(row)
+        && !effects.isDelayed(row)
+        && Stream.of(base, row).anyMatch(one -> lacksCpuTime(source(one, method).result(), method));
+  }
+
+  /** Counting the serving members needs no CPU time, but only CPU time shows that CPUs limit. */
+  private static boolean lacksCpuTime(ScenarioResult runs, CpuTimeMethod method) {
+    return CpuBoundRate.overRuns(runs, method).isEmpty() || !CpuBoundRate.knowsCpuTime(runs);
+  }
+
   private static Optional<String> obstacle(Comparison.Row row, CpuTimeMethod method) {
     ScenarioResult runs = source(row, method).result();
-    if (CpuBoundRate.overRuns(runs, method).isEmpty()) {
+    if (lacksCpuTime(runs, method)) {
       return Optional.of("the members' CPU time is unknown");
     }
     return method == CpuTimeMethod.ONE_CPU

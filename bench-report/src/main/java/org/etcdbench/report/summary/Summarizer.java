@@ -95,7 +95,13 @@ final class Summarizer {
     Explanation explanation = Explanation.of(comparison);
     String sufficient =
         results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
-    Headline key = headlines.headline(List.of(sufficient, uncompared(headlineTests), tolerance));
+    Headline key =
+        headlines.headline(
+            List.of(
+                SeparateMachines.onlyMeasured(keyFigures, figures),
+                sufficient,
+                uncompared(headlineTests),
+                tolerance));
     Headline headline =
         results.size() > 1
             ? new LargestChanges(comparison, effects, words, latency, test).addTo(key)

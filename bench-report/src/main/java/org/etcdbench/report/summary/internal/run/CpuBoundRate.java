@@ -33,6 +33,11 @@ public final class CpuBoundRate {
         .filter(all -> all.length > 0 && all.length == row.measuredRuns().size());
   }
 
+  /** Whether every measured run has the members' CPU time. */
+  public static boolean knowsCpuTime(ScenarioResult row) {
+    return row.measuredRuns().stream().allMatch(run -> of(run).isPresent());
+  }
+
   /** Whether {@link #overRuns} gives the number of serving members instead of a rate. */
   public static boolean countsMembers(Scenario test, CpuTimeMethod method) {
     return method == CpuTimeMethod.IN_TURN && isLocal(test);
