@@ -8,7 +8,7 @@
   </parent>
   <artifactId>bench-jmh</artifactId>
   <name>bench-jmh</name>
-  <description>Benchmarks of the load generator itself</description>
+  <description>Benchmarks that validate etcd-bench itself</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -72,7 +72,8 @@ enum RunMethod {
         call + " requires a running cluster; start from EtcdBench.existing");
     refuseIf(
         is(DISTURB, COMPARE_VERSIONS) && !placement.isManaged(),
-        call + " starts its own members; start from EtcdBench.local or EtcdBench.ssh");
+        call
+            + " starts its own members, so it cannot use an existing cluster; start from EtcdBench.local or EtcdBench.ssh");
   }
 
   /**

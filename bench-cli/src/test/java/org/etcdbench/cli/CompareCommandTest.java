@@ -1,7 +1,10 @@
 package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +12,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +42,50 @@ class CompareCommandTest {
     Files.createDirectories(second.resolve("pprof/put"));
     assertThat(compare(first, second).endsWith(ExitCode.OK).out())
         .contains("-diff_base " + first.resolve("pprof/all.cpu.pprof"));
+  }
+
+  private Path withParameters() throws IOException {
+    return keep(
+        1,
+        new ResultSamples()
+            .row(Scenarios.custom("keys=100, cpus=a"), 5, 2)
+            .row(Scenarios.custom("keys=20, cpus=a"), 5, 4)
+            .row(Scenarios.custom("keys=100, cpus=b"), 5, 8)
+            .row(Scenarios.custom("keys=20, cpus=b"), 5, 8)
+            .row(ResultSamples.put(3), 5, 1.6)
+            .build());
+  }
+
+  @Test
+  void comparesByOneParameterOfCustomCodeWhileTheOthersAreEqual() throws IOException {
+    JsonNode json =
+        new ObjectMapper()
+            .readTree(
+                CliRun.runBare("compare", withParameters().toString(), "--by", "keys", "--json")
+                    .endsWith(ExitCode.OK)
+                    .out());
+
+    assertThat(json.path("compared_by").asText()).isEqualTo("keys");
+    assertThat(json.path("rows"))
+        .extracting(
+            row ->
+                row.path("group").asText().replaceFirst(".* ", "")
+                    + " "
+                    + row.path("value").asText())
+        .containsExactly("cpus=a 20", "cpus=a 100", "cpus=b 20", "cpus=b 100");
+    assertThat(json.at("/rows/1/ratio/qps/ratio").asDouble()).isCloseTo(2, within(0.05));
+    assertThat(json.at("/rows/3/ratio/qps/ratio").asDouble()).isCloseTo(1, within(0.05));
+    assertThat(json.path("not_compared").findValuesAsText("reason")).containsExactly("no_value");
+  }
+
+  @Test
+  void aPrefixSelectsAParameterThatHasTheNameOfAnotherKey() throws IOException {
+    Path result = withParameters();
+
+    assertThat(compare(result, "--by", "param_cpus").endsWith(ExitCode.OK).out())
+        .contains("By cpus (baseline: a)");
+    assertThat(compare(result, "--by", "kesy").endsWith(ExitCode.USAGE).err())
+        .contains("keys, cpus");
   }
 
   @Test

@@ -25,7 +25,8 @@ class DocLinksTest {
 
   static Stream<Path> pages() {
     return Stream.concat(
-        DocLines.files().stream(), Stream.of(Repo.root().resolve("CONTRIBUTING.md")));
+        DocLines.files().stream(),
+        Stream.of("CONTRIBUTING.md", "bench-jmh/README.md").map(Repo.root()::resolve));
   }
 
   @ParameterizedTest

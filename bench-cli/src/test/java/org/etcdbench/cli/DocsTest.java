@@ -25,8 +25,10 @@ import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -166,6 +168,7 @@ class DocsTest {
     } else if (args.contains("--resume")) {
       commandLine().parseArgs(args.toArray(String[]::new));
     } else {
+      Assumptions.assumeTrue(OS.LINUX.isCurrentOs() || !args.contains("regression"), "needs Linux");
       List<String> dry = new ArrayList<>(args);
       dry.remove("--dry-run");
       dry.add("--dry-run");

@@ -26,6 +26,8 @@ import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the CI examples in docs/nightly/ use valid commands and shell syntax. */
@@ -193,6 +195,7 @@ class NightlyTest {
 
   @Test
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
+  @EnabledOnOs(OS.LINUX)
   void aNightThatOverlapsEndsAtOnce() throws Exception {
     Files.createDirectories(directory.resolve("results"));
     Process other =
@@ -213,6 +216,7 @@ class NightlyTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void aCopyOfLatestIsRefusedBeforeAnythingIsMeasured() throws Exception {
     Files.createDirectories(directory.resolve("results/latest"));
 

@@ -25,7 +25,8 @@ final class OptionReference {
 
       # Options
 
-      This page has the same text as `etcd-bench COMMAND --help`. Options that several commands \
+      This page describes each option as `etcd-bench COMMAND --help` does, which also has \
+      examples. Options that several commands \
       accept are listed once, under [Shared options](#shared-options), and every command accepts \
       the [general](#general) ones. For exit codes, see [Commands](commands.md#exit-codes).
       """;

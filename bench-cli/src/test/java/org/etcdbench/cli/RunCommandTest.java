@@ -282,8 +282,10 @@ class RunCommandTest {
 
   @Test
   void refusesToCompareByAnUnknownKey() {
-    refused(
-        CliRun.run("compare", directory.toString(), "--by", "size"), "--by", "'size'", "members");
+    String result =
+        Repo.root().resolve("results/reference/20261227T051019Z-cluster-size").toString();
+
+    refused(CliRun.run("compare", result, "--by", "size"), "--by", "'size'", "members");
   }
 
   @Test

@@ -14,10 +14,13 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.StorageRun.Kind;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.EtcdVersions;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.report.summary.StorageFigure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests benchmarks by database size from the command line. */
 @SystemTest
@@ -25,10 +28,12 @@ class StorageIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;
 
+  private String version = EtcdVersions.DEFAULT;
+
   private Map<String, String> environment() throws Exception {
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.put("ETCD_BENCH_CACHE", directory.resolve("cache").toString());
-    environment.put("ETCD_BENCH_ETCD", EtcdForTests.version("3.5").path().toString());
+    environment.put("ETCD_BENCH_ETCD", EtcdForTests.version(version).path().toString());
     return environment;
   }
 
@@ -41,8 +46,11 @@ class StorageIT {
     return directory.resolve("results");
   }
 
-  @Test
-  void measuresEveryFigureOfTheStorageProfile() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"3.5.16, true", "3.5.30, false"})
+  void measuresEveryFigureOfTheStorageProfile(String etcd, boolean compactsSlowly)
+      throws Exception {
+    version = etcd;
     CliRun run =
         cli("run storage -p members=1 -p db-size=48MiB -p rate=100"
                 + " -p events=paged-list@3s,restart@+1s,add-member@+1s,remove-learner@caught-up,compact@+1s,defragment@+1s")
@@ -64,7 +72,8 @@ class StorageIT {
     assertThat(StorageFigure.RECOVERED.of(measured).orElseThrow()).isBetween(10.0, 30.0);
     // mapped memory includes the database and the etcd binary
     assertThat(StorageFigure.MAPPED.of(measured).orElseThrow()).isBetween(30.0, 150.0);
-    assertThat(run.out()).contains("by database size", "Peak memory: heap / mapped", "etcd#19406");
+    assertThat(run.out()).contains("by database size", "Peak memory: heap / mapped");
+    assertThat(run.out().contains("etcd#19406")).isEqualTo(compactsSlowly);
     assertThat(results().resolve("latest/report.html"))
         .content()
         .contains("Peak memory of a member");

@@ -112,7 +112,7 @@ class ExamplesIT {
                     Files.readString(Path.of("../docs/guides/library.md"))
                         + Files.readString(Path.of("../README.md")))
                 .results())
-        .hasSize(6)
+        .hasSize(7)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
   }
 }

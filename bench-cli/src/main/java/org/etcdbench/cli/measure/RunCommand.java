@@ -67,7 +67,7 @@ import picocli.CommandLine.Spec;
       "  etcd-bench run cluster-size --precision 5%% --max-time 20m",
       "  etcd-bench run quick --endpoints http://10.0.0.1:2379 --slo 'put.p99<50ms'",
       "",
-      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 an --slo target was missed; 11 an --slo target could not be evaluated; 13 invalid result; 130 interrupted."
+      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 an --slo target was missed, or a compared build or setting is a regression; 11 an --slo target could not be evaluated; 13 invalid result; 130 interrupted."
     })
 public final class RunCommand implements Callable<Integer> {
   static final String PPROF = "--pprof";

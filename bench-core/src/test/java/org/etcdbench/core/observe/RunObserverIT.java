@@ -29,6 +29,7 @@ import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 
 class RunObserverIT {
@@ -65,8 +66,8 @@ class RunObserverIT {
         assertThat(member.counter("etcd_mvcc_put_total").map(MetricReading.Counter::increase))
             .contains((double) PUTS);
         assertThat(member.histogram(FSYNC).orElseThrow().count()).isPositive();
-        // counted in hundredths of a second, so it may be 0
-        assertThat(member.cpuPct()).isPresent();
+        // counted in hundredths of a second, so it may be 0; these versions report it only on Linux
+        assertThat(member.cpuPct().isPresent()).isEqualTo(OS.LINUX.isCurrentOs());
         assertThat(member.metrics().keySet().stream().anyMatch(key -> key.startsWith(APPLY)))
             .isEqualTo(!version.equals("3.4"));
       }

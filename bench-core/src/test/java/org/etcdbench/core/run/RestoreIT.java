@@ -35,13 +35,13 @@ import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that start from a built database, on real etcd. */
 @SystemTest
@@ -117,7 +117,7 @@ class RestoreIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.4", "3.5"})
+  @EachEtcdVersion
   void startsWithTheRequestedStateAndGivesAllOfItToANewMember(String version) throws Exception {
     EtcdBinary etcd = EtcdForTests.version(version);
     try (LocalClusters clusters = clusters(etcd);

@@ -1,6 +1,7 @@
 package org.etcdbench.core.scenario;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Valid scenarios that tests vary in one thing at a time. */
 public final class Scenarios {
@@ -53,6 +54,11 @@ public final class Scenarios {
 
   /** A test of custom code. */
   public static Scenario custom() {
+    return custom(null);
+  }
+
+  /** A test of custom code with parameters, as in {@code keys=10, mode=fast}. */
+  public static Scenario custom(@Nullable String parameters) {
     Scenario like = put(3, 1);
     return new Scenario(
         like.members(),
@@ -71,6 +77,6 @@ public final class Scenarios {
         null,
         null,
         like.database(),
-        like.variant());
+        parameters);
   }
 }

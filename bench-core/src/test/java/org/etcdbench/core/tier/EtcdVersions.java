@@ -14,6 +14,7 @@ public final class EtcdVersions implements ArgumentsProvider {
 
   /** 3.5.30 is the default of tests that compact, such as those of the Kubernetes load. */
   static final List<String> OTHERS = List.of("3.4", "3.5.30");
+
   private static final List<String> ALL =
       Stream.concat(Stream.of(DEFAULT), OTHERS.stream()).toList();
 

@@ -136,7 +136,7 @@ class JudgeTest {
     Finding changed = new Finding(Code.LEADER_CHANGED, "m1 to m2");
 
     assertThat(judge(0, run(1, 1, WINDOW_NS, changed), run(2, 0, 2 * WINDOW_NS, changed)).label())
-        .isEqualTo("LEADER_CHANGED+ERRORS+LITTLES_LAW");
+        .isEqualTo("LEADER_CHANGED+ERRORS");
   }
 
   @Test

@@ -24,6 +24,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -169,6 +170,33 @@ class SizeEstimatesTest {
     assertThat(summary.standing().badge()).isEqualTo(Standing.Badge.RESULT);
     assertThat(summary.headline().heading()).contains("estimate");
     assertThat(summary.headline().lines().get(0).change().kind()).isEqualTo(Change.Kind.WORSE);
+  }
+
+  @Test
+  void withoutCpuTimeTheHeadlineHasOnlyMeasurementsAndSaysWhy() {
+    ResultSamples unobserved = new ResultSamples();
+    List<ScenarioResult> rows =
+        Stream.of(3, 7)
+            .flatMap(
+                members ->
+                    Stream.of(put(members), ResultSamples.range(members, Consistency.SERIALIZABLE)))
+            .map(
+                test ->
+                    row(
+                        test,
+                        IntStream.rangeClosed(1, 5)
+                            .mapToObj(run -> unobserved.run(test, run, 10.0 * test.members(), 0))
+                            .toList(),
+                        null))
+            .toList();
+
+    Summary summary = Summary.of(SizeSamples.of(SizeSamples.UNAVAILABLE, rows));
+
+    assertThat(summary.headline().changes())
+        .extracting(HeadlineChange::basis)
+        .containsExactly(HeadlineChange.Basis.MEASURED, HeadlineChange.Basis.MEASURED);
+    assertThat(summary.headline().remarks().get(0)).contains("CPU time");
+    assertThat(summary.caveats()).noneMatch(caveat -> caveat.contains("CPU time"));
   }
 
   @Test

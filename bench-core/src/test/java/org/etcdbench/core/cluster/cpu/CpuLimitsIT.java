@@ -22,8 +22,11 @@ import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests whichever CPU limiting mechanism this machine supports. */
+@EnabledOnOs(OS.LINUX)
 class CpuLimitsIT {
   private static final CpuShare SHARE = new CpuShare.Cpus(0.2);
   private static final List<String> SLEEPS = List.of("sleep", "30");

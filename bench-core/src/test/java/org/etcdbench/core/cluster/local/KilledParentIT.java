@@ -14,14 +14,14 @@ import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the cleanup of members and their data after the parent process exits. */
 @SystemTest
 class KilledParentIT {
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(DeathGuards.HERE)
   void leavesNoMemberBehind(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {
@@ -38,7 +38,7 @@ class KilledParentIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(DeathGuards.HERE)
   void endsGracefullyWithoutATrace(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path workRoot)
       throws Exception {

@@ -32,10 +32,13 @@ import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real members on loopback. */
@@ -68,6 +71,7 @@ class LocalClustersIT {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void runsAllMembersOfAllClustersOnTheSameCpuOnRequest() throws Exception {
     try (LocalClusters clusters = clusters();
         Cluster one = clusters.onOneCpu().orElseThrow().open(1, "one");
@@ -267,7 +271,7 @@ class LocalClustersIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(DeathGuards.HERE)
   void quotesTheOutputOfAFailingBinary(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path dir) throws Exception {
     Path script =
@@ -285,7 +289,7 @@ class LocalClustersIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(DeathGuards.HERE)
   void namesABinaryThatDoesNotExist(
       DeathGuard guard, @TempDir(factory = EtcdForTests.TempDirs.class) Path dir) throws Exception {
     Path none = dir.resolve("none");
@@ -343,7 +347,7 @@ class LocalClustersIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(DeathGuards.HERE)
   void leavesNothingWhenClosed(DeathGuard guard) throws Exception {
     LocalClusters clusters = prepare(Ports.FREE, guard);
     Cluster cluster = clusters.open(3, "closed");
@@ -378,7 +382,8 @@ class LocalClustersIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(DeathGuards.HERE)
+  @EnabledOnOs(OS.LINUX)
   void pausesTheMemberAndNotItsGuard(DeathGuard guard) throws Exception {
     try (LocalClusters clusters = prepare(Ports.FREE, guard);
         Cluster cluster = clusters.open(1, "paused")) {

@@ -61,11 +61,11 @@ public final class FailedCalls {
           .map(text -> "Outside the measurement, " + RowWords.uncapitalized(text));
     }
     return Optional.of(
-        Units.grouped((double) row.errors(), 0)
+        RowWords.capitalized(words.of(row))
+            + ": "
+            + Units.grouped((double) row.errors(), 0)
             + " of "
             + Units.grouped((double) row.requests(), 0)
-            + " "
-            + words.of(row)
             + " failed"
             + RequestError.mostFrequent(row).map(most -> " with \"" + most.text() + '"').orElse("")
             + ".");
