@@ -11,7 +11,9 @@
 # `-p key=value` on the command line overrides a key everywhere.
 
 members: [3, 7]          # cluster sizes; every scenario runs at each size
-size-runs: { headline: 5, others: 2 }   # runs behind the headline, and of the other measurements
+# Each test gets 2 runs, and an estimated headline 5 extra ones. If the headline is measured instead,
+# as with a core for each member, its tests get 5 runs.
+size-runs: { headline: 5, others: 2 }
 runs: 3                  # applies instead with a single size; `--runs N` applies to every test
 fresh-members: repetition  # scenarios of the same size share a cluster to save startup time
 

@@ -179,7 +179,8 @@ public final class Bench {
 
   /**
    * Sets the number of connections of the built-in operations. A closed load needs at least as many
-   * {@link #clients}. Default: 1, or one for each member with {@link #gentle}.
+   * {@link #clients}. Default: 1, or one for each member with {@link #gentle}, {@link #disturb} and
+   * {@link #observe}.
    */
   public Bench conns(int count) {
     return set("conns", count);
@@ -409,7 +410,7 @@ public final class Bench {
   /**
    * Applies events to managed members while all tests run at their rates, and audits the writes.
    * See {@link Result#lostWrites}. The events run once, or {@link #runs} times on new members.
-   * Without a profile, writes go to all members by default.
+   * Without a profile, each test connects to all members by default.
    *
    * @param events such as {@code kill-leader@30s}; if empty, the profile's events are used
    * @throws IllegalArgumentException for an existing cluster, if a setting is invalid, or if an
@@ -424,7 +425,7 @@ public final class Bench {
 
   /**
    * Runs all tests at their rates on an existing cluster while you change it, and audits the
-   * writes. Without a profile, writes go to all members by default.
+   * writes. Without a profile, each test connects to all members by default.
    *
    * @throws IllegalArgumentException for managed members, or if a setting is invalid
    * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted

@@ -51,6 +51,10 @@ record BenchSettings(
     return withValues(Bench.with(values, key, given));
   }
 
+  BenchSettings withDefault(String key, String value) {
+    return sets(key) ? this : withValue(key, List.of(value));
+  }
+
   BenchSettings withoutValue(String key) {
     return withValues(Maps.filterKeys(values, other -> !other.equals(key)));
   }

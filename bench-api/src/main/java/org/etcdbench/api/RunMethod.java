@@ -18,6 +18,9 @@ enum RunMethod {
   COMPARE_VERSIONS("compareVersions()"),
   WORKER("runAsWorker()");
 
+  /** The number of an existing cluster's members is not known yet, and is at most this. */
+  private static final int MAX_MEMBERS = 9;
+
   private final String call;
 
   RunMethod(String call) {
@@ -98,18 +101,29 @@ enum RunMethod {
         .toList();
   }
 
-  /** Fills in the settings whose usual default this method would refuse. */
+  /** Fills in the settings whose usual default does not suit this method. */
   BenchSettings withDefaults(BenchSettings settings) {
     if (settings.hasProfile()) {
       return settings;
     }
-    if (is(DISTURB, OBSERVE) && !settings.sets("target")) {
-      return settings.withValue("target", List.of("all"));
+    if (is(DISTURB, OBSERVE)) {
+      return connectedToEveryMember(settings);
     }
     boolean onlyConns =
         settings.sets("conns") && Stream.of("clients", "rate", "load").noneMatch(settings::sets);
     // a profile refuses more connections than clients, and a search replaces the load anyway
     return this == CAPACITY && onlyConns ? settings.withValue("rate", List.of("1")) : settings;
+  }
+
+  /** With a single connection, the loss of its member would look like an outage of the cluster. */
+  private static BenchSettings connectedToEveryMember(BenchSettings settings) {
+    BenchSettings spread = settings.withDefault("target", "all");
+    Placement placement = settings.placement();
+    String members =
+        placement.isManaged()
+            ? settings.values().getOrDefault("members", List.of("1")).get(0)
+            : String.valueOf(placement.allMembers() ? MAX_MEMBERS : placement.urls().size());
+    return settings.sets("rate") ? spread.withDefault("conns", members) : spread;
   }
 
   private boolean is(RunMethod... methods) {

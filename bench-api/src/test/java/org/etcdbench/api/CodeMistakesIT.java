@@ -166,6 +166,7 @@ class CodeMistakesIT {
   }
 
   @Test
+  @SuppressWarnings("FutureReturnValueIgnored") // the mistake under test
   void onlyCodeThatDoesNotWaitGetsTheWarning() {
     Result result =
         calls(150)

@@ -13,12 +13,7 @@ class DisturbExampleIT {
   @Test
   void killsTheLeaderAndAuditsTheWrites() {
     Result result =
-        EtcdBench.local(3)
-            .measure("put")
-            .conns(3)
-            .rate(50)
-            .warmup(ofMillis(200))
-            .disturb("kill-leader@2s");
+        EtcdBench.local(3).measure("put").rate(50).warmup(ofMillis(200)).disturb("kill-leader@2s");
 
     long lost = result.lostWrites();
 

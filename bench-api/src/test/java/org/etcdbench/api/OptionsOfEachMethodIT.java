@@ -358,10 +358,11 @@ class OptionsOfEachMethodIT {
   }
 
   @Test
-  void aDisturbanceWritesToAllMembersByDefault() {
+  void aDisturbanceConnectsToAllMembersByDefault() {
     Planned planned = plan(Where.MANAGED, DISTURB, EtcdBench.local(3).measure("put").rate(20));
 
     assertThat(planned.tests()).extracting(Scenario::target).containsExactly(Target.ALL);
+    assertThat(planned.tests()).extracting(test -> test.load().conns()).containsExactly(3);
   }
 
   @Test

@@ -49,6 +49,7 @@ public record DisturbAnswer(
       EnumSet.of(
           Finding.Code.COMPACTION_BUG,
           Finding.Code.DB_SIZE_DIFFERS,
+          Finding.Code.CODE_THREW,
           Finding.Code.CODE_DID_NOT_WAIT);
 
   public DisturbAnswer {

@@ -90,18 +90,12 @@ final class Summarizer {
             differences,
             figures.stream().map(keyFigures::orEstimate).toList(),
             testOf);
-    String tolerance =
-        effects.comparesSizes() ? FaultTolerance.change(comparison.values(), rows().toList()) : "";
-    Explanation explanation = Explanation.of(comparison);
     String sufficient =
         results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
+    String onlyMeasured = SeparateMachines.onlyMeasured(keyFigures, figures);
     Headline key =
         headlines.headline(
-            List.of(
-                SeparateMachines.onlyMeasured(keyFigures, figures),
-                sufficient,
-                uncompared(headlineTests),
-                tolerance));
+            List.of(onlyMeasured, sufficient, uncompared(headlineTests), tolerance()));
     Headline headline =
         results.size() > 1
             ? new LargestChanges(comparison, effects, words, latency, test).addTo(key)
@@ -120,7 +114,7 @@ final class Summarizer {
       text = Texts.join(" ", remarks.remove(0), text);
     }
     remarks.addAll(FailedCalls.sentences(results));
-    remarks.addAll(aboutMembers(explanation));
+    remarks.addAll(aboutMembers(Explanation.of(comparison)));
     return new Summary(
         Title.of(results, comparison),
         Standings.of(results, wholes, headlineRuns()),
@@ -137,6 +131,12 @@ final class Summarizer {
         notes(),
         headline,
         remarks);
+  }
+
+  private String tolerance() {
+    return effects.comparesSizes()
+        ? FaultTolerance.change(comparison.values(), rows().toList())
+        : "";
   }
 
   /** The fewest runs behind the headline of a comparison of sizes; empty for other summaries. */

@@ -56,7 +56,7 @@ public final class CapacityView {
 
   private CapacityView(BenchResult result) {
     this.answers = CapacityAnswer.of(result);
-    this.mistakes = FailedCalls.notWaiting(result.scenarios());
+    this.mistakes = FailedCalls.ofTrials(result.scenarios());
     this.changes =
         CapacityChange.bySize(result).stream()
             .map(change -> RowWords.capitalized(change.sentence()))

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
@@ -34,8 +35,17 @@ public final class FailedCalls {
     return sentences;
   }
 
+  /**
+   * For a capacity search, whose trials count failures: the first exception, and any missing wait.
+   */
+  public static List<String> ofTrials(List<ScenarioResult> trials) {
+    Optional<String> exception =
+        trials.stream().flatMap(row -> first(row, Finding.Code.CODE_THREW).stream()).findFirst();
+    return Stream.concat(exception.stream(), notWaiting(trials).stream()).toList();
+  }
+
   /** Returns a sentence for each custom test whose calls ended before their requests did. */
-  public static List<String> notWaiting(List<ScenarioResult> rows) {
+  private static List<String> notWaiting(List<ScenarioResult> rows) {
     return rows.stream()
         .flatMap(row -> first(row, Finding.Code.CODE_DID_NOT_WAIT).stream())
         .distinct()
@@ -58,6 +68,7 @@ public final class FailedCalls {
     }
     if (!Results.has(findings, Finding.Code.SOME_ERRORS) || row.importedRow().isPresent()) {
       return first(row, Finding.Code.CODE_THREW)
+          .filter(any -> row.errors() == 0)
           .map(text -> "Outside the measurement, " + RowWords.uncapitalized(text));
     }
     return Optional.of(
