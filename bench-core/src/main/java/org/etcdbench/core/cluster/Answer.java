@@ -55,6 +55,11 @@ public sealed interface Answer<T> {
       return code == Status.Code.PERMISSION_DENIED;
     }
 
+    /** Whether a login may help. etcd's "user name is empty" is an invalid argument. */
+    boolean wantsUser() {
+      return forbidden() || code == Status.Code.INVALID_ARGUMENT;
+    }
+
     /** Whether the wrong member responded. */
     boolean elsewhere() {
       return code == Status.Code.NOT_FOUND;

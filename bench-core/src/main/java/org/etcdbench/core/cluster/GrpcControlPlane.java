@@ -112,16 +112,17 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
    * @param leaderId 0 if the member has no leader or did not respond
    * @param silent whether the member did not respond, which may be transient
    */
-  private record View(MemberStatus status, long leaderId, boolean silent) {
+  private record View(MemberStatus status, long leaderId, boolean silent, boolean wantsUser) {
     static View of(MemberLink member, Answer<StatusResponse> answer) {
       return new View(
           MemberStatuses.of(member.endpoint(), answer),
           answer instanceof Answer.Given<StatusResponse> given ? given.value().getLeader() : 0,
-          answer instanceof Answer.Refused<StatusResponse> refused && refused.silent());
+          answer instanceof Answer.Refused<StatusResponse> refused && refused.silent(),
+          answer instanceof Answer.Refused<StatusResponse> refused && refused.wantsUser());
     }
 
     static View interrupted(MemberLink member) {
-      return new View(MemberStatuses.silent(member.endpoint(), "interrupted"), 0, false);
+      return new View(MemberStatuses.silent(member.endpoint(), "interrupted"), 0, false, false);
     }
   }
 
@@ -132,13 +133,30 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
 
   /** Like {@link #statuses}, but makes up to three attempts if a member does not respond. */
   public List<MemberStatus> awaitStatuses() {
+    return awaitViews().stream().map(View::status).toList();
+  }
+
+  /**
+   * Like {@link #awaitStatuses}, but logs in first if a member requires that, as etcd 3.5.30 does.
+   * Asking without a token first explains a failed connection better.
+   *
+   * @throws ClusterException if no member accepts the login
+   */
+  public List<MemberStatus> awaitStatusesAsUser() throws ClusterException {
+    List<View> views = awaitViews();
+    if (views.stream().anyMatch(View::wantsUser)) {
+      authenticate();
+      views = awaitViews();
+    }
+    return views.stream().map(View::status).toList();
+  }
+
+  private List<View> awaitViews() {
     try {
-      return Patience.ask(time, this::views, all -> all.stream().noneMatch(View::silent)).stream()
-          .map(View::status)
-          .toList();
+      return Patience.ask(time, this::views, all -> all.stream().noneMatch(View::silent));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return statuses();
+      return views();
     }
   }
 

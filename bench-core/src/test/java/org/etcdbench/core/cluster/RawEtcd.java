@@ -138,6 +138,12 @@ public final class RawEtcd implements AutoCloseable {
     }
   }
 
+  /** Gives a user the root role. */
+  public void grantRoot(String user) {
+    auth()
+        .userGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole("root").build());
+  }
+
   /** Sets a user's password. This invalidates the user's tokens even if it is unchanged. */
   public void setPassword(Credentials user) {
     auth()

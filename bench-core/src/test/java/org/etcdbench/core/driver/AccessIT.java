@@ -2,6 +2,7 @@ package org.etcdbench.core.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -77,6 +78,13 @@ class AccessIT {
     raw = new RawEtcd(member(), cluster.access());
     raw.addUser("bench", "of bench", "/etcd-bench/");
     raw.addUser("weak", "of weak", "");
+    if (statusNeedsRoot()) {
+      raw.grantRoot("bench");
+    }
+  }
+
+  private boolean statusNeedsRoot() {
+    return etcd.version().equals("3.5.30");
   }
 
   private LocalClusters secured(String name, boolean tls, boolean auth, String... args)
@@ -129,9 +137,11 @@ class AccessIT {
       for (DriverKind kind : DRIVERS) {
         try (Driver driver = driver(kind, opened);
             Connection connection = DriverContract.ready(driver, member())) {
-          Answer outside = Answer.to(connection, DriverContract.PUT);
-          assertThat(outside.outcome()).isEqualTo(Outcome.REJECTED);
-          assertThat(outside.message()).contains("etcdserver: permission denied");
+          if (!statusNeedsRoot()) {
+            Answer outside = Answer.to(connection, DriverContract.PUT);
+            assertThat(outside.outcome()).isEqualTo(Outcome.REJECTED);
+            assertThat(outside.message()).contains("etcdserver: permission denied");
+          }
           Request inside = RequestSamples.put(bytes(opened.keyPrefix() + "a"), bytes("value"));
           assertThat(Answer.to(connection, inside).outcome()).isEqualTo(Outcome.OK);
         }
@@ -287,6 +297,16 @@ class AccessIT {
   }
 
   @Test
+  void logsInWithoutTls() throws Exception {
+    try (LocalClusters plain = secured("login", false, true);
+        Cluster open = plain.open(1, "login");
+        ExistingClusters theirs = existing(open.endpoints().get(0), open.access())) {
+      assertThat(theirs.names()).containsExactly("m1");
+      assertThat(theirs.statuses()).allMatch(MemberStatus::answered);
+    }
+  }
+
+  @Test
   void reportsThatAuthenticationIsDisabled() throws Exception {
     try (Cluster open = strangers.open(1, "nousers")) {
       Access access = new Access(open.access().tls(), new Credentials("bench", "of bench"));
@@ -301,14 +321,20 @@ class AccessIT {
   void refusesAUserWithoutPermissionAndHasWrittenNothing() throws Exception {
     long before = raw.revision();
 
-    assertThatThrownBy(() -> existing(as("weak", "of weak")).open(1, "r1"))
-        .isInstanceOf(ClusterException.class)
-        .hasMessage(
-            "user weak is not permitted to read, write and delete the keys under"
-                + " /etcd-bench/access/; specify another user with --user, or grant readwrite on the prefix /etcd-bench/ as etcd's root user:"
-                + "\n  etcdctl role add etcd-bench"
-                + "\n  etcdctl role grant-permission etcd-bench readwrite --prefix=true /etcd-bench/"
-                + "\n  etcdctl user grant-role weak etcd-bench");
+    Throwable refusal = catchThrowable(() -> existing(as("weak", "of weak")).open(1, "r1"));
+
+    if (statusNeedsRoot()) {
+      assertThat(refusal).hasMessageEndingWith("etcdctl user grant-role weak root");
+    } else {
+      assertThat(refusal)
+          .isInstanceOf(ClusterException.class)
+          .hasMessage(
+              "user weak is not permitted to read, write and delete the keys under"
+                  + " /etcd-bench/access/; specify another user with --user, or grant readwrite on the prefix /etcd-bench/ as etcd's root user:"
+                  + "\n  etcdctl role add etcd-bench"
+                  + "\n  etcdctl role grant-permission etcd-bench readwrite --prefix=true /etcd-bench/"
+                  + "\n  etcdctl user grant-role weak etcd-bench");
+    }
     existing(as("bench", "of bench")).open(1, "r1").close();
     assertThat(raw.revision()).isEqualTo(before);
   }

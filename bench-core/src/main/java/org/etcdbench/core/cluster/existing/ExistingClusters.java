@@ -303,7 +303,7 @@ public final class ExistingClusters implements ClusterProvider {
   }
 
   private List<MemberStatus> requireAnswers(GrpcControlPlane control) throws ClusterException {
-    List<MemberStatus> statuses = control.awaitStatuses();
+    List<MemberStatus> statuses = control.awaitStatusesAsUser();
     String notPermitted = AccessFailures.statusNotPermitted(access);
     if (statuses.stream().anyMatch(status -> status.errors().contains(notPermitted))) {
       throw new NotPermittedException(notPermitted);
