@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What a user sees if custom code fails, or does not wait for its requests. */
+/** The reports and exceptions for custom code that fails, or does not wait for its requests. */
 class CodeMistakesIT {
   private static final ByteSequence KEY = ByteSequence.from("key", StandardCharsets.UTF_8);
   private static Members members;

@@ -15,7 +15,7 @@ import org.etcdbench.core.api.PublicTypes;
 import org.etcdbench.core.tier.LintRules;
 import org.junit.jupiter.api.Test;
 
-/** What is public becomes permanent with the next release, so it must be intended and tested. */
+/** The public API becomes permanent with the next release, so it must be intended and tested. */
 @LintRules
 class LibraryRulesTest {
   private static final Set<String> GENERATED = Set.of("equals", "hashCode", "toString");
