@@ -346,11 +346,6 @@ class SshIT {
               false,
               new SshClusters.Context(System.getenv(), Time.SYSTEM, line -> {}, line -> {}));
 
-      assertThat(
-              measured.predict(
-                  ScaleOut.to(3).on(Hosts.of("h3").sshConfig(hosts.sshConfig()).withoutTls())))
-          .extracting(Prediction::members)
-          .containsExactly(3);
       assertThat(found)
           .singleElement()
           .matches(
@@ -359,6 +354,20 @@ class SshIT {
                       && one.syncMs().isPresent()
                       && one.roundTripMs().isPresent());
     }
+  }
+
+  @Test
+  void predictsFromTheLibraryWithTheDiskOfACandidate() {
+    Result reference =
+        EtcdBench.load(Repo.root().resolve("results/reference/20261227T051019Z-cluster-size"));
+    Hosts candidates = Hosts.of("h3", "h4").sshConfig(hosts.sshConfig()).withoutTls();
+
+    List<Prediction> predictions = reference.predict(ScaleOut.to(5).on(candidates));
+
+    assertThat(predictions).extracting(Prediction::members).containsExactly(5, 5);
+    // the remarks state the new members' sync times
+    assertThat(predictions.get(0).remarks())
+        .isNotEqualTo(reference.predict(ScaleOut.to(5)).get(0).remarks());
   }
 
   @Test
