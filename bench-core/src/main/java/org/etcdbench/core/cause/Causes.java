@@ -30,7 +30,8 @@ public final class Causes {
   /** Checks for one kind of cause, and returns the evidence if present. */
   private record Rule(Kind kind, Function<Evidence, Optional<String>> check) {}
 
-  private static final List<Rule> RULES =
+  /** These rest on events, of which one is enough. */
+  private static final List<Rule> EVENTS =
       List.of(
           new Rule(Kind.GENERATOR, Evidence::generator),
           new Rule(Kind.NO_SPACE, Evidence::noSpace),
@@ -38,7 +39,10 @@ public final class Causes {
           new Rule(Kind.MEMBER, Evidence::member),
           new Rule(Kind.LEADER_CHANGE, Evidence::leaderChange),
           new Rule(Kind.TOO_MANY_REQUESTS, Evidence::tooManyRequests),
-          new Rule(Kind.ERRORS, Evidence::errors),
+          new Rule(Kind.ERRORS, Evidence::errors));
+
+  private static final List<Rule> RESOURCES =
+      List.of(
           new Rule(Kind.LEADER_LINK, evidence -> evidence.hosts().leaderLink()),
           new Rule(Kind.CLIENT_LINK, evidence -> evidence.hosts().clientLink()),
           new Rule(Kind.SLOW_DISKS, evidence -> evidence.quorum().slowDisks()),
@@ -62,17 +66,24 @@ public final class Causes {
     if (result.measuredRuns().isEmpty()) {
       return Optional.empty();
     }
-    Map<Indicator, Double> indicators = medians(result.measuredRuns());
+    Map<Indicator, Double> indicators = medians(result);
     Evidence evidence = new Evidence(result, indicators);
     List<Kind> kinds = new ArrayList<>();
     List<String> texts = new ArrayList<>();
-    check(RULES, evidence, kinds, texts);
-    // if a cause was found, hints are mentioned but not counted as causes
-    check(HINTS, evidence, kinds.isEmpty() ? kinds : new ArrayList<>(), texts);
-    if (kinds.isEmpty()) {
-      boolean watched = evidence.watchedMembers();
-      kinds.add(watched ? Kind.NONE : Kind.UNKNOWN);
-      texts.add(watched ? nothing(result, evidence) : "members' metrics could not be read");
+    check(EVENTS, evidence, kinds, texts);
+    boolean longEnough = evidence.longEnough();
+    if (longEnough) {
+      check(RESOURCES, evidence, kinds, texts);
+      // if a cause was found, hints are mentioned but not counted as causes
+      check(HINTS, evidence, kinds.isEmpty() ? kinds : new ArrayList<>(), texts);
+    }
+    if (kinds.isEmpty() && !evidence.watchedMembers()) {
+      kinds.add(Kind.UNKNOWN);
+      texts.add("members' metrics could not be read");
+    } else if (kinds.isEmpty()) {
+      kinds.add(longEnough ? Kind.NONE : Kind.UNKNOWN);
+      texts.add(
+          longEnough ? nothing(result, evidence) : "the test was too short to find a bottleneck");
     }
     double responseMs = result.ok().meanNs() / NS_PER_MS;
     return Optional.of(
@@ -108,13 +119,15 @@ public final class Causes {
     return "no bottleneck found: " + load + evidence.figures() + evidence.unwatched();
   }
 
-  /** Returns each indicator's median over the runs that recorded it. */
-  private static Map<Indicator, Double> medians(List<RunResult> runs) {
+  /** Returns each indicator's median over the runs, if at least half of them recorded it. */
+  private static Map<Indicator, Double> medians(ScenarioResult result) {
+    List<RunResult> runs = result.measuredRuns();
     Map<Indicator, List<Double>> all = new EnumMap<>(Indicator.class);
     for (RunResult run : runs) {
-      RunIndicators.of(run)
+      RunIndicators.of(result.scenario(), run)
           .forEach((key, value) -> all.computeIfAbsent(key, k -> new ArrayList<>()).add(value));
     }
+    all.values().removeIf(values -> 2 * values.size() < runs.size());
     Map<Indicator, Double> medians = new EnumMap<>(Indicator.class);
     all.forEach((key, values) -> medians.put(key, median(values)));
     return medians;

@@ -38,9 +38,11 @@ import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.QuorumRun;
+import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.Consistency;
 import org.jspecify.annotations.Nullable;
 
 /** The checks for each cause. Each returns its evidence, or empty if the cause is absent. */
@@ -54,6 +56,9 @@ final class Evidence {
    */
   private static final long MIN_FOR_P99 = 100;
 
+  /** Five periods of the CPU scheduler, and of etcd's database commits. */
+  private static final double MIN_OBSERVED_MS = 500;
+
   static final double CPU_LIMIT_PCT = 85;
 
   /** The share of throttled scheduler periods that marks a member as CPU-limited. */
@@ -61,6 +66,9 @@ final class Evidence {
 
   /** Normal background activity of the operating system stays below this. */
   private static final double OTHERS_LIMIT_PCT = 10;
+
+  /** The syncs of members on equal disks differ by less than this factor. */
+  private static final double CLEARLY_SLOWER = 1.25;
 
   /** A smaller backlog of unapplied proposals is normal. */
   private static final double FEW_UNAPPLIED = 100;
@@ -101,6 +109,20 @@ final class Evidence {
         .flatMap(run -> run.observations().stream())
         .flatMap(observed -> observed.members().stream())
         .anyMatch(member -> member.scrapes() > 0);
+  }
+
+  /** Whether the runs together lasted long enough to tell how busy a resource was. */
+  boolean longEnough() {
+    return result.measuredRuns().stream().mapToLong(Evidence::observedNs).sum()
+        >= MIN_OBSERVED_MS * NS_PER_MS;
+  }
+
+  /** The period of the members' metrics or, without them, of the load. */
+  private static long observedNs(RunResult run) {
+    return run.observations().stream()
+        .flatMap(observed -> observed.members().stream())
+        .mapToLong(member -> member.elapsed().toNanos())
+        .reduce(run.measured().stream().mapToLong(IterationResult::windowNs).sum(), Math::max);
   }
 
   Optional<String> generator() {
@@ -225,11 +247,18 @@ final class Evidence {
     if (found.isEmpty()) {
       return Optional.empty();
     }
-    slowSync().ifPresent(found::add);
+    slowSync().filter(ofLeader -> !waitsForAFollower()).ifPresent(found::add);
     return Optional.of(
-        "limited by the leader's disk: "
+        (waitsForAFollower() ? "limited by the quorum's disks: " : "limited by the leader's disk: ")
             + String.join(", ", found)
             + logged(LogEvents.Kind.SLOW_FDATASYNC));
+  }
+
+  private boolean waitsForAFollower() {
+    Double leaderMs = indicators.get(FSYNC_MEAN_MS);
+    return leaderMs != null
+        && busySyncing().isEmpty()
+        && above(Indicator.QUORUM_FSYNC_MEAN_MS, CLEARLY_SLOWER * leaderMs).isPresent();
   }
 
   private boolean writes() {
@@ -244,6 +273,7 @@ final class Evidence {
 
   private Optional<String> slowSync() {
     return above(FSYNC_P99_MS, LatencyMetric.WAL_SYNC.limitMs())
+        .filter(ms -> enough(MetricNames.WAL_FSYNC, MemberMetrics::leader))
         .map(ms -> "fsync p99 " + Units.fineMs(ms) + mean());
   }
 
@@ -260,13 +290,23 @@ final class Evidence {
                 parts.syncMs() > responseMs / 2
                     || (result.clients().equals(OptionalInt.of(1))
                         && parts.syncIsLargestOf(responseMs)))
-        .map(
-            parts ->
-                "fsync takes "
-                    + Units.fineMs(parts.syncMs())
-                    + " of the "
-                    + Units.fineMs(responseMs)
-                    + " mean write latency");
+        .flatMap(parts -> partOfLatency(parts.syncMs()))
+        .map(part -> "fsync takes " + part + " mean write latency");
+  }
+
+  /**
+   * Words such as {@code 3.00 ms of the 4.00 ms}; empty if the requests were too few, or too fast
+   * for this step.
+   */
+  private Optional<String> partOfLatency(double stepMs) {
+    List<RunResult> runs = result.measuredRuns();
+    long fitting =
+        runs.stream().filter(run -> QuorumRun.canWaitFor(result.scenario(), run, stepMs)).count();
+    if (result.ok().count() < RunIndicators.MIN_SAMPLES || 2 * fitting < runs.size()) {
+      return Optional.empty();
+    }
+    String part = stepMs <= responseMs() ? Units.fineMs(stepMs) : "most";
+    return Optional.of(part + " of the " + Units.fineMs(responseMs()));
   }
 
   private double responseMs() {
@@ -282,9 +322,7 @@ final class Evidence {
       return Optional.empty();
     }
     Optional<String> slow =
-        slowSync()
-            .filter(text -> enough(MetricNames.WAL_FSYNC))
-            .map(text -> "slow WAL syncs: " + text + logged(LogEvents.Kind.SLOW_FDATASYNC));
+        slowSync().map(text -> "slow WAL syncs: " + text + logged(LogEvents.Kind.SLOW_FDATASYNC));
     return slow.or(
         () ->
             Logged.of(result, LogEvents.Kind.SLOW_FDATASYNC)
@@ -332,17 +370,24 @@ final class Evidence {
     return Optional.empty();
   }
 
-  /** Finds a member that was throttled in most scheduler periods. */
+  /** Finds a member that was throttled in most scheduler periods, if half of the runs have one. */
   private Optional<String> throttledMember() {
-    return result.measuredRuns().stream()
-        .flatMap(run -> run.observations().stream())
-        .flatMap(observed -> observed.members().stream())
-        .filter(
-            member ->
-                member.gauge(MemberMetrics.CPU_THROTTLED).stream()
-                    .anyMatch(throttled -> throttled.max() > THROTTLED_LIMIT_PCT))
-        .map(MemberMetrics::member)
+    List<String> ofRuns =
+        result.measuredRuns().stream()
+            .flatMap(run -> run.observations().stream())
+            .flatMap(observed -> observed.members().stream().filter(Evidence::isThrottled).limit(1))
+            .map(MemberMetrics::member)
+            .toList();
+    return ofRuns.stream()
+        .filter(any -> 2 * ofRuns.size() >= result.measuredRuns().size())
         .findFirst();
+  }
+
+  private static boolean isThrottled(MemberMetrics member) {
+    return member
+        .gauge(MemberMetrics.CPU_THROTTLED)
+        .filter(pct -> pct.max() > THROTTLED_LIMIT_PCT)
+        .isPresent();
   }
 
   private String busy(double taken, @Nullable Double stolen) {
@@ -366,23 +411,21 @@ final class Evidence {
   }
 
   Optional<String> network() {
-    boolean asksQuorum =
-        result.scenario().writes()
-            || result.scenario().readConsistency().equals(Optional.of(Consistency.LINEARIZABLE));
+
     double responseMs = responseMs();
     // a full link lengthens round trips too
-    return asksQuorum
+    return result.scenario().needsQuorum()
             && responseMs > 0
             && !leaderThrottled()
             && hosts.leaderLink().isEmpty()
             && quorum.distantMembers().isEmpty()
         ? above(QUORUM_ROUND_TRIP_MS, NETWORK_LIMIT_PCT / PERCENT * responseMs)
+            .filter(ms -> ms >= RoundTrips.NEGLIGIBLE_MS)
+            .flatMap(this::partOfLatency)
             .map(
-                ms ->
+                part ->
                     "limited by the network between members: the quorum round trip takes "
-                        + Units.fineMs(ms)
-                        + " of the "
-                        + Units.fineMs(responseMs)
+                        + part
                         + " mean latency")
         : Optional.empty();
   }
@@ -390,22 +433,24 @@ final class Evidence {
   /** Only a hint: a CPU shortage also slows commits, and writes do not wait for them. */
   Optional<String> slowCommits() {
     return above(COMMIT_P99_MS, LatencyMetric.COMMIT.limitMs())
-        .filter(ms -> !leaderThrottled() && enough(MetricNames.BACKEND_COMMIT))
+        .filter(ms -> !leaderThrottled() && enough(MetricNames.BACKEND_COMMIT, member -> true))
         .map(ms -> "slow backend commits: p99 " + Units.fineMs(ms));
   }
 
-  /** Whether any member has enough samples across all runs for a meaningful p99. */
-  private boolean enough(String metric) {
-    Map<String, Long> counts = new HashMap<>();
-    result.measuredRuns().stream()
-        .flatMap(run -> run.observations().stream())
-        .flatMap(observed -> observed.members().stream())
-        .forEach(
-            member ->
-                member
-                    .histogram(metric)
-                    .ifPresent(events -> counts.merge(member.member(), events.count(), Long::sum)));
-    return counts.values().stream().anyMatch(count -> count >= MIN_FOR_P99);
+  /** Whether a p99 is meaningful for the slowest of these members in each run. */
+  private boolean enough(String metric, Predicate<MemberMetrics> members) {
+    return result.measuredRuns().stream()
+            .flatMap(run -> run.observations().stream())
+            .flatMap(
+                observed ->
+                    observed.members().stream()
+                        .filter(members)
+                        .flatMap(member -> member.histogram(metric).stream())
+                        .max(Comparator.comparingDouble(events -> events.mean().orElse(0)))
+                        .stream())
+            .mapToLong(MetricReading.Histogram::count)
+            .sum()
+        >= MIN_FOR_P99;
   }
 
   /** Returns the known CPU and fsync figures as a suffix in parentheses. */

@@ -33,8 +33,20 @@ final class QuorumEvidence {
     this.runs =
         QuorumRun.of(result).stream()
             .filter(run -> !run.throttled() && !mayBeBusyLeader(run))
+            .filter(
+                run ->
+                    QuorumRun.canWaitFor(result.scenario(), run.run(), neededSyncMs(run.quorum())))
             .toList();
     this.slow = SlowMembers.in(runs.stream().map(QuorumRun::quorum).toList());
+  }
+
+  /** The longest sync that every write waits for. Slower followers may take any time. */
+  private static double neededSyncMs(Quorum quorum) {
+    return quorum.followers().stream()
+        .mapToDouble(MemberTiming::syncMs)
+        .sorted()
+        .limit(quorum.size() - 1L)
+        .reduce(quorum.leader().syncMs(), Math::max);
   }
 
   /**

@@ -20,25 +20,34 @@ import org.etcdbench.core.result.HostUse;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.Observations;
-import org.etcdbench.core.result.RoundTrips;
+import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.Scenario;
 
 /** Extracts bottleneck indicators from one run. */
 final class RunIndicators {
   private static final double P99 = 0.99;
+
+  /** A mean of fewer samples says more about one delay than about the run. */
+  static final int MIN_SAMPLES = 5;
+
+  /** etcd reports each round trip twice every 30 s, so this many take two minutes. */
+  private static final int MIN_ROUND_TRIP_REPORTS = 8;
 
   private final Map<Indicator, Double> found = new EnumMap<>(Indicator.class);
 
   private RunIndicators() {}
 
   /** Returns the run's indicators, omitting members without metrics. */
-  static Map<Indicator, Double> of(RunResult run) {
+  static Map<Indicator, Double> of(Scenario test, RunResult run) {
     RunIndicators indicators = new RunIndicators();
     indicators.generator(run);
     indicators.hosts(run);
     run.observations().ifPresent(observed -> indicators.observed(run, observed));
+    indicators.put(Indicator.QUORUM_ROUND_TRIP_MS, roundTripMs(test, run));
     return indicators.found;
   }
 
@@ -75,12 +84,7 @@ final class RunIndicators {
     // a restart resets a member's counters
     List<MemberMetrics> members =
         observed.members().stream().filter(m -> !m.restarted() && seconds(m) > 0).toList();
-    members.stream()
-        .filter(MemberMetrics::leader)
-        .findFirst()
-        .ifPresent(leader -> leader(leader, new Learners(run, observed.members())));
-    // prefer measured round trips, because etcd's are too low on newly started members
-    Optional.ofNullable(observed.roundTrips()).ifPresent(trips -> measured(trips, observed, run));
+    members.stream().filter(MemberMetrics::leader).findFirst().ifPresent(this::leader);
     members.stream()
         .filter(member -> fsyncMeanMs(member).isPresent())
         .min(
@@ -109,19 +113,30 @@ final class RunIndicators {
     slowApplies(members);
   }
 
-  private void measured(RoundTrips trips, Observations observed, RunResult run) {
-    completesQuorum(
-            observed.members().stream()
-                .filter(
-                    member ->
-                        !Learners.is(member) && trips.toLeaderMs().containsKey(member.member()))
-                .map(
-                    member ->
-                        OptionalDouble.of(trips.toLeaderMs().getOrDefault(member.member(), 0.0)))
-                .toList())
-        .stream()
-        .filter(ms -> ms >= RoundTrips.NEGLIGIBLE_MS && run.before().others().isEmpty())
-        .forEach(ms -> found.put(Indicator.QUORUM_ROUND_TRIP_MS, ms));
+  /** The measured round trip. etcd's own metric is used only if that does not cover all voters. */
+  private static OptionalDouble roundTripMs(Scenario test, RunResult run) {
+    if (run.observations().map(Observations::roundTrips).isPresent()
+        && run.before().others().stream().allMatch(MemberStatus::learner)) {
+      return QuorumRun.roundTrips(test, run).stream()
+          .flatMapToDouble(trips -> trips.quorumMs().stream())
+          .findFirst();
+    }
+    return run.observations().stream()
+        .flatMapToDouble(observed -> reportedRoundTripMs(run, observed).stream())
+        .filter(ms -> QuorumRun.canWaitFor(test, run, ms))
+        .findFirst();
+  }
+
+  private static OptionalDouble reportedRoundTripMs(RunResult run, Observations observed) {
+    List<MetricReading.Histogram> peers =
+        observed
+            .leader()
+            .filter(leader -> !leader.restarted())
+            .flatMap(new Learners(run, observed.members())::voters)
+            .orElse(List.of());
+    return peers.stream().allMatch(reports -> reports.count() >= MIN_ROUND_TRIP_REPORTS)
+        ? completesQuorum(peers.stream().map(RunIndicators::meanMs).toList())
+        : OptionalDouble.empty();
   }
 
   /** Computes the machine's CPU usage excluding the members and the generator. */
@@ -163,7 +178,7 @@ final class RunIndicators {
     return gaugeMax(member, MemberMetrics.CPU_THROTTLED).orElse(0);
   }
 
-  private void leader(MemberMetrics leader, Learners learners) {
+  private void leader(MemberMetrics leader) {
     put(Indicator.LEADER_CPU_PCT, leader.cpuPct());
     // GOMAXPROCS can exceed the CPU quota
     put(
@@ -177,13 +192,6 @@ final class RunIndicators {
     put(Indicator.FSYNC_P99_MS, p99Ms(leader, MetricNames.WAL_FSYNC));
     put(Indicator.FSYNC_BUSY_PCT, busyPct(leader, MetricNames.WAL_FSYNC));
     put(Indicator.APPLY_MEAN_MS, meanMs(leader, MetricNames.APPLY));
-    learners
-        .voters(leader)
-        .ifPresent(
-            trips ->
-                put(
-                    Indicator.QUORUM_ROUND_TRIP_MS,
-                    completesQuorum(trips.stream().map(RunIndicators::meanMs).toList())));
     proposalsPerFsync(leader);
     List<MetricReading.Counter> sent = MetricNames.counters(leader, MetricNames.PEER_SENT_BYTES);
     if (!sent.isEmpty()) {
@@ -245,7 +253,7 @@ final class RunIndicators {
     List<MetricReading.Histogram> series = MetricNames.histograms(member, name);
     long count = series.stream().mapToLong(MetricReading.Histogram::count).sum();
     double sum = series.stream().mapToDouble(MetricReading.Histogram::sum).sum();
-    return count == 0 ? OptionalDouble.empty() : OptionalDouble.of(MS_PER_S * sum / count);
+    return count < MIN_SAMPLES ? OptionalDouble.empty() : OptionalDouble.of(MS_PER_S * sum / count);
   }
 
   private static OptionalDouble meanMs(MetricReading.Histogram histogram) {

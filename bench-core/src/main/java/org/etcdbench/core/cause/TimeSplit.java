@@ -29,7 +29,7 @@ final class TimeSplit {
   }
 
   /**
-   * Describes the breakdown; empty if the metrics are missing.
+   * Describes the breakdown; empty if the metrics are missing or exceed the latency.
    *
    * @param responseMs mean response time; NaN if nothing succeeded
    */
@@ -92,7 +92,9 @@ final class TimeSplit {
               + " in parallel for the quorum's WAL sync"
               + (roundTripMs == null
                   ? " (excluding the round trip)"
-                  : " (including a " + Units.fineMs(roundTripMs) + " round trip)"));
+                  : roundTripMs == 0
+                      ? ""
+                      : " (including a " + Units.fineMs(roundTripMs) + " round trip)"));
       pathMs = Math.max(pathMs, quorumMs);
     }
     Double applyMs = indicators.get(APPLY_MEAN_MS);
@@ -105,7 +107,7 @@ final class TimeSplit {
 
   private String linearizable(double responseMs) {
     Double roundTripMs = indicators.get(QUORUM_ROUND_TRIP_MS);
-    return roundTripMs == null
+    return roundTripMs == null || roundTripMs == 0
         ? ""
         : whole(
             responseMs,
@@ -114,12 +116,16 @@ final class TimeSplit {
   }
 
   private static String whole(double responseMs, List<String> parts, double pathMs) {
-    String rest =
-        pathMs < responseMs
-            ? "; the remaining "
-                + Units.fineMs(responseMs - pathMs)
-                + " is spent waiting for batches, queues or CPU"
-            : "; this exceeds the mean because some requests waited for only part of a step";
-    return "Mean latency " + Units.fineMs(responseMs) + ": " + String.join(", ", parts) + rest;
+    // the steps were timed apart from the requests, and do not describe them if they take longer
+    if (pathMs > responseMs) {
+      return "";
+    }
+    return "Mean latency "
+        + Units.fineMs(responseMs)
+        + ": "
+        + String.join(", ", parts)
+        + "; the remaining "
+        + Units.fineMs(responseMs - pathMs)
+        + " is spent waiting for batches, queues or CPU";
   }
 }

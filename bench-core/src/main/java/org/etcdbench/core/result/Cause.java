@@ -91,7 +91,7 @@ public record Cause(
     LEADER_CPU("leader CPU"),
     /** A member spent nearly all its time applying entries. */
     APPLY("apply"),
-    /** The leader's disk: syncs of its write-ahead log. */
+    /** Syncs of the write-ahead log, on the leader or its quorum. */
     WAL_FSYNC("WAL fsync"),
     /** The CPUs were saturated. */
     CPU("CPU"),
@@ -101,7 +101,7 @@ public record Cause(
     BACKEND_COMMIT("backend commit"),
     /** No observed resource was saturated. */
     NONE("none found"),
-    /** Member metrics were unavailable, and no other cause was found. */
+    /** Member metrics were unavailable or too few, and no other cause was found. */
     UNKNOWN("unknown"),
     /** The outgoing link of the leader's host, over which it sends each entry to every follower. */
     LEADER_LINK("leader's network link"),

@@ -18,6 +18,7 @@ import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
@@ -43,6 +44,9 @@ public record QuorumRun(
 
   /** The metrics and the load have slightly different windows, so their rates differ. */
   private static final double OWN_RATE_MARGIN = 1.2;
+
+  /** Steps are timed apart from the requests, so one that takes all their time can look longer. */
+  private static final double STEP_MARGIN = 1.1;
 
   public QuorumRun {
     followers = List.copyOf(followers);
@@ -70,9 +74,7 @@ public record QuorumRun(
     }
     List<MemberMetrics> followers =
         voters.stream().filter(member -> !member.member().equals(leader.get().member())).toList();
-    Optional<RoundTrips> trips =
-        Optional.ofNullable(observed.roundTrips())
-            .filter(measured -> measured.leader().equals(leader.get().member()));
+    Optional<RoundTrips> trips = roundTrips(test, run);
     Map<String, Double> roundTripsMs = trips.map(RoundTrips::toLeaderMs).orElse(Map.of());
     Quorum quorum =
         new Quorum(
@@ -82,6 +84,29 @@ public record QuorumRun(
                 .toList(),
             traffic(test, run, leader.get()));
     return Optional.of(new QuorumRun(run, quorum, trips.isPresent(), leader.get(), followers));
+  }
+
+  /**
+   * The round trips that all reports of a run use. Empty if they were not measured, if the leader
+   * has changed since, or if requests that wait for a quorum were faster than they allow.
+   */
+  public static Optional<RoundTrips> roundTrips(Scenario test, RunResult run) {
+    Optional<String> leader =
+        run.observations().flatMap(Observations::leader).map(MemberMetrics::member);
+    return run.observations()
+        .map(Observations::roundTrips)
+        .filter(measured -> leader.equals(Optional.of(measured.leader())))
+        .filter(measured -> measured.quorumMs().stream().allMatch(ms -> canWaitFor(test, run, ms)));
+  }
+
+  /**
+   * Whether the run's latency leaves room for a step of this length in each write or linearizable
+   * read.
+   */
+  public static boolean canWaitFor(Scenario test, RunResult run, double stepMs) {
+    // the mean of a mix includes requests that skip the step
+    return test.operation() == Operation.MIX
+        || stepMs <= STEP_MARGIN * run.ok().meanNs() / NS_PER_MS;
   }
 
   private static boolean isLearner(MemberMetrics member) {

@@ -3,6 +3,7 @@ package org.etcdbench.core.result;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
@@ -20,5 +21,14 @@ public record RoundTrips(String leader, Map<String, Double> toLeaderMs, double c
   public RoundTrips {
     Objects.requireNonNull(leader, "leader is null");
     toLeaderMs = Collections.unmodifiableMap(new TreeMap<>(toLeaderMs));
+  }
+
+  /** The round trip that completes a quorum of these members; empty without followers. */
+  public OptionalDouble quorumMs() {
+    return toLeaderMs.values().stream()
+        .mapToDouble(Double::doubleValue)
+        .sorted()
+        .skip((toLeaderMs.size() - 1) / 2)
+        .findFirst();
   }
 }

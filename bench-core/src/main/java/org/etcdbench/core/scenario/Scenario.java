@@ -367,6 +367,11 @@ public record Scenario(
     return kinds().stream().anyMatch(kind -> kind.operation.writes());
   }
 
+  /** Returns whether requests wait for a quorum, as writes and linearizable reads do. */
+  public boolean needsQuorum() {
+    return writes() || consistency == Consistency.LINEARIZABLE;
+  }
+
   /**
    * What precedes the keys of a mix call, after the run's prefix. Keys that are created and deleted
    * get their own directory, so that they can be cleared separately.

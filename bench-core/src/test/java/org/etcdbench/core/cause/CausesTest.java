@@ -2,6 +2,7 @@ package org.etcdbench.core.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -188,21 +190,20 @@ class CausesTest {
   @Test
   void blamesTheLeadersDiskForSlowSyncs() {
     Cause cause =
-        cause(
-            PUT,
+        ofSlowWrites(
             ObservationsBuilder.members(3).syncs(1, 300, 12).syncs(2, 300, 11).syncs(3, 300, 11));
 
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
     assertThat(cause.text())
         .matches(
-            "limited by the leader's disk: fsync takes 12\\.0 ms of the \\d\\.\\d\\d ms mean write latency, fsync p99 12\\.0 ms, mean 12\\.0 ms");
+            "limited by the leader's disk: fsync takes 12\\.0 ms of the 1\\d\\.\\d ms mean write latency, fsync p99 12\\.0 ms, mean 12\\.0 ms");
   }
 
   @Test
   void namesTheMembersWhoseDisksAreSlowerThanTheOthers() {
-    Cause leader = cause(PUT, ObservationsBuilder.members(3).syncs(1, 300, 12));
+    Cause leader = ofSlowWrites(ObservationsBuilder.members(3).syncs(1, 300, 12));
     Cause followers =
-        cause(PUT, ObservationsBuilder.members(3).syncs(2, 300, 12).syncs(3, 300, 12));
+        ofSlowWrites(ObservationsBuilder.members(3).syncs(2, 300, 12).syncs(3, 300, 12));
 
     assertThat(leader.label(leader.kind())).isEqualTo("disk of m1");
     assertThat(followers.label(followers.kind())).isEqualTo("disks of m2 and m3");
@@ -319,6 +320,92 @@ class CausesTest {
     assertThat(cause.text())
         .startsWith(
             "limited by the network between members: the quorum round trip takes 2.50 ms of ");
+  }
+
+  @Test
+  void usesTheRoundTripOfTheQuorumTableInsteadOfEtcdsMetric() {
+    RunResult run =
+        run(
+            PUT,
+            ObservationsBuilder.members(3)
+                .roundTrip(2, 3)
+                .roundTrip(3, 3)
+                .measuredRoundTrips(0.36, 0.5)
+                .observations());
+    QuorumRun table =
+        QuorumRun.of(new ScenarioResult(PUT, List.of(run), new Verdict(List.of()))).get(0);
+
+    assertThat(cause(PUT, run).kind()).isEqualTo(Kind.NONE);
+    assertThat(cause(PUT, run).indicator(Indicator.QUORUM_ROUND_TRIP_MS)).hasValue(0.36);
+    assertThat(table.quorum().inOrder().get(1).roundTripMs()).isEqualTo(0.36);
+  }
+
+  @Test
+  void doesNotBlameTheNetworkForTwoReportsOrForOneRunOfThree() {
+    RunResult few =
+        run(
+            PUT,
+            ObservationsBuilder.members(3).roundTrip(2, 2, 3).roundTrip(3, 2, 3).observations());
+    RunResult many =
+        run(PUT, ObservationsBuilder.members(3).roundTrip(2, 3).roundTrip(3, 3).observations());
+
+    assertThat(cause(PUT, few).kind()).isEqualTo(Kind.NONE);
+    assertThat(cause(PUT, many, few, few).kind()).isEqualTo(Kind.NONE);
+    assertThat(cause(PUT, many, many, few).kind()).isEqualTo(Kind.NETWORK);
+  }
+
+  @Test
+  void discardsARoundTripThatIsLongerThanTheRequestsThatWaitForIt() {
+    Cause longer = cause(READ, ObservationsBuilder.members(3).measuredRoundTrips(5.98, 6));
+    Cause equal = cause(READ, ObservationsBuilder.members(3).measuredRoundTrips(MEAN_MS, 6));
+
+    assertThat(longer.kind()).isEqualTo(Kind.NONE);
+    assertThat(longer.indicator(Indicator.QUORUM_ROUND_TRIP_MS)).isEmpty();
+    assertThat(equal.kind()).isEqualTo(Kind.NETWORK);
+  }
+
+  @Test
+  void doesNotBlameSyncsThatAreLongerThanTheWritesThatWaitForThem() {
+    assertThat(cause(PUT, slowDisk(7)).kind()).isEqualTo(Kind.NONE);
+    assertThat(cause(PUT, slowDisk(7)).timeSplit()).isEmpty();
+    assertThat(cause(PUT, ObservationsBuilder.members(3).syncs(1, 300, 7)).kind())
+        .isEqualTo(Kind.NONE);
+  }
+
+  @Test
+  void namesAFollowerOutsideTheQuorumWhoseSyncsAreLongerThanTheWrites() {
+    Cause cause = ofSlowWrites(ObservationsBuilder.members(3).syncs(2, 300, 12).syncs(3, 100, 80));
+
+    assertThat(cause.label(cause.kind())).isEqualTo("disks of m2 and m3");
+  }
+
+  @Test
+  void doesNotBlameTheLeaderForTheSyncsOfItsFollowers() {
+    Cause cause = ofSlowWrites(slowDisk(10).syncs(1, 500, 6));
+
+    assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
+    assertThat(cause.text()).contains("10.0 ms").doesNotContain("leader");
+  }
+
+  @Test
+  void doesNotBlameADiskForAFewSyncs() {
+    assertThat(cause(PUT, ObservationsBuilder.members(3).syncs(1, 4, 3)).kind())
+        .isEqualTo(Kind.NONE);
+    assertThat(cause(PUT, ObservationsBuilder.members(3).syncs(1, 5, 3)).kind())
+        .isEqualTo(Kind.WAL_FSYNC);
+  }
+
+  @Test
+  void doesNotKnowTheBottleneckOfAVeryShortTest() {
+    ObservationsBuilder busy = ObservationsBuilder.members(3).here(3).machine(100, 0);
+
+    assertThat(cause(READ, busy).kind()).isEqualTo(Kind.CPU);
+    assertThat(cause(READ, busy.lasting(Duration.ofMillis(100))).kind()).isEqualTo(Kind.UNKNOWN);
+  }
+
+  /** Writes that take 15 ms. */
+  private Cause ofSlowWrites(ObservationsBuilder watched) {
+    return cause(PUT, observed(samples.run(PUT, 1, 15, 0), watched.observations()));
   }
 
   @Test

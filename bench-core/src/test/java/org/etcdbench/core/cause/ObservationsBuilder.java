@@ -16,16 +16,18 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.MetricReading.Bucket;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.RoundTrips;
 import org.jspecify.annotations.Nullable;
 
 /** Builds ten seconds of observations. Members are lightly loaded by default. */
 final class ObservationsBuilder {
   private static final Instant FROM = Instant.parse("2026-01-31T12:00:00Z");
-  private static final Duration LENGTH = Duration.ofSeconds(10);
 
   private final List<Map<String, MetricReading>> members = new ArrayList<>();
   private final List<MemberEvents> logs = new ArrayList<>();
   private final List<String> here = new ArrayList<>();
+  private Duration length = Duration.ofSeconds(10);
+  private @Nullable RoundTrips roundTrips;
   private @Nullable MachineUse machine = new MachineUse(2, 30, 0);
 
   /** Members m1, the leader, to mN; each syncs 1000 times in 1 ms and commits in 2 ms. */
@@ -44,6 +46,11 @@ final class ObservationsBuilder {
       watched.roundTrip(i + 1, 0.2);
     }
     return watched;
+  }
+
+  ObservationsBuilder lasting(Duration other) {
+    length = other;
+    return this;
   }
 
   ObservationsBuilder machine(double busyPct, double stolenPct) {
@@ -117,7 +124,22 @@ final class ObservationsBuilder {
 
   /** Sets the round trip from the leader to this member. */
   ObservationsBuilder roundTrip(int member, double meanMs) {
-    return histogram(1, "etcd_network_peer_round_trip_time_seconds{To=" + member + "}", 4, meanMs);
+    return roundTrip(member, 8, meanMs);
+  }
+
+  ObservationsBuilder roundTrip(int member, long reports, double meanMs) {
+    return histogram(
+        1, "etcd_network_peer_round_trip_time_seconds{To=" + member + "}", reports, meanMs);
+  }
+
+  /** Sets the round trips that were measured with reads, for m2, m3 and so on. */
+  ObservationsBuilder measuredRoundTrips(double... ms) {
+    Map<String, Double> byName = new HashMap<>();
+    for (int i = 0; i < ms.length; i++) {
+      byName.put("m" + (i + 2), ms[i]);
+    }
+    roundTrips = new RoundTrips("m1", byName, 0.2);
+    return this;
   }
 
   /** All observations take the mean, which is the upper end of their bucket. */
@@ -137,8 +159,8 @@ final class ObservationsBuilder {
       String url = "http://127.0.0.1:" + (2379 + i) + "/metrics";
       all.add(
           new MemberMetrics(
-              "m" + (i + 1), url, FROM, FROM.plus(LENGTH), 11, 0, null, false, members.get(i)));
+              "m" + (i + 1), url, FROM, FROM.plus(length), 11, 0, null, false, members.get(i)));
     }
-    return new Observations(all, logs, null, machine, null, here);
+    return new Observations(all, logs, null, machine, null, here, roundTrips, null);
   }
 }

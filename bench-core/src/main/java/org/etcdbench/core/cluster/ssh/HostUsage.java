@@ -34,6 +34,9 @@ record HostUsage(
   /** More than the few segments that wait for a delayed acknowledgement. */
   private static final long BACKLOG_BYTES = 8 << 10;
 
+  /** One sample cannot tell a burst from a backlog. */
+  private static final int MIN_QUEUE_SAMPLES = 2;
+
   /**
    * Empty if no time passed between the samples.
    *
@@ -101,7 +104,7 @@ record HostUsage(
   }
 
   private Optional<HostUse.Queues> queues(List<HostSample> underLoad) {
-    if (underLoad.isEmpty()) {
+    if (underLoad.size() < MIN_QUEUE_SAMPLES) {
       return Optional.empty();
     }
     double toPeers = 0;

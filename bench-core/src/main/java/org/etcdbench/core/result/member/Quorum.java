@@ -93,6 +93,9 @@ public record Quorum(
     }
     // a busy follower first finishes its current sync, so it takes up to one sync longer
     double earliestMs = inOrder().get(needed).acknowledgementMs();
+    if (followers.stream().allMatch(one -> traffic.busy(one) == 0)) {
+      return earliestMs;
+    }
     double latestMs =
         followers.stream()
             .mapToDouble(one -> one.acknowledgementMs() + one.syncMs())

@@ -56,10 +56,10 @@ final class RunObservation implements AutoCloseable {
     this.targets = MetricsTargets.of(settings, cluster, time);
   }
 
-  /** Measures the distance between members for a test with writes. No load runs yet. */
+  /** Measures the distance between members for a test that waits for them. No load runs yet. */
   void measureRoundTrips(String leader) throws InterruptedException {
     boolean throttled = cluster.memberCpus().filter(MemberCpus::throttles).isPresent();
-    if (scenario.writes() && !targets.isEmpty() && !throttled) {
+    if (scenario.needsQuorum() && !targets.isEmpty() && !throttled) {
       Optional<RoundTrips> measured = cluster.control().roundTrips(leader);
       roundTrips =
           measured.isEmpty() || cluster.managed() ? measured.orElse(null) : limited(measured.get());
