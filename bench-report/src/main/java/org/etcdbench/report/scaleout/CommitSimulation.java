@@ -2,6 +2,8 @@ package org.etcdbench.report.scaleout;
 
 import static org.etcdbench.core.internal.Units.MS_PER_S;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,8 @@ import org.etcdbench.core.result.member.Quorum;
 /**
  * Simulates how long writes wait for a cluster's disks and round trips. Each member syncs all
  * entries that arrived during its previous sync together. The leader applies nothing while it
- * commits its database.
+ * commits its database, and its raft loop hands over no committed entry while it syncs later ones
+ * ({@code raftNode.start} in etcd).
  */
 final class CommitSimulation {
   private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
@@ -39,6 +42,7 @@ final class CommitSimulation {
 
   private final SplittableRandom random;
   private final Quorum cluster;
+  private final long writesPerRun;
   private final List<MemberTiming> members;
   private final List<DiskDistribution> syncs;
   private final DiskDistribution commits;
@@ -47,12 +51,28 @@ final class CommitSimulation {
   private double commitStartMs;
   private double commitEndMs;
 
+  /** The timed writes that a further sync of the leader may still delay, the oldest first. */
+  private final Deque<Write> pending = new ArrayDeque<>();
+
+  private final DoubleStream.Builder waitsMs = DoubleStream.builder();
+
+  private static final class Write {
+    private final double arrivalMs;
+    private double committedMs;
+
+    Write(double arrivalMs, double committedMs) {
+      this.arrivalMs = arrivalMs;
+      this.committedMs = committedMs;
+    }
+  }
+
   /** Takes the shapes of the distributions from the members of a run. */
   CommitSimulation(QuorumRun run, Quorum cluster) {
     List<MemberMetrics> measured =
         Stream.concat(Stream.of(run.leader()), run.followers().stream()).toList();
     this.random = new SplittableRandom(run.run().run());
     this.cluster = cluster;
+    this.writesPerRun = run.run().ok().count();
     this.members = cluster.inOrder();
     this.syncs =
         members.stream()
@@ -81,52 +101,100 @@ final class CommitSimulation {
   }
 
   /**
-   * The waits of consecutive writes.
+   * The waits of consecutive writes. Call once.
    *
    * @param oneClient whether each write is sent when the previous one has completed
    */
   double[] waitsMs(int count, boolean oneClient) {
+    for (long left = count; left > 0; left -= writesPerRun) {
+      // each run finds the members idle, so followers begin to sync in step
+      double startMs = Math.max(commitEndMs, DoubleStream.of(syncEndMs).max().orElseThrow()) + 1;
+      if (oneClient) {
+        sendInTurn(startMs, Math.min(left, writesPerRun));
+      } else {
+        sendAtRate(startMs, Math.min(left, writesPerRun));
+      }
+    }
+    return waitsMs.build().toArray();
+  }
+
+  private void sendInTurn(double startMs, long count) {
+    double nowMs = startMs;
+    double otherMs = nowMs + gapMs(othersPerSec());
+    for (long i = 0; i < count; i++) {
+      otherMs = sendOthers(otherMs, nowMs);
+      Write own = new Write(nowMs, write(nowMs));
+      pending.add(own);
+      while (otherMs < own.committedMs) {
+        otherMs = sendOthers(otherMs, own.committedMs);
+      }
+      nowMs = applyOldest();
+    }
+  }
+
+  private void sendAtRate(double startMs, long count) {
     double evenPerSec = cluster.traffic().evenPerSec();
-    double othersPerSec = othersPerSec();
-    boolean allRandom = !oneClient && evenPerSec == 0;
-    double[] waitsMs = new double[count];
-    double nowMs = 1;
-    for (int i = 0; i < count; i++) {
-      waitsMs[i] = write(nowMs) - nowMs;
-      double pauseMs =
-          oneClient ? waitsMs[i] : allRandom ? gapMs(othersPerSec) : MS_PER_S / evenPerSec;
-      double nextMs = nowMs + (oneClient ? pauseMs : Math.min(MAX_PAUSE_MS, pauseMs));
-      for (nowMs += gapMs(othersPerSec);
-          !allRandom && nowMs < nextMs;
-          nowMs += gapMs(othersPerSec)) {
-        write(nowMs);
+    double nowMs = startMs;
+    for (long i = 0; i < count; i++) {
+      pending.add(new Write(nowMs, write(nowMs)));
+      double nextMs =
+          nowMs
+              + Math.min(
+                  MAX_PAUSE_MS, evenPerSec == 0 ? gapMs(othersPerSec()) : MS_PER_S / evenPerSec);
+      if (evenPerSec > 0) {
+        sendOthers(nowMs + gapMs(othersPerSec()), nextMs);
       }
       nowMs = nextMs;
+      while (!pending.isEmpty() && (pending.element().committedMs <= nowMs || i == count - 1)) {
+        applyOldest();
+      }
     }
-    return waitsMs;
+  }
+
+  /** Sends the writes of other clients in a period, and returns the time of their next one. */
+  private double sendOthers(double firstMs, double untilMs) {
+    double atMs = firstMs;
+    for (; atMs < untilMs; atMs += gapMs(othersPerSec())) {
+      write(atMs);
+    }
+    return atMs;
   }
 
   private double gapMs(double perSec) {
     return perSec > 0 ? random.nextExponential() * MS_PER_S / perSec : Double.POSITIVE_INFINITY;
   }
 
-  /** Returns the time at which the leader applies a write. */
+  /** Returns the time at which the leader and a quorum have synced a write. */
   private double write(double arrivalMs) {
+    boolean newSync = arrivalMs > syncStartMs[0];
     double leaderMs = sync(0, arrivalMs);
+    if (newSync) {
+      for (Write earlier : pending) {
+        if (earlier.committedMs > syncStartMs[0]) {
+          earlier.committedMs = Math.max(earlier.committedMs, leaderMs);
+        }
+      }
+    }
     // the leader sends its entries when it starts to sync them
     double[] acknowledgedMs =
         IntStream.range(1, members.size())
             .mapToDouble(i -> sync(i, syncStartMs[0]) + members.get(i).roundTripMs())
             .sorted()
             .toArray();
-    double committedMs =
-        cluster.size() == 1 ? leaderMs : Math.max(leaderMs, acknowledgedMs[cluster.size() - 2]);
-    while (commitEndMs < committedMs) {
+    return cluster.size() == 1 ? leaderMs : Math.max(leaderMs, acknowledgedMs[cluster.size() - 2]);
+  }
+
+  /** Records the wait of the oldest pending write, and returns the time at which it is applied. */
+  private double applyOldest() {
+    Write oldest = pending.remove();
+    while (commitEndMs < oldest.committedMs) {
       // the jitter keeps evenly spaced writes from locking to the commits
       commitStartMs = commitEndMs + BATCH_INTERVAL_MS + random.nextDouble();
       commitEndMs = commitStartMs + commits.drawMs(random);
     }
-    return commitStartMs < committedMs ? commitEndMs : committedMs;
+    double appliedMs = commitStartMs < oldest.committedMs ? commitEndMs : oldest.committedMs;
+    waitsMs.add(appliedMs - oldest.arrivalMs);
+    return appliedMs;
   }
 
   /** Returns the time at which a member has synced an entry. */

@@ -50,7 +50,9 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
       sentences.add(causes(outcome));
       double unevenMs = latencyMs - model.steady().predictedMs(outcome::of);
       double addedMs = latencyMs - model.measuredMs();
-      if (addedMs > 0 && unevenMs >= UNEVEN_SHARE * addedMs) {
+      // overlapping writes wait in ways that the steady model omits, even if syncs are even
+      boolean overlap = after.traffic().evenPerSec() * after.commitMs() > Units.MS_PER_S;
+      if (!overlap && addedMs > 0 && unevenMs >= UNEVEN_SHARE * addedMs) {
         sentences.add(
             "Syncs that take much longer than their mean cause "
                 + QuorumText.ms(Math.min(unevenMs, addedMs))

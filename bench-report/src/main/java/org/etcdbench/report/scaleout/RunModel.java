@@ -3,6 +3,7 @@ package org.etcdbench.report.scaleout;
 import static org.etcdbench.core.internal.Units.MS_PER_S;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -85,7 +86,38 @@ record RunModel(
     boolean overshoots = beforeMs > Math.max(run.latencyMs(), afterMs);
     return concurrent() || overshoots
         ? run.latencyMs() * afterMs / beforeMs
-        : afterMs + omittedShare(afterMs / beforeMs) * (run.latencyMs() - beforeMs);
+        : afterMs
+            + omittedShare(afterMs / beforeMs)
+                * (run.latencyMs() - beforeMs - endedInStepMs(cluster));
+  }
+
+  /**
+   * The measured time that followers spent syncing in step, and no longer do in this cluster.
+   *
+   * <p>Of several followers that sync without a pause, one is usually about to start again. Those
+   * with equal disks can stay in step for longer than simulated, and are then no faster than one.
+   * No metric shows that, so the time that the model omits is put down to it, as far as it can be.
+   */
+  double endedInStepMs(Quorum cluster) {
+    double possibleMs = inStepCostMs(timings);
+    double actualMs = Math.min(possibleMs, run.latencyMs() - modelMs(timings));
+    return actualMs <= 0 ? 0 : actualMs * Math.max(0, 1 - inStepCostMs(cluster) / possibleMs);
+  }
+
+  /**
+   * How much longer a write takes if all followers sync in step with the one that completes the
+   * quorum.
+   */
+  private static double inStepCostMs(Quorum cluster) {
+    if (cluster.size() == 1) {
+      return 0;
+    }
+    Quorum pair =
+        new Quorum(
+            cluster.leader(),
+            List.of(cluster.inOrder().get(cluster.size() - 1)),
+            cluster.traffic());
+    return Math.max(0, pair.commitMs() - cluster.commitMs());
   }
 
   /**

@@ -69,10 +69,12 @@ final class TailModel {
       return OptionalDouble.empty();
     }
     double share = model.mean(run -> run.omittedShare(outcome.of(run.timings())));
+    double keptMs =
+        Math.max(0, remainderMs - model.mean(run -> run.endedInStepMs(outcome.of(run.timings()))));
     double afterMs =
-        share * Math.max(0, remainderMs + model.mean(run -> run.addedWorkMs(outcome.members())));
+        share * Math.max(0, keptMs + model.mean(run -> run.addedWorkMs(outcome.members())));
     // the work for further members is steadier than the rest of the remainder
-    double varyingMs = Math.sqrt(share * remainderMs * afterMs);
+    double varyingMs = Math.sqrt(share * keptMs * afterMs);
     double simulatedMs = p99Ms(waitsMs(outcome::of), varyingMs, spread) + afterMs - varyingMs;
     return OptionalDouble.of(simulatedMs * measuredP99Ms / fittedP99Ms);
   }

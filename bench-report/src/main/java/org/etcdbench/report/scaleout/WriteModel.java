@@ -171,7 +171,9 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
             : 0;
     // the time that the model omits may or may not shrink with the rest
     double residualError =
-        Math.max(0, Math.log(predictedMs / mean(run -> run.scaledMs(outcome.of(run.timings())))));
+        Math.max(
+            Math.log1p(mean(run -> run.endedInStepMs(outcome.of(run.timings()))) / predictedMs),
+            Math.log(predictedMs / mean(run -> run.scaledMs(outcome.of(run.timings())))));
     double[] ofRuns =
         runs.stream().mapToDouble(run -> run.predictedMs(outcome.of(run.timings()))).toArray();
     return range(

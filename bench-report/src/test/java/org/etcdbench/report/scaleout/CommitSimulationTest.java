@@ -100,4 +100,31 @@ class CommitSimulationTest {
     // half of the sync in progress, and then their own
     assertThat(DoubleStream.of(waitsMs).average().orElseThrow()).isCloseTo(45, withinPercentage(2));
   }
+
+  private static double[] waitsAt50PerSecMs(double... syncMs) {
+    QuorumRun run =
+        QuorumRun.of(
+                new WriteSamples().row(new ClosedLoad(1, 1), 40, syncMs).build().scenarios().get(0))
+            .get(0);
+    return new CommitSimulation(run, run.quorum().under(new Quorum.Traffic(0, 50)))
+        .waitsMs(WRITES, false);
+  }
+
+  @Test
+  void appliesNoWriteWhileTheLeaderSyncsTheNextOne() {
+    double[] waitsMs = waitsAt50PerSecMs(8, 21, 22);
+
+    // the next write is synced from 20 to 28 ms; only the last write of each run has none
+    assertThat(DoubleStream.of(waitsMs).filter(ms -> ms < 27.99).count()).isLessThan(WRITES / 100);
+    assertThat(DoubleStream.of(waitsMs).filter(ms -> ms < 28.01).count()).isGreaterThan(WRITES / 3);
+  }
+
+  @Test
+  void aSecondBusyFollowerShortensTheWaitOnlyIfItFallsOutOfStep() {
+    // their own sync and round trip, after half or a third of the sync in progress
+    assertThat(DoubleStream.of(waitsAt50PerSecMs(0.01, 30.37, 30.3701)).average().orElseThrow())
+        .isCloseTo(45.8, withinPercentage(2));
+    assertThat(DoubleStream.of(waitsAt50PerSecMs(0.01, 30.37, 30.91)).average().orElseThrow())
+        .isCloseTo(41, withinPercentage(2));
+  }
 }
