@@ -25,6 +25,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.gate.GateRefusal;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.scaleout.Forecast;
@@ -235,7 +236,8 @@ public final class Result {
 
   /**
    * Predicts writes to the leader after a change of membership, as {@code etcd-bench predict} does.
-   * For a saved result of an existing cluster, the prediction is kept for {@code compare}.
+   * For a saved result of an existing cluster, the prediction is kept for {@code compare}, and
+   * leads its reports.
    *
    * @return one prediction for each test and size, starting with the lightest load; two for a size
    *     if it matters whether new members are fast or slow
@@ -246,7 +248,12 @@ public final class Result {
   public List<Prediction> predict(ScaleOut scaleOut) {
     Forecast forecast = scaleOut.from(details);
     directory.ifPresent(
-        saved -> PredictionStore.add(saved, details, forecast, new LogListener()::warning));
+        saved ->
+            PredictionStore.add(
+                saved,
+                details,
+                new SavedForecast(forecast, List.of()),
+                new LogListener()::warning));
     return Prediction.of(details, forecast);
   }
 
@@ -298,7 +305,10 @@ public final class Result {
     return BenchException.unchecked(
         () -> {
           StringBuilder text = new StringBuilder();
-          ReportFormats.byName(format).write(details, text);
+          Optional<SavedForecast> forecast =
+              directory.flatMap(
+                  saved -> PredictionStore.newest(saved, details, new LogListener()::warning));
+          PredictionStore.leading(ReportFormats.byName(format), forecast).write(details, text);
           return text.toString();
         });
   }

@@ -1,5 +1,6 @@
 package org.etcdbench.cli.results;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +30,8 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ForecastJson;
-import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.internal.view.forecast.ForecastView;
 import org.etcdbench.report.internal.write.MarkdownWriter;
@@ -139,8 +140,13 @@ public final class PredictCommand implements Callable<Integer> {
               .on(HostInspection.candidates(result, candidates.get(), hosts.tls(), context));
       forecast = usable(() -> Forecaster.predict(result, plan.with(measured)));
     }
-    PredictionStore.add(directory, result, forecast, this::warn);
-    return print(forecast, SloOption.parse(slo));
+    List<Slo> targets = SloOption.parse(slo);
+    PredictionStore.add(directory, result, new SavedForecast(forecast, targets), this::warn);
+    Path page = directory.resolve(ResultFiles.PAGE);
+    if (result.environment().existingCluster() && Files.exists(page)) {
+      say("Report: " + page);
+    }
+    return print(forecast, targets);
   }
 
   /** Turns a refusal into a usage error. */
@@ -184,15 +190,19 @@ public final class PredictCommand implements Callable<Integer> {
   }
 
   private int print(Forecast forecast, List<Slo> targets) {
-    Document document = ForecastView.of(forecast, targets);
+
     if (json.asked()) {
       CommandOutput.print(spec, out -> ForecastJson.write(forecast, targets, out));
     } else {
-      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()).print(document);
+      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut())
+          .print(ForecastView.of(forecast, targets));
     }
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (markdown != null) {
-      side.append(MARKDOWN, markdown, out -> MarkdownWriter.write(document, out));
+      side.append(
+          MARKDOWN,
+          markdown,
+          out -> MarkdownWriter.write(ForecastView.withCharts(forecast, targets), out));
     }
     return side.code(
         switch (TargetCheck.verdict(forecast, targets)) {

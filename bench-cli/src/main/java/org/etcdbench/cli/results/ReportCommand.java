@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SummaryOutput;
@@ -22,7 +24,9 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.forecast.ForecastView;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -116,11 +120,7 @@ public final class ReportCommand implements Callable<Integer> {
                 .toList();
     // load all results first, so that a corrupt one leaves no partial output
     boolean series = chosen.stream().anyMatch(ReportFormat::showsSeries);
-    List<LoadedResult> loaded =
-        results.stream()
-            .map(path -> LoadedResult.load(path, series))
-            .map(kept -> new LoadedResult(with(slos, kept.result()), kept.series()))
-            .toList();
+    List<LoadedResult> loaded = results.stream().map(path -> load(path, series, slos)).toList();
     if (directory != null) {
       ReportFiles files = ReportFiles.of(directory, loaded, chosen);
       files.write();
@@ -131,6 +131,25 @@ public final class ReportCommand implements Callable<Integer> {
     return slos.isEmpty()
         ? ExitCode.OK
         : SloOption.code(loaded.stream().map(kept -> Summary.of(kept.result())).toList());
+  }
+
+  private LoadedResult load(Path path, boolean withSeries, List<Slo> slos) {
+    LoadedResult kept = LoadedResult.load(path, withSeries);
+    return new LoadedResult(
+        with(slos, kept.result()), kept.series(), forecast(path, kept.result()));
+  }
+
+  /**
+   * The latest prediction from a result; empty with {@code --slo}, which asks about the
+   * measurement.
+   */
+  private Optional<SavedForecast> forecast(Path path, BenchResult result) {
+    return slo.isEmpty()
+        ? PredictionStore.newest(
+            ResultLocation.of(path).directory(),
+            result,
+            line -> CommandOutput.progress(spec, "WARNING: " + line))
+        : Optional.empty();
   }
 
   /** Loads all results before printing, so that a corrupt one leaves no partial output. */
@@ -146,6 +165,11 @@ public final class ReportCommand implements Callable<Integer> {
       }
       Path path = results.get(i);
       Path directory = Files.isDirectory(path) ? path : path.resolveSibling("");
+      Optional<SavedForecast> saved = forecast(path, loaded.get(i));
+      if (saved.isPresent()) {
+        output.print(ForecastView.of(saved.get().forecast(), saved.get().targets()));
+        to.println();
+      }
       if (Views.specialized(loaded.get(i)).isEmpty()) {
         output.print(summaries.get(i), List.of(loaded.get(i)), List.of(path));
       } else {
@@ -169,6 +193,10 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   private void print(ReportFormat format, LoadedResult kept) {
-    CommandOutput.print(spec, out -> format.write(kept.result(), kept.series(), out));
+    CommandOutput.print(
+        spec,
+        out ->
+            PredictionStore.leading(format, kept.forecast())
+                .write(kept.result(), kept.series(), out));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
@@ -81,7 +82,8 @@ final class ReportFiles {
   private static String text(ReportFormat format, LoadedResult kept, Set<String> beside) {
     StringBuilder text = new StringBuilder();
     try {
-      format.write(kept.result(), kept.series(), beside, text);
+      PredictionStore.leading(format, kept.forecast())
+          .write(kept.result(), kept.series(), beside, text);
     } catch (IOException e) {
       throw new FailedException("cannot write " + format.name() + ": " + e.getMessage(), e);
     }

@@ -2,21 +2,31 @@ package org.etcdbench.report.format;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.forecast.ForecastView;
 import org.etcdbench.report.internal.view.run.PageData;
 import org.etcdbench.report.internal.view.run.ReportContext;
 import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.write.HtmlWriter;
+import org.etcdbench.report.scaleout.Forecast;
 
 /** The full report with charts, as a self-contained HTML page. */
-record HtmlFormat(String title) implements ReportFormat {
+record HtmlFormat(String title, Optional<SavedForecast> forecast) implements ReportFormat {
   @Override
   public ReportFormat titled(String other) {
-    return new HtmlFormat(other);
+    return new HtmlFormat(other, forecast);
+  }
+
+  @Override
+  public ReportFormat leadingWith(Forecast first, List<Slo> targets) {
+    return new HtmlFormat(title, Optional.of(new SavedForecast(first, targets)));
   }
 
   @Override
@@ -50,7 +60,8 @@ record HtmlFormat(String title) implements ReportFormat {
       BenchResult result, List<SeriesEntry> series, Set<String> beside, Appendable out)
       throws IOException {
     ReportContext context = ReportContext.of(result);
-    Document page = Views.page(result, context, RunNotes.of(result), series, beside);
+    Document measured = Views.page(result, context, RunNotes.of(result), series, beside);
+    Document page = forecast.map(first -> ForecastView.leading(first, measured)).orElse(measured);
     String tool = "etcd-bench " + result.environment().toolVersion();
     HtmlWriter.write(page.titled(title), PageData.of(result, context), tool, out);
   }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.SeriesEntry;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.scaleout.Forecast;
 
 /** An output format for results. Implementations are stateless and thread-safe. */
 public interface ReportFormat {
@@ -20,6 +22,14 @@ public interface ReportFormat {
 
   /** Returns this format with a custom title. Formats without a title ignore it. */
   default ReportFormat titled(String title) {
+    return this;
+  }
+
+  /**
+   * Returns this format with a forecast and its targets before the result. Formats for programs
+   * ignore them.
+   */
+  default ReportFormat leadingWith(Forecast forecast, List<Slo> targets) {
     return this;
   }
 

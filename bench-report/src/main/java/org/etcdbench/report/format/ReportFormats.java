@@ -2,18 +2,24 @@ package org.etcdbench.report.format;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.internal.export.BenchmarkActionFormat;
 import org.etcdbench.report.format.internal.export.CsvFormat;
 import org.etcdbench.report.format.internal.export.JUnitFormat;
 import org.etcdbench.report.format.internal.export.JmhTableFormat;
 import org.etcdbench.report.format.internal.export.PerfdashFormat;
 import org.etcdbench.report.format.jmh.JmhJson;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.forecast.ForecastView;
 import org.etcdbench.report.internal.write.MarkdownWriter;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.scaleout.Forecast;
 
 /** Looks up report formats by name. */
 public final class ReportFormats {
@@ -25,10 +31,10 @@ public final class ReportFormats {
   private static final List<ReportFormat> ALL =
       Stream.concat(
               Stream.of(
-                  new Export("summary", "summary.txt", ReportFormats::writeSummary),
-                  new Export("text", "report.txt", ReportFormats::writeText),
-                  new Export("md", "report.md", ReportFormats::writeMarkdown),
-                  new HtmlFormat(""),
+                  new Text("summary", "summary.txt", TerminalWriter.USUAL::writeSummary),
+                  new Text("text", "report.txt", TerminalWriter.PLAIN::writeFull),
+                  new Text("md", "report.md", MarkdownWriter::write),
+                  new HtmlFormat("", Optional.empty()),
                   new Export("jmh", "jmh.json", JmhJson::write),
                   new Export("json", "comparison.json", ComparisonJson::write),
                   new Export("csv", "results.csv", CsvFormat::write),
@@ -55,23 +61,32 @@ public final class ReportFormats {
     }
   }
 
+  private interface DocumentWriter {
+    void write(Document document, Appendable out) throws IOException;
+  }
+
+  /** A text format for people. */
+  private record Text(String name, String fileName, DocumentWriter writer) implements ReportFormat {
+    @Override
+    public void write(BenchResult result, Appendable out) throws IOException {
+      writer.write(Views.of(result), out);
+    }
+
+    @Override
+    public ReportFormat leadingWith(Forecast forecast, List<Slo> targets) {
+      SavedForecast first = new SavedForecast(forecast, targets);
+      return new Text(
+          name,
+          fileName,
+          (measured, out) -> writer.write(ForecastView.leading(first, measured), out));
+    }
+  }
+
   private ReportFormats() {}
 
   private static ReportFormat benchmarkAction(String name, Metric.Better better) {
     return new Export(
         name, name + ".json", (result, out) -> BenchmarkActionFormat.write(result, better, out));
-  }
-
-  private static void writeSummary(BenchResult result, Appendable out) throws IOException {
-    TerminalWriter.USUAL.writeSummary(Views.of(result), out);
-  }
-
-  private static void writeText(BenchResult result, Appendable out) throws IOException {
-    TerminalWriter.PLAIN.writeFull(Views.of(result), out);
-  }
-
-  private static void writeMarkdown(BenchResult result, Appendable out) throws IOException {
-    MarkdownWriter.write(Views.of(result), out);
   }
 
   private static void writeJUnit(BenchResult result, Appendable out) throws IOException {

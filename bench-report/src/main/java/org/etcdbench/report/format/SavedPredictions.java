@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.google.common.base.Preconditions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,8 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.scaleout.ActualChange;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
+import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecast.Range;
 import org.etcdbench.report.text.JsonText;
@@ -48,7 +53,13 @@ public final class SavedPredictions {
 
   /** The text with one more forecast. The oldest ones are dropped. */
   public String with(Forecast newest) throws IOException {
-    ArrayNode all = MAPPER.createArrayNode().add(ForecastJson.tree(newest, List.of()));
+    return with(new SavedForecast(newest, List.of()));
+  }
+
+  /** The text with one more forecast and its targets. The oldest ones are dropped. */
+  public String with(SavedForecast newest) throws IOException {
+    ArrayNode all =
+        MAPPER.createArrayNode().add(ForecastJson.tree(newest.forecast(), newest.targets()));
     forecasts.valueStream().limit(MAX_FORECASTS - 1).forEach(all::add);
     StringBuilder text = new StringBuilder();
     JsonText.write(all, text);
@@ -56,13 +67,73 @@ public final class SavedPredictions {
   }
 
   /**
+   * The forecast that was last made from this result; empty if there is none.
+   *
+   * @throws IOException if it is incomplete, or does not fit the result
+   */
+  public Optional<SavedForecast> newest(BenchResult result) throws IOException {
+    try {
+      return of(result).findFirst().map(node -> forecast(node, result));
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private Stream<JsonNode> of(BenchResult result) {
+    return forecasts.valueStream().filter(node -> node.path("result").asText().equals(result.id()));
+  }
+
+  private static SavedForecast forecast(JsonNode node, BenchResult result) {
+    String change = node.path("change").asText();
+    List<Forecast.Test> tests =
+        node.path("tests").valueStream().map(test -> test(test, result)).toList();
+    Preconditions.checkArgument(!tests.isEmpty(), "a prediction has no tests");
+    return new SavedForecast(
+        new Forecast(
+            result.id(),
+            result.environment().etcdVersion(),
+            tests.get(0).row().voters(),
+            tests,
+            node.path("remarks").valueStream().map(JsonNode::asText).toList(),
+            change),
+        node.at("/tests/0/predictions/0/targets")
+            .valueStream()
+            .map(target -> TargetCheck.predictable(Slo.parse(target.path("target").asText())))
+            .toList());
+  }
+
+  private static Forecast.Test test(JsonNode node, BenchResult result) {
+    String id = node.path("id").asText();
+    ScenarioResult row =
+        result.scenarios().stream()
+            .filter(one -> one.scenario().id().equals(id))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("the result has no test '" + id + "'"));
+    List<Forecast.Size> sizes =
+        node.path("predictions").valueStream().map(SavedPredictions::size).toList();
+    double measuredMs = node.path("measured_latency_mean_ms").asDouble();
+    Preconditions.checkArgument(
+        measuredMs > 0
+            && Double.isFinite(measuredMs)
+            && !sizes.isEmpty()
+            && sizes.stream().allMatch(size -> size.members() > 0),
+        "the prediction for %s is incomplete",
+        id);
+    return new Forecast.Test(
+        row,
+        node.path("load").asText(),
+        measuredMs,
+        row.okPerSec(),
+        node.path("model_latency_mean_ms").asDouble(),
+        sizes);
+  }
+
+  /**
    * The predictions for tests that the later result has; empty if there are none. They come from
    * the newest of the forecasts that are closest to the change that was made.
    */
   public List<PredictionCheck> check(BenchResult before, BenchResult after) {
-    return forecasts
-        .valueStream()
-        .filter(forecast -> forecast.path("result").asText().equals(before.id()))
+    return of(before)
         .map(forecast -> check(forecast, before, after))
         .filter(checks -> !checks.isEmpty())
         .min(Comparator.comparing(checks -> checks.get(0).resemblance()))
@@ -120,12 +191,16 @@ public final class SavedPredictions {
   }
 
   private static Optional<Range> range(JsonNode node) {
-    return Stream.of("value", "low", "high").allMatch(key -> node.path(key).isNumber())
-        ? Optional.of(
+    return Optional.of(
             new Range(
                 node.path("value").asDouble(),
                 node.path("low").asDouble(),
                 node.path("high").asDouble()))
-        : Optional.empty();
+        .filter(
+            range ->
+                range.low() > 0
+                    && range.low() <= range.value()
+                    && range.value() <= range.high()
+                    && Double.isFinite(range.high()));
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class CapacityPageTest {
   private static String page(BenchResult result) throws IOException {
     StringBuilder out = new StringBuilder();
-    new HtmlFormat("").write(result, out);
+    ReportFormats.byName("html").write(result, out);
     return out.toString();
   }
 

@@ -10,9 +10,11 @@ import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
+import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
@@ -29,14 +31,43 @@ public final class ForecastView {
 
   /** Shows a forecast, and whether its outcomes meet the targets. */
   public static Document of(Forecast forecast, List<Slo> slos) {
-    ForecastView view = new ForecastView(forecast, slos);
+    return new ForecastView(forecast, slos).document(false);
+  }
+
+  /** Like {@link #of}, with a chart for each test. */
+  public static Document withCharts(Forecast forecast, List<Slo> slos) {
+    return new ForecastView(forecast, slos).document(true);
+  }
+
+  /** Puts a forecast before the report of its result, whose summary becomes the first section. */
+  public static Document leading(SavedForecast saved, Document measured) {
+    return withCharts(saved.forecast(), saved.targets())
+        .withContext(measured.context())
+        .plus(
+            () ->
+                List.of(
+                    new Section(
+                        "measurement",
+                        "Measurement",
+                        "The result that the prediction is based on.",
+                        true,
+                        measured.withoutCommand().summary())))
+        .plus(measured.sections());
+  }
+
+  private Document document(boolean charts) {
     String status = forecast.predictsAnything() ? "PREDICTED" : "WITHHELD";
     List<Block> blocks = new ArrayList<>();
-    blocks.add(Block.Answer.of(Tone.NEUTRAL, status, view.answer(), ""));
-    slos.forEach(slo -> blocks.add(view.target(slo)));
-    forecast.tests().forEach(test -> blocks.add(table(test)));
-    view.remarks().forEach(remark -> blocks.add(new Block.Prose(remark)));
-    return Document.of(view.title(), blocks);
+    blocks.add(Block.Answer.of(Tone.NEUTRAL, status, answer(), ""));
+    slos.forEach(slo -> blocks.add(target(slo)));
+    for (Forecast.Test test : forecast.tests()) {
+      if (charts) {
+        blocks.add(ForecastCharts.of(test, "prediction-" + blocks.size()));
+      }
+      blocks.add(table(test));
+    }
+    remarks().forEach(remark -> blocks.add(new Block.Prose(remark)));
+    return Document.of(title(), blocks);
   }
 
   private List<String> sizes() {
