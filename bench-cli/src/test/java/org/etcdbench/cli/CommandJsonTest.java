@@ -78,6 +78,10 @@ class CommandJsonTest {
     new JsonContract("diagnose", LOGS)
         .requireMetBy(
             json("diagnose", path("docs/examples/endpoint-status.txt")),
+            json(
+                "diagnose",
+                Fixtures.snapshot("snapshot.db", directory),
+                Fixtures.snapshot("full.db", directory)),
             json("diagnose", unusual.toString(), empty.toString()));
   }
 

@@ -128,7 +128,7 @@ final class DocLines {
     return Set.of("import", "report", "compare", "predict", "diagnose").contains(call.args().get(0))
         && call.args().stream()
             .skip(1)
-            .filter(word -> word.contains("/"))
+            .filter(word -> word.contains("/") || word.endsWith(".db"))
             .allMatch(
                 word -> word.startsWith("docs/examples/") || word.startsWith("results/reference/"));
   }

@@ -93,6 +93,9 @@ class DocsTest {
     String table = Repo.root().resolve("docs/examples/hand-made-table.md").toString();
     CliRun.runBare("import", table, "--out", kept.toString()).endsWith(ExitCode.OK);
     imported = Repo.list(kept).get(0);
+    for (String name : List.of("snapshot.db", "m1.db", "m2.db")) {
+      Fixtures.snapshot(name, directory);
+    }
     CliRun.runBare(
             "logs", resolved("docs/examples/large-lists.log"), "--profile", resolved("slow.yaml"))
         .endsWith(ExitCode.OK);
@@ -249,7 +252,15 @@ class DocsTest {
     if (word.equals("results") || word.equals("results/nightly")) {
       return String.valueOf(result.getParent());
     }
-    if (Set.of("nightly.csv", "trend.html", "timeline.html", "slow.yaml").contains(word)) {
+    if (Set.of(
+                "nightly.csv",
+                "trend.html",
+                "timeline.html",
+                "slow.yaml",
+                "grow.yaml",
+                "snapshot.html")
+            .contains(word)
+        || word.endsWith(".db")) {
       return directory.resolve(word).toString();
     }
     if (word.equals("results/<newer>")) {

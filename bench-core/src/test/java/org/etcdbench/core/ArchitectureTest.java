@@ -168,6 +168,9 @@ class ArchitectureTest {
     return Stream.of(
         knows("diagnosis.internal", "result", "result.log", "result.member"),
         knows("diagnosis.internal.status", "diagnosis.internal", "result", "result.member"),
+        knows("internal.bolt"),
+        knows(
+            "diagnosis.internal.snapshot", "diagnosis.internal", "internal.bolt", "result.member"),
         knows("diagnosis.internal.prometheus", "access", "diagnosis.internal", "result.member"),
         knows(
             "diagnosis.internal.evidence",
@@ -177,6 +180,7 @@ class ArchitectureTest {
             "driver",
             "diagnosis.internal..",
             "observe.logs..",
+            "internal.bolt",
             "observe.metrics.internal",
             "result..",
             "text",
@@ -257,6 +261,7 @@ class ArchitectureTest {
             "cluster.local..",
             "cluster",
             "cluster.binary..",
+            "internal.bolt",
             "cluster.connected..",
             "cluster.cpu..",
             "cluster.operate..",
@@ -321,11 +326,9 @@ class ArchitectureTest {
 
   static Stream<ArchRule> libraries() {
     return Stream.of(
+        only(List.of("driver..", "cluster.."), "io.etcd..", "io.grpc..", "io.netty.."),
         only(
-            List.of("driver..", "cluster.."),
-            "io.etcd..",
-            "io.grpc..",
-            "io.netty..",
+            List.of("driver..", "cluster..", "diagnosis.internal.snapshot"),
             "com.google.protobuf.."),
         only(
             List.of(
@@ -448,6 +451,8 @@ class ArchitectureTest {
           ".internal",
           ".diagnosis.internal",
           ".diagnosis.internal.prometheus",
+          ".internal.bolt",
+          ".diagnosis.internal.snapshot",
           ".diagnosis.internal.status",
           ".observe.logs.internal",
           ".diagnosis.internal.evidence",

@@ -23,9 +23,10 @@ public record InputFiles(List<Path> paths) {
     void read(String name, InputStream in) throws IOException, E;
   }
 
-  /** Reads the files of one directory. */
-  public interface DirectoryReader<E extends Exception> {
-    void read(String name, Path directory) throws IOException, E;
+  /** Reads an input that is not a stream, such as a directory. */
+  public interface PathReader<E extends Exception> {
+    /** Returns false for an input that should be read as a stream. */
+    boolean read(String name, Path path) throws IOException, E;
   }
 
   /** Validates all paths before any is read, because reading may take minutes. */
@@ -70,21 +71,19 @@ public record InputFiles(List<Path> paths) {
 
   public <E extends Exception> void readEach(CommandSpec command, Screen screen, Reader<E> reader)
       throws E {
-    readEach(command, screen, reader, (name, directory) -> {});
+    readEach(command, screen, reader, (name, path) -> false);
   }
 
-  /** Reads each input once, and hands directories to their own reader. */
+  /** Reads each input once, as a stream unless {@code byPath} takes it. */
   public <E extends Exception> void readEach(
-      CommandSpec command, Screen screen, Reader<E> reader, DirectoryReader<E> directories)
-      throws E {
+      CommandSpec command, Screen screen, Reader<E> reader, PathReader<E> byPath) throws E {
     Set<Path> seen = new HashSet<>();
     for (Path file : paths) {
       try {
         if (!seen.add(identity(file))) {
           continue;
         }
-        if (isDirectory(file)) {
-          directories.read(name(file), file);
+        if (!file.equals(STDIN) && byPath.read(name(file), file)) {
           continue;
         }
         if (file.equals(STDIN)) {

@@ -28,6 +28,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
+import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.internal.TextStream;
 
 /** Hands the files of directories, tar archives and zip archives to a diagnosis, unpacking none. */
@@ -45,13 +46,15 @@ final class Bundles {
   private static final String UNREADABLE = "is not readable; check its permissions";
 
   private final Diagnoser diagnoser;
+  private final SnapshotReader snapshots;
   private final ReadingProgress progress;
 
   /** The real paths so far, because the kubelet links to each log from a second directory. */
   private final Set<Path> seen = new HashSet<>();
 
-  Bundles(Diagnoser diagnoser, ReadingProgress progress) {
+  Bundles(Diagnoser diagnoser, SnapshotReader snapshots, ReadingProgress progress) {
     this.diagnoser = diagnoser;
+    this.snapshots = snapshots;
     this.progress = progress;
   }
 
@@ -84,15 +87,26 @@ final class Bundles {
     }
   }
 
+  /** Reads a directory or a database that the user named. Returns false for any other file. */
+  boolean readPath(String name, Path path) throws IOException, EvidenceException {
+    if (Files.isDirectory(path)) {
+      readDirectory(name, path);
+      return true;
+    }
+    return diagnoser.readDatabase(name, path, true, snapshots);
+  }
+
   /** Reads the files in and below a directory, in the order of their paths. */
-  void readDirectory(String name, Path directory) throws IOException, EvidenceException {
+  private void readDirectory(String name, Path directory) throws IOException, EvidenceException {
     Path root = directory.toRealPath();
     for (Path file : filesIn(name, root)) {
       String path = name + "/" + root.relativize(file);
       // the files of /proc have no size, and reading some of them blocks
       try (InputStream in =
           Files.size(file) == 0 ? InputStream.nullInputStream() : Files.newInputStream(file)) {
-        readEntry(path, in, 0);
+        if (!diagnoser.readDatabase(path, file, false, snapshots)) {
+          readEntry(path, in, 0);
+        }
       } catch (IOException e) {
         diagnoser.unreadable(path, UNREADABLE);
       }

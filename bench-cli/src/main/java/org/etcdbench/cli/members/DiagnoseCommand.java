@@ -29,11 +29,14 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
+import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
+import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
-import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.format.internal.export.SnapshotProfile;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
+import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,12 +50,14 @@ import picocli.CommandLine.Spec;
     name = "diagnose",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Find what is wrong with a cluster, from logs, status, metrics or Prometheus.",
+    description =
+        "Find what is wrong with a cluster, from logs, status, metrics, snapshots or Prometheus.",
     footer = {
       "",
       "Examples:",
       "  etcdctl endpoint status --cluster -w table | etcd-bench diagnose",
       "  etcd-bench diagnose m1.log m1.metrics fio.txt --html diagnosis.html",
+      "  etcd-bench diagnose snapshot.db --profile grow.yaml",
       "  etcd-bench diagnose must-gather.tar.gz --fail-on warning",
       "  etcd-bench diagnose --prometheus http://localhost:9090 --since 7d",
       "",
@@ -60,6 +65,7 @@ import picocli.CommandLine.Spec;
     })
 public final class DiagnoseCommand implements Callable<Integer> {
   private static final String HTML = "--html";
+  private static final String PROFILE = "--profile";
   private static final String INTERVAL = "--interval";
   private static final Duration LIVE_INTERVAL = Duration.ofSeconds(5);
 
@@ -70,7 +76,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "Evidence about one cluster: logs, the output of etcdctl endpoint status, endpoint health, endpoint hashkv, member list or alarm list, dumps of /metrics, or the output of fio or etcd-perf. Directories, tar and zip archives and transcripts are searched for these. Default without --endpoints and --prometheus, or -: standard input.")
+          "Evidence about one cluster: logs, the output of etcdctl endpoint status, endpoint health, endpoint hashkv, member list or alarm list, dumps of /metrics, or the output of fio or etcd-perf. Directories, tar and zip archives and transcripts are searched for these. A snapshot, or a copy of member/snap/db, must be unpacked. Default without --endpoints and --prometheus, or -: standard input.")
   private List<Path> files = new ArrayList<>();
 
   @Option(
@@ -115,7 +121,10 @@ public final class DiagnoseCommand implements Callable<Integer> {
   private @Nullable Level failOn;
 
   @Heading(Heading.Group.OUTPUT)
-  @Option(names = "--full", description = "Print all evidence and advice, and all tables.")
+  @Option(
+      names = "--full",
+      description =
+          "Print all evidence and advice, and all tables. Also verify the checksums of snapshots over 512 MiB.")
   private boolean full;
 
   @Heading(Heading.Group.OUTPUT)
@@ -124,6 +133,14 @@ public final class DiagnoseCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "Also write a page with charts to this file.")
   private @Nullable Path html;
+
+  @Heading(Heading.Group.OUTPUT)
+  @Option(
+      names = PROFILE,
+      paramLabel = "FILE",
+      description =
+          "Also write a profile that rehearses growing from 3 to 7 members, with a database shaped like the largest snapshot. It contains no keys or values.")
+  private @Nullable Path profile;
 
   public DiagnoseCommand(Surroundings surroundings) {
     this.surroundings = surroundings;
@@ -137,13 +154,18 @@ public final class DiagnoseCommand implements Callable<Integer> {
     } catch (EvidenceException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
+    Optional<Snapshot> largest = Snapshot.largest(diagnosis.snapshots());
+    if (profile != null && largest.isEmpty()) {
+      throw new UsageException(
+          PROFILE + " requires a snapshot; save one with etcdctl snapshot save, and pass it too");
+    }
     DiagnosisView view = new DiagnosisView(diagnosis);
-    Document document = view.document();
+
     if (json.asked()) {
       CommandOutput.print(spec, out -> out.append(DiagnosisJson.of(diagnosis)));
     } else {
       DocumentPrinter.plain(full, surroundings.screen().width())
-          .print(document, spec.commandLine().getOut());
+          .print(view.withKeyNames(), spec.commandLine().getOut());
     }
     spec.commandLine().getOut().flush();
     SideFiles side = new SideFiles(spec.commandLine().getErr());
@@ -152,9 +174,31 @@ public final class DiagnoseCommand implements Callable<Integer> {
           HTML,
           html,
           CommandOutput.page(
-              document.titled("etcd diagnosis"), out -> out.append(DiagnosisJson.of(diagnosis))));
+              view.document().titled("etcd diagnosis"),
+              out -> out.append(DiagnosisJson.of(diagnosis))));
+    }
+    if (profile != null) {
+      writeProfile(new SnapshotProfile(largest.orElseThrow()), profile, side);
     }
     return side.code(exitCode(view.status()));
+  }
+
+  private void writeProfile(SnapshotProfile shaped, Path file, SideFiles side) {
+    side.replace(PROFILE, file, out -> out.append(shaped.text()));
+    if (side.code(ExitCode.OK) == ExitCode.OK) {
+      String command =
+          ResultCommand.quoted(surroundings.screen().program())
+              + " disturb "
+              + ResultCommand.quoted(file.toString());
+      CommandOutput.progress(spec, "Rehearse growing from 3 to 7 members: " + command);
+      shaped
+          .optionsAfterShrinking()
+          .ifPresent(
+              options ->
+                  CommandOutput.progress(
+                      spec,
+                      "The same after compacting and defragmenting: " + command + " " + options));
+    }
   }
 
   private ClusterDiagnosis diagnose()
@@ -174,7 +218,8 @@ public final class DiagnoseCommand implements Callable<Integer> {
         new InputFiles(
             files.isEmpty() && !live && query.isEmpty() ? List.of(InputFiles.STDIN) : files);
     SideFiles.checkFile(HTML, html);
-    inputs.checkExisting(html);
+    SideFiles.checkFile(PROFILE, profile);
+    inputs.checkExisting(html, profile);
     Diagnoser diagnoser = new Diagnoser(surroundings.time());
     readFiles(inputs, diagnoser);
     if (!live && query.isEmpty()) {
@@ -212,11 +257,12 @@ public final class DiagnoseCommand implements Callable<Integer> {
     Bundles bundles =
         new Bundles(
             diagnoser,
+            SnapshotReader.verifying(full),
             new ReadingProgress(surroundings.time(), line -> CommandOutput.progress(spec, line)));
     if (html != null) {
       bundles.exclude(html);
     }
-    inputs.readEach(spec, surroundings.screen(), bundles::read, bundles::readDirectory);
+    inputs.readEach(spec, surroundings.screen(), bundles::read, bundles::readPath);
   }
 
   /** The code of the answer, if that is at least as serious as {@code --fail-on} asks. */

@@ -13,6 +13,7 @@ import org.etcdbench.core.cluster.MemberAddress;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.reading.MemberData;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.KeyGroups;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
@@ -73,7 +74,7 @@ public final class Capture {
     try (MemberData data = MemberData.open(reader, access, time)) {
       List<String> remarks = new ArrayList<>(survey.remarks());
       remarks.addAll(pages.warnings());
-      KeySets sets = new KeySets();
+      KeyGroups<KeySet> sets = KeySet.groups();
       remarks.addAll(readKeys(data, sets));
       Watched watched =
           new ClientWatch(scraper, time, progress, settings).run(data, sets, survey.size());
@@ -93,7 +94,7 @@ public final class Capture {
     }
   }
 
-  private List<String> readKeys(MemberData data, KeySets sets)
+  private List<String> readKeys(MemberData data, KeyGroups<KeySet> sets)
       throws ClusterException, InterruptedException {
     AtomicLong keys = new AtomicLong();
     int revisions =

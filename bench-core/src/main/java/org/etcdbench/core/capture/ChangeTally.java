@@ -2,20 +2,21 @@ package org.etcdbench.core.capture;
 
 import java.util.function.BiConsumer;
 import org.etcdbench.core.cluster.reading.KeyChange;
+import org.etcdbench.core.internal.KeyGroups;
 import org.etcdbench.core.time.Time;
 
 /** Counts changes per key set and per second. Not thread-safe. */
 final class ChangeTally implements BiConsumer<byte[], KeyChange> {
   private static final long NS_PER_S = 1_000_000_000;
 
-  private final KeySets sets;
+  private final KeyGroups<KeySet> sets;
   private final Time time;
   private final long beganNs;
   private long second;
   private long inSecond;
   private long busiestSecond;
 
-  ChangeTally(KeySets sets, Time time) {
+  ChangeTally(KeyGroups<KeySet> sets, Time time) {
     this.sets = sets;
     this.time = time;
     this.beganNs = time.nanoTime();

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.reading.DataWatch;
 import org.etcdbench.core.cluster.reading.MemberData;
+import org.etcdbench.core.internal.KeyGroups;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.result.MemberMetrics;
@@ -56,7 +57,8 @@ final class ClientWatch {
       boolean interrupted) {}
 
   /** Watches {@code member} and adds the observed changes to {@code sets}. */
-  Watched run(MemberData member, KeySets sets, int clusterSize) throws InterruptedException {
+  Watched run(MemberData member, KeyGroups<KeySet> sets, int clusterSize)
+      throws InterruptedException {
     scraper.scrape();
     ChangeTally tally = new ChangeTally(sets, time);
     Optional<DataWatch> changes = begin(member, tally);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.cluster.reading.KeyChange;
+import org.etcdbench.core.internal.KeyGroups;
 
 /** Statistics for keys with a common prefix. Not thread-safe. */
 final class KeySet {
@@ -21,6 +22,11 @@ final class KeySet {
 
   KeySet(String path) {
     this.path = path;
+  }
+
+  /** Creates the sets of one capture. */
+  static KeyGroups<KeySet> groups() {
+    return new KeyGroups<>(KeySet::new, KeySet::add, false);
   }
 
   /** The common prefix, anonymized for display. */
@@ -49,7 +55,7 @@ final class KeySet {
   /** Excludes the prefix of an etcd-bench run, because a replay adds its own. */
   private int sizeOf(byte[] key) {
     int from = key.length;
-    while (path.startsWith(KeySets.BENCH_PATH) && from > 0 && key[from - 1] != '/') {
+    while (path.startsWith(KeyGroups.BENCH_PATH) && from > 0 && key[from - 1] != '/') {
       from--;
     }
     return from == 0 || from == key.length ? key.length : key.length - from;

@@ -2,6 +2,7 @@ package org.etcdbench.core.capture;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.etcdbench.core.internal.KeyGroups;
 
 /** Generates unique key set names from letters, digits, {@code -} and {@code _}. */
 final class SetNames {
@@ -13,7 +14,7 @@ final class SetNames {
   String of(KeySet set) {
     String words =
         set.path()
-            .replace(KeySets.BENCH_PATH, "")
+            .replace(KeyGroups.BENCH_PATH, "")
             .replaceAll("[^A-Za-z0-9_]+", "-")
             .replaceAll("^[-_]+|-+$", "");
     // YAML may parse a name with a leading digit as a number, such as the hash 12e456.

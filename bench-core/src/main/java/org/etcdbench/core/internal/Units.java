@@ -106,6 +106,11 @@ public final class Units {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 
+  /** Like {@link #count}, with separators for a number that may be large: {@code 12,500 keys}. */
+  public static String groupedCount(long count, String noun) {
+    return number(count) + " " + noun + (count == 1 ? "" : "s");
+  }
+
   /** A size in the largest binary unit that fits: {@code 256 B}, {@code 1.5 GiB}. */
   public static String bytes(long bytes) {
     long size = Math.abs(bytes);

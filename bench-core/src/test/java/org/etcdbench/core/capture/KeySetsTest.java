@@ -8,13 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.reading.KeyChange;
+import org.etcdbench.core.internal.KeyGroups;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeySetsTest {
-  private final KeySets sets = new KeySets();
+  private final KeyGroups<KeySet> sets = KeySet.groups();
 
   private static byte[] bytes(String key) {
     return key.getBytes(StandardCharsets.UTF_8);
@@ -57,14 +58,17 @@ class KeySetsTest {
       })
   void hidesALevelThatMayBeTheNameOfOneObject(String key) {
     assertThat(path(key)).doesNotContain("SECRET").containsPattern("#[0-9a-f]{6}");
-    KeySets oneCapture = new KeySets();
+    KeyGroups<KeySet> oneCapture = KeySet.groups();
     byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
     assertThat(oneCapture.of(bytes)).isSameAs(oneCapture.of(bytes));
-    assertThat(Stream.generate(() -> new KeySets().of(bytes).path()).limit(3).distinct())
+    assertThat(Stream.generate(() -> KeySet.groups().of(bytes).path()).limit(3).distinct())
         .as("each capture has its own salt")
         .hasSizeGreaterThan(1);
-    assertThat(KeyLevel.last(key, new byte[1]))
-        .isNotEqualTo(KeyLevel.last(key.replace("SECRET", "SACRED"), new byte[1]));
+    assertThat(
+            Stream.of("SECRET", "SACRED", "SORTED")
+                .map(name -> path(key.replace("SECRET", name)))
+                .distinct())
+        .hasSizeGreaterThan(1);
   }
 
   /** Capturing a running profile should reproduce its key set names. */

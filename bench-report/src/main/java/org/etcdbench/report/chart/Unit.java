@@ -22,7 +22,13 @@ public enum Unit {
   /** Mebibytes, never rescaled. */
   MIB(new Step(1, "\u202fMiB")),
   /** Bytes, never rescaled. */
-  BYTES(new Step(1, "\u202fB"));
+  BYTES(new Step(1, "\u202fB")),
+  /** Bytes; written as kB, MB or GB, as etcdctl does. */
+  DECIMAL_BYTES(
+      new Step(1, "\u202fB"),
+      new Step(1e3, "\u202fkB"),
+      new Step(1e6, "\u202fMB"),
+      new Step(1e9, "\u202fGB"));
 
   private static final MathContext TICK = new MathContext(8);
   private static final double SLACK = 1e-9;

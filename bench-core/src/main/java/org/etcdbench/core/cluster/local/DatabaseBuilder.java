@@ -55,7 +55,7 @@ public record DatabaseBuilder(EtcdBinary etcd, Path failedLogs, Time time) {
         LocalCluster cluster = clusters.startAlone("database")) {
       filler.fill(cluster.control());
       Path database = cluster.stopAndGetDatabase();
-      BoltFile.detach(database);
+      DatabaseDetacher.detach(database);
       Files.move(database, target, StandardCopyOption.ATOMIC_MOVE);
     }
   }

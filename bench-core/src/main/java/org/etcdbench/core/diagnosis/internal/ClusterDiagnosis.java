@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param logs null without logs
  * @param recovered whether every member was in order after the last log line
  * @param history null without Prometheus
+ * @param snapshots the database files
  */
 public record ClusterDiagnosis(
     List<String> inputs,
@@ -23,7 +24,8 @@ public record ClusterDiagnosis(
     @Nullable Quorum quorum,
     @Nullable LogAnalysis logs,
     boolean recovered,
-    @Nullable History history) {
+    @Nullable History history,
+    List<Snapshot> snapshots) {
   /**
    * A file that has no evidence.
    *

@@ -277,6 +277,10 @@ public enum Fault {
       Severity.WARNING,
       "a database is mostly free space",
       "Defragment the members, one at a time and the leader last: etcd-bench cluster defrag --endpoints URLS"),
+  UNCOMPACTED(
+      Severity.WARNING,
+      "a database is mostly history",
+      "Unless clients need old revisions, compact regularly: set --auto-compaction-retention, or check --etcd-compaction-interval of kube-apiserver. Then defragment each member."),
   TLS_REJECTED(
       Severity.WARNING,
       "TLS connections were rejected",

@@ -8,7 +8,9 @@ public enum Source {
   METRICS,
   PROMETHEUS,
   /** fio or etcd-perf. */
-  DISK_TEST;
+  DISK_TEST,
+  /** A snapshot, or a copy of a member's database. */
+  SNAPSHOT;
 
   /** Evidence from this source about a member, for an unknown period. */
   public Evidence on(String member, Signal signal, double value, String sentence) {

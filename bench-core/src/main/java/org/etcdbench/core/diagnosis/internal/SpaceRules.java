@@ -47,7 +47,7 @@ public final class SpaceRules {
               .as(critical ? Severity.CRITICAL : Severity.WARNING)
               .titled(share >= 1 ? "a database exceeds its quota" : Fault.NEAR_QUOTA.title()));
     }
-    if (inUseBytes != null && 2 * inUseBytes < dbBytes && dbBytes - inUseBytes > NOTABLE_BYTES) {
+    if (inUseBytes != null && isMostOf(dbBytes - inUseBytes, dbBytes)) {
       found.add(
           Fault.FRAGMENTED.shownBy(
               source.on(
@@ -58,6 +58,11 @@ public final class SpaceRules {
                       .formatted(
                           member, Units.decimalBytes(inUseBytes), Units.decimalBytes(dbBytes)))));
     }
+  }
+
+  /** Whether a part is over half of a database, and large enough to be worth recovering. */
+  public static boolean isMostOf(long partBytes, long dbBytes) {
+    return 2 * partBytes > dbBytes && partBytes > NOTABLE_BYTES;
   }
 
   /** Whether two sizes differ by more than normal fragmentation explains. */

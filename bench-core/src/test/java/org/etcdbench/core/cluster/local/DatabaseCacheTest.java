@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import org.etcdbench.core.internal.bolt.DamagedFileException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,8 +37,8 @@ class DatabaseCacheTest {
   void changesNothingInAFileThatIsNotADatabase() throws IOException {
     file("other.db", 8192, 1);
 
-    assertThatThrownBy(() -> BoltFile.detach(root.resolve("other.db")))
-        .hasMessageContaining("not a bbolt database");
+    assertThatThrownBy(() -> DatabaseDetacher.detach(root.resolve("other.db")))
+        .isInstanceOf(DamagedFileException.class);
     assertThat(root.resolve("other.db")).hasBinaryContent(new byte[8192]);
   }
 }

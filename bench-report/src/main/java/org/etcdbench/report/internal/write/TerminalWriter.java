@@ -37,7 +37,8 @@ public record TerminalWriter(int width, boolean colors) {
   private static final int STATUS_WIDTH = 14;
 
   /** A line must not break between a number and its unit. */
-  private static final Pattern BEFORE_UNIT = Pattern.compile("(?<=\\d) (?=(m?s|[KMG]iB)\\b)");
+  private static final Pattern BEFORE_UNIT =
+      Pattern.compile("(?<=\\d) (?=(m?s|[KMG]iB|[kMG]B)\\b)");
 
   private static final String NO_BREAK = "\u00a0";
 

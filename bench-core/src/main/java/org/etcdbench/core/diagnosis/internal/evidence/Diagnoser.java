@@ -4,6 +4,8 @@ import com.google.common.io.ByteStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +28,8 @@ import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.prometheus.HistoryQueries;
 import org.etcdbench.core.diagnosis.internal.prometheus.LabelSelector;
 import org.etcdbench.core.diagnosis.internal.prometheus.Prometheus;
+import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
+import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotRules;
 import org.etcdbench.core.diagnosis.internal.status.StatusRules;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.time.Time;
@@ -79,6 +83,19 @@ public final class Diagnoser {
    */
   public void readBundled(String path, InputStream in) throws IOException, EvidenceException {
     files.read(path, in, false);
+  }
+
+  /**
+   * Reads a file if it is a snapshot or a member's database, and returns whether it is.
+   *
+   * @param named whether the user named it, so that damage is an error
+   */
+  public boolean readDatabase(String source, Path file, boolean named, SnapshotReader reader)
+      throws IOException, EvidenceException {
+    // a pipe can be read only once, and some of the empty files in /proc block
+    return Files.isRegularFile(file)
+        && Files.size(file) > 0
+        && files.readDatabase(source, file, named, reader);
   }
 
   /** Records that a part of a bundle could not be read. */
@@ -150,23 +167,13 @@ public final class Diagnoser {
     List<MetricsDump> dumps = collected.metrics().dumps();
     MetricRules.check(dumps, interval, status::isOutdated, found);
     collected.disks().check(found);
+    SnapshotRules.check(files.snapshots(), hasLiveMetrics && status.hasStatus(), found);
     files.reportUnreadable();
     boolean hasLogs = files.hasLogs();
-    if (!status.hasStatus() && !asked) {
-      found.missing(
-          "the members' status and alarms",
-          "Add the output of: etcdctl endpoint status --cluster -w json");
-    }
-    if (dumps.isEmpty() && history == null && !hasLiveMetrics) {
-      found.missing(
-          "the members' disk and network times",
-          "Add a dump of /metrics, or use --endpoints or --prometheus.");
-    }
-    if (!hasLogs) {
-      found.missing(
-          "crashes, certificates and slow requests, which only logs show",
-          "Add the output of journalctl -u etcd or kubectl logs.");
-    }
+    reportMissing(
+        status.hasStatus() || asked,
+        !dumps.isEmpty() || history != null || hasLiveMetrics,
+        hasLogs);
     return new ClusterDiagnosis(
         Stream.concat(files.inputs().stream(), sources.stream()).toList(),
         files.skipped(),
@@ -176,6 +183,29 @@ public final class Diagnoser {
         found.quorum().orElse(null),
         hasLogs ? collected.logs().finish() : null,
         recovered,
-        history);
+        history,
+        files.snapshots());
+  }
+
+  private void reportMissing(boolean hasStatus, boolean hasMetrics, boolean hasLogs) {
+    if (!hasStatus && !hasMetrics && !hasLogs && !files.snapshots().isEmpty()) {
+      found.missing("the members' health and speed", "Add --endpoints, and their logs.");
+      return;
+    }
+    if (!hasStatus) {
+      found.missing(
+          "the members' status and alarms",
+          "Add the output of: etcdctl endpoint status --cluster -w json");
+    }
+    if (!hasMetrics) {
+      found.missing(
+          "the members' disk and network times",
+          "Add a dump of /metrics, or use --endpoints or --prometheus.");
+    }
+    if (!hasLogs) {
+      found.missing(
+          "crashes, certificates and slow requests, which only logs show",
+          "Add the output of journalctl -u etcd or kubectl logs.");
+    }
   }
 }

@@ -5,7 +5,8 @@ public enum EvidenceFormat {
   ETCDCTL("etcdctl output"),
   METRICS("metrics"),
   FIO("fio output"),
-  LOG("log");
+  LOG("log"),
+  DATABASE("database");
 
   private final String noun;
 

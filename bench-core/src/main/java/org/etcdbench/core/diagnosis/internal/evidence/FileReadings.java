@@ -4,10 +4,13 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import java.io.BufferedInputStream;
 import java.io.EOFException;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UnsupportedEncodingException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,9 +21,13 @@ import java.util.zip.ZipException;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis.Skipped;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
+import org.etcdbench.core.diagnosis.internal.Snapshot;
+import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.internal.BoundedLines;
 import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.bolt.BoltFile;
+import org.etcdbench.core.internal.bolt.DamagedFileException;
 import org.etcdbench.core.observe.logs.LogException;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads files, and keeps track of which had evidence, which had none and which were unreadable. */
 final class FileReadings {
   private static final String FORMATS =
-      "diagnose reads etcd's logs, a dump of /metrics, the output of fio, or the table, text or JSON of etcdctl endpoint status, health or hashkv, member list or alarm list";
+      "diagnose reads etcd's logs, a snapshot, a dump of /metrics, the output of fio, or the table, text or JSON of etcdctl endpoint status, health or hashkv, member list or alarm list";
 
   /** A binary file has several NULs within this many characters. A log may only begin with some. */
   private static final int PROBE_CHARS = 512;
@@ -39,12 +46,16 @@ final class FileReadings {
   private final Conclusions found;
   private final Set<String> inputs = new LinkedHashSet<>();
   private final List<Skipped> skipped = new ArrayList<>();
+  private final List<Snapshot> snapshots = new ArrayList<>();
 
   /** The files that could not be read, by the reason. */
   private final SetMultimap<String, String> unreadable = LinkedHashMultimap.create();
 
   /** Why the first file that the user named has no evidence. */
   private @Nullable EvidenceException firstWithout;
+
+  /** Why a database was not read. */
+  private @Nullable EvidenceException skippedDatabase;
 
   private boolean hasLogs;
 
@@ -59,6 +70,76 @@ final class FileReadings {
    * @param named whether the user named it, and so can correct it
    */
   Set<EvidenceFormat> read(String source, InputStream in, boolean named)
+      throws IOException, EvidenceException {
+    BufferedInputStream content = new BufferedInputStream(in);
+    if (!isDatabase(content)) {
+      return readText(source, content, named);
+    }
+    // its pages are read in any order, and a temporary copy would put its secrets on another disk
+    skipDatabase(
+        source,
+        "packed database",
+        "is a database, which cannot be read from an archive or a pipe; unpack it, and pass the file itself");
+    return Set.of(EvidenceFormat.DATABASE);
+  }
+
+  /** Leaves the stream at its start. */
+  private static boolean isDatabase(BufferedInputStream in) throws IOException {
+    byte[] start = new byte[BoltFile.SIGNATURE_BYTES];
+    in.mark(start.length);
+    try {
+      in.readNBytes(start, 0, start.length);
+    } catch (IOException e) {
+      // the same error occurs again when the text is read
+    }
+    in.reset();
+    return BoltFile.hasSignature(start);
+  }
+
+  /** Reads a regular file if it is a database, and returns whether it is. */
+  boolean readDatabase(String source, Path file, boolean named, SnapshotReader reader)
+      throws IOException, EvidenceException {
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      if (!BoltFile.hasSignature(in.readNBytes(BoltFile.SIGNATURE_BYTES))) {
+        return false;
+      }
+    }
+    try {
+      reader
+          .read(source, file)
+          .ifPresentOrElse(
+              this::add,
+              () ->
+                  skipDatabase(
+                      source,
+                      "unrelated",
+                      "is a bbolt database, but lacks etcd's buckets. " + FORMATS));
+    } catch (IOException e) {
+      String problem =
+          e instanceof DamagedFileException
+              ? "is truncated or damaged: "
+                  + e.getMessage()
+                  + ". Save it again with etcdctl snapshot save, or copy it while the member is stopped"
+              : "cannot be read: " + e.getMessage();
+      if (named) {
+        throw new EvidenceException(source, problem);
+      }
+      unreadable(source, problem);
+    }
+    return true;
+  }
+
+  private void add(Snapshot snapshot) {
+    snapshots.add(snapshot);
+    inputs.add(snapshot.file() + " (" + EvidenceFormat.DATABASE.noun() + ")");
+  }
+
+  private void skipDatabase(String source, String reason, String problem) {
+    skippedDatabase = new EvidenceException(source, problem);
+    skipped.add(new Skipped(source, reason));
+  }
+
+  private Set<EvidenceFormat> readText(String source, InputStream in, boolean named)
       throws IOException, EvidenceException {
     EvidenceFile file = new EvidenceFile(source, named || mentionsEtcd(source), collected);
     Optional<String> problem;
@@ -166,6 +247,9 @@ final class FileReadings {
       Map.Entry<String, String> first = unreadable.entries().iterator().next();
       throw new EvidenceException(first.getValue(), first.getKey());
     }
+    if (skippedDatabase != null) {
+      throw skippedDatabase;
+    }
     throw firstWithout != null && skipped.size() == 1
         ? firstWithout
         : new EvidenceException(
@@ -174,6 +258,10 @@ final class FileReadings {
 
   List<String> inputs() {
     return List.copyOf(inputs);
+  }
+
+  List<Snapshot> snapshots() {
+    return List.copyOf(snapshots);
   }
 
   List<Skipped> skipped() {

@@ -52,6 +52,7 @@ public final class DiagnosisJson {
         root, "quorum", Optional.ofNullable(diagnosis.quorum()), DiagnosisJson::quorum);
     JsonFields.objectOrNull(
         root, "history", Optional.ofNullable(diagnosis.history()), DiagnosisJson::history);
+    SnapshotJson.put(root, diagnosis.snapshots());
     StringBuilder text = new StringBuilder();
     JsonText.write(root, text);
     return text.toString();

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Ranking;
 import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.member.SlowMembers;
@@ -30,6 +32,7 @@ public final class DiagnosisView {
   private static final int MAX_DETAILED = 4;
   private static final int MAX_FACTS = 3;
   private static final int MAX_FILES = 3;
+  private static final int MAX_PREFIXES = 7;
   private static final int MAX_FULL_FILES = 100;
 
   /** The bundle, two or more directories, and the file with its directory. */
@@ -79,6 +82,9 @@ public final class DiagnosisView {
           ? "Nothing serious or lasting in this evidence, but see the notes."
           : RowWords.sentence(first.title());
     }
+    if (!diagnosis.snapshots().isEmpty() && warnings().isEmpty()) {
+      return SnapshotView.answer(diagnosis.snapshots()).get(0);
+    }
     String limit = diagnosis.gaps().isEmpty() ? "." : ", but it does not cover everything.";
     return "No known problem in this evidence"
         + (warnings().isEmpty() ? limit : ", but it has other warnings.");
@@ -88,15 +94,42 @@ public final class DiagnosisView {
     return logs().map(LogView::otherWarnings).orElse(List.of());
   }
 
+  /** The document for a file, in which the names of a snapshot's keys are hidden. */
   public Document document() {
+    return document(Snapshot.Name::hidden);
+  }
+
+  /** The document for a terminal, whose user needs the names to act on them. */
+  public Document withKeyNames() {
+    return document(Snapshot.Name::full);
+  }
+
+  private Document document(Function<Snapshot.Name, String> names) {
+    Optional<SnapshotView> files =
+        Optional.of(diagnosis.snapshots())
+            .filter(all -> !all.isEmpty())
+            .map(all -> new SnapshotView(all, names));
     Tone tone = problems.isEmpty() ? Tone.NEUTRAL : tone(problems.get(0));
-    Block answer =
-        Block.Answer.of(tone, status().name().replace('_', ' '), List.of(headline()), "");
-    // each further variant gives the details of one problem fewer
+    List<String> sentences =
+        Stream.concat(Stream.of(headline()), SnapshotView.answer(diagnosis.snapshots()).stream())
+            .distinct()
+            .toList();
+    Block answer = Block.Answer.of(tone, status().name().replace('_', ' '), sentences, "");
+    // each further variant gives the details of one problem fewer, and lists one prefix fewer
     Block body =
         new Block.Fitted(
-            body(Integer.MAX_VALUE), MAX_DETAILED, variant -> body(MAX_DETAILED - variant));
-    return Document.of("", List.of(answer, body)).plus(this::sections);
+            plus(body(Integer.MAX_VALUE), files.map(SnapshotView::overview)),
+            MAX_DETAILED,
+            variant ->
+                plus(
+                    body(MAX_DETAILED - variant),
+                    files.map(view -> view.summary(MAX_PREFIXES - variant))));
+    return Document.of("", List.of(answer, body))
+        .plus(() -> plus(sections(), files.map(SnapshotView::sections)));
+  }
+
+  private static <T> List<T> plus(List<T> first, Optional<List<T>> more) {
+    return Stream.concat(first.stream(), more.stream().flatMap(List::stream)).toList();
   }
 
   static Tone tone(Problem problem) {

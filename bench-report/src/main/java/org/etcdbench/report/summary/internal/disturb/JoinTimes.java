@@ -34,6 +34,8 @@ public final class JoinTimes {
     List<String> parts = new ArrayList<>();
     after
         .apply(Kind.SNAPSHOT_RECEIVED)
+        // this time is from the member's log, whose clock may have been set since
+        .filter(at -> at >= 0)
         .ifPresent(at -> parts.add("received a snapshot after " + seconds(at)));
     responded.ifPresent(at -> parts.add("first responded after " + seconds(at)));
     String before = parts.isEmpty() ? "" : "; it " + String.join(" and ", parts);

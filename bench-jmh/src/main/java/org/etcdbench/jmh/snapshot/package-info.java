@@ -1,0 +1,5 @@
+/** Writes the databases that {@code bench-jmh/snapshot} reads. */
+@NullMarked
+package org.etcdbench.jmh.snapshot;
+
+import org.jspecify.annotations.NullMarked;
