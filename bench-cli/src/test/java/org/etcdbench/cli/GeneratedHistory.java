@@ -55,6 +55,23 @@ final class GeneratedHistory {
       return this;
     }
 
+    /** In the second hour, a slow watcher gets 3,000 events/s in three passes. */
+    Member slowWatcher(boolean slowApplies, boolean slowCommits) {
+      IntToDoubleFunction passes = sec -> 3.0 * Math.max(0, Math.min(3600, sec - 3600));
+      String applies = "etcd_server_apply_duration_seconds";
+      String commits = "etcd_disk_backend_commit_duration_seconds";
+      return with("etcd_debugging_mvcc_slow_watcher_total", sec -> inSecondHour(sec) ? 1 : 0)
+          .with("etcd_debugging_mvcc_events_total", sec -> 1000 * passes.applyAsDouble(sec))
+          .with(applies + "_count,op=\"Put\"", sec -> 200.0 * sec)
+          .with(
+              applies + "_bucket,op=\"Put\",le=\"0.1024\"",
+              sec -> 200.0 * sec - (slowApplies ? passes.applyAsDouble(sec) : 0))
+          .with(commits + "_count", sec -> 4.0 * sec)
+          .with(
+              commits + "_bucket,le=\"0.064\"",
+              sec -> 4.0 * sec - (slowCommits ? passes.applyAsDouble(sec) : 0));
+    }
+
     Member downInSecondHour(boolean down) {
       metrics.replaceAll(
           (metric, values) ->
@@ -107,6 +124,7 @@ final class GeneratedHistory {
             "etcd_server_is_leader",
             sec -> number == (inSecondHour(sec) ? (sec / 120 + 1) % 3 : 0) ? 1 : 0)
         .add("minimal", instance, 30);
+    new Member(number).slowWatcher(number > 0, number == 2).add("watcher", instance, 30);
     new Member(number).slowSyncs(number == 1).add("120", instance, 120);
     new Member(number).slowSyncs(number == 1).add("300", instance, 300);
   }

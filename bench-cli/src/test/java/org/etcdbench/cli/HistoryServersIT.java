@@ -133,6 +133,9 @@ class HistoryServersIT {
           .contains("env=\"prod\"", "env=\"test\"");
       assertThat(findings(json("twins,env=prod", since, end)))
           .containsExactly("critical no-leader m1");
+      assertThat(findings(json("watcher", since, end)))
+          .filteredOn(finding -> finding.contains("watcher"))
+          .containsExactly("warning lagging-watcher m1");
       checkElections(json("minimal", since, end));
     }
     checkSlowHour(120);

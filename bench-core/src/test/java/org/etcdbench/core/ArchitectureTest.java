@@ -216,6 +216,7 @@ class ArchitectureTest {
         knows(
             "run..",
             "cluster.internal",
+            "diagnosis.internal",
             "kubernetes..",
             "workers..",
             "access..",
@@ -260,6 +261,7 @@ class ArchitectureTest {
         knows(
             "cluster.local..",
             "cluster",
+            "cluster.internal",
             "cluster.binary..",
             "internal.bolt",
             "cluster.connected..",

@@ -43,6 +43,7 @@ public final class Causes {
 
   private static final List<Rule> RESOURCES =
       List.of(
+          new Rule(Kind.LAGGING_WATCHER, evidence -> evidence.watchers().text()),
           new Rule(Kind.LEADER_LINK, evidence -> evidence.hosts().leaderLink()),
           new Rule(Kind.CLIENT_LINK, evidence -> evidence.hosts().clientLink()),
           new Rule(Kind.SLOW_DISKS, evidence -> evidence.quorum().slowDisks()),
@@ -95,7 +96,8 @@ public final class Causes {
                 ? ""
                 : new TimeSplit(result.scenario(), indicators).text(responseMs),
             indicators,
-            evidence.quorum().slowDiskNames()));
+            evidence.quorum().slowDiskNames(),
+            kinds.contains(Kind.LAGGING_WATCHER) ? evidence.watchers().members() : null));
   }
 
   private static void check(

@@ -99,6 +99,10 @@ final class Evidence {
     return quorum;
   }
 
+  WatcherEvidence watchers() {
+    return new WatcherEvidence(result);
+  }
+
   HostEvidence hosts() {
     return hosts;
   }
@@ -223,7 +227,8 @@ final class Evidence {
   }
 
   Optional<String> apply() {
-    return leaderThrottled() ? Optional.empty() : busyApplying();
+    // the wait for a watcher counts as applying
+    return leaderThrottled() || watchers().text().isPresent() ? Optional.empty() : busyApplying();
   }
 
   private Optional<String> busyApplying() {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     insufficient
  * @param indicators the underlying figures, as medians over runs
  * @param slowDisks the members or hosts of {@link Kind#SLOW_DISKS}; null if that is not a cause
+ * @param watchedMembers the members of {@link Kind#LAGGING_WATCHER}; null if that is not a cause
  */
 public record Cause(
     Kind kind,
@@ -26,7 +27,19 @@ public record Cause(
     String text,
     String timeSplit,
     Map<Indicator, Double> indicators,
-    @Nullable List<String> slowDisks) {
+    @Nullable List<String> slowDisks,
+    @Nullable List<String> watchedMembers) {
+  /** A cause without a lagging watcher. */
+  public Cause(
+      Kind kind,
+      List<Kind> also,
+      String text,
+      String timeSplit,
+      Map<Indicator, Double> indicators,
+      @Nullable List<String> slowDisks) {
+    this(kind, also, text, timeSplit, indicators, slowDisks, null);
+  }
+
   /** A cause that names no disks. */
   public Cause(
       Kind kind,
@@ -46,6 +59,7 @@ public record Cause(
     Objects.requireNonNull(timeSplit, "timeSplit is null");
     also = List.copyOf(also);
     slowDisks = slowDisks == null || slowDisks.isEmpty() ? null : List.copyOf(slowDisks);
+    watchedMembers = watchedMembers == null ? null : List.copyOf(watchedMembers);
     EnumMap<Indicator, Double> ordered = new EnumMap<>(Indicator.class);
     ordered.putAll(indicators);
     indicators = Collections.unmodifiableMap(ordered);
@@ -53,6 +67,9 @@ public record Cause(
 
   /** Returns the table label for a bottleneck, such as {@code disk of h5}. */
   public String label(Kind of) {
+    if (of == Kind.LAGGING_WATCHER && watchedMembers != null) {
+      return of.label() + " on " + SlowMembers.list(watchedMembers);
+    }
     return of == Kind.SLOW_DISKS && slowDisks != null
         ? (slowDisks.size() == 1 ? "disk of " : "disks of ") + SlowMembers.list(slowDisks)
         : of.label();
@@ -110,7 +127,9 @@ public record Cause(
     /** The disks of some members, which are much slower than those of the others. */
     SLOW_DISKS("slow disks"),
     /** Some members are much further from the leader than the others. */
-    DISTANT_MEMBERS("distant members");
+    DISTANT_MEMBERS("distant members"),
+    /** A member read the backlog of a watcher again and again, while its writes waited. */
+    LAGGING_WATCHER("lagging watcher");
 
     private final String label;
 

@@ -172,7 +172,9 @@ public record Finding(Code code, String message) {
     /** Gives the first exception that custom code threw in a run, also during warm-up. */
     CODE_THREW(Severity.NOTE),
     /** Custom code ended without waiting for a response, so it may time only the submission. */
-    CODE_DID_NOT_WAIT(Severity.NOTE);
+    CODE_DID_NOT_WAIT(Severity.NOTE),
+    /** A member was serving a lagging watcher when slow probe reads stopped the load. */
+    LAGGING_WATCHER(Severity.NOTE);
 
     private final Severity severity;
 

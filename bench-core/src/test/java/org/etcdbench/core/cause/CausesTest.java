@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.diagnosis.internal.WatcherDelays;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Cause.Kind;
 import org.etcdbench.core.result.ClusterSnapshot;
@@ -47,6 +48,43 @@ class CausesTest {
     assertThat(cause.text())
         .startsWith(
             "no bottleneck found: each client waits for its response, so latency determines throughput (leader CPU 20% of an unknown limit, fsync p99 ");
+  }
+
+  private static ObservationsBuilder laggingWatcher(int member) {
+    return ObservationsBuilder.members(3)
+        .gauge(member, WatcherDelays.SLOW_WATCHERS, 1)
+        .counter(member, WatcherDelays.EVENTS, 30_000)
+        .commits(member, 30, 2)
+        .applies(member, 30, 310);
+  }
+
+  @Test
+  void namesALaggingWatcherWithItsMemberInsteadOfTheBusyApplyLoop() {
+    Cause cause = cause(PUT, laggingWatcher(1));
+
+    assertThat(cause.kind()).isEqualTo(Kind.LAGGING_WATCHER);
+    assertThat(cause.watchedMembers()).containsExactly("m1");
+    assertThat(cause.also()).isEmpty();
+  }
+
+  @Test
+  void namesASmallBacklogAndALargeOneOnASlowDisk() {
+    assertThat(List.of(laggingWatcher(1).applies(1, 30, 40), laggingWatcher(1).commits(1, 30, 40)))
+        .allMatch(observed -> cause(PUT, observed).kind() == Kind.LAGGING_WATCHER);
+  }
+
+  @Test
+  void doesNotBlameASlowWatcherThatDidNotDelayTheTest() {
+    assertThat(
+            List.of(
+                cause(PUT, laggingWatcher(2)),
+                cause(PUT, laggingWatcher(1).applies(1, 2000, 0.1)),
+                cause(PUT, laggingWatcher(1).commits(1, 30, 310)),
+                cause(PUT, laggingWatcher(1).counter(1, WatcherDelays.EVENTS, 0)),
+                cause(PUT, laggingWatcher(1).gauge(1, WatcherDelays.SLOW_WATCHERS, 0)),
+                cause(ResultSamples.range(3, Consistency.SERIALIZABLE), laggingWatcher(1))))
+        .extracting(Cause::kind)
+        .doesNotContain(Kind.LAGGING_WATCHER);
   }
 
   @Test

@@ -86,6 +86,7 @@ final class CauseWords {
       case CLIENT_LINK,
           SLOW_DISKS,
           DISTANT_MEMBERS,
+          LAGGING_WATCHER,
           NO_SPACE,
           ALARM,
           MEMBER,

@@ -42,6 +42,8 @@ final class Caveats {
 
   private static final String SEPARATE_MACHINES = "; for that, see docs/guides/ssh.md.";
 
+  private static final String WATCHER_ADVICE =
+      "Find the client that watches from an old revision, and have it list the keys and watch from the current one.";
   private static final int FEW_TESTS = 2;
 
   /** Notes that change what a figure means, and so belong in the summary. */
@@ -77,13 +79,13 @@ final class Caveats {
 
   /** Another TLS port adds no throughput while the leader's link is full. */
   private boolean misleads(Finding finding) {
-    return finding.code() == Finding.Code.SHARED_TLS_PORT
-        && Results.rows(results)
-            .flatMap(row -> row.foundCause().stream())
-            .anyMatch(
-                cause ->
-                    cause.kind() == Cause.Kind.LEADER_LINK
-                        || cause.also().contains(Cause.Kind.LEADER_LINK));
+    return finding.code() == Finding.Code.SHARED_TLS_PORT && hasCause(Cause.Kind.LEADER_LINK);
+  }
+
+  private boolean hasCause(Cause.Kind kind) {
+    return Results.rows(results)
+        .flatMap(row -> row.foundCause().stream())
+        .anyMatch(cause -> cause.kind() == kind || cause.also().contains(kind));
   }
 
   private static boolean managed(BenchResult result) {
@@ -101,7 +103,7 @@ final class Caveats {
   }
 
   private List<String> all(Comparison comparison, Optional<String> estimate) {
-    List<String> caveats = new ArrayList<>();
+    List<String> caveats = new ArrayList<>(laggingWatcher());
     // a complete result shows errors in its status, and a lost host already explains them
     if (results.stream()
         .anyMatch(
@@ -140,6 +142,19 @@ final class Caveats {
         .distinct()
         .forEach(warning -> caveats.add(warning + "."));
     return caveats;
+  }
+
+  /** The advice on a lagging watcher, which is first named unless the bottleneck does that. */
+  private List<String> laggingWatcher() {
+    if (hasCause(Cause.Kind.LAGGING_WATCHER)) {
+      return List.of(WATCHER_ADVICE);
+    }
+    return Results.rows(results)
+        .flatMap(Results::findings)
+        .filter(finding -> finding.code() == Finding.Code.LAGGING_WATCHER)
+        .findFirst()
+        .map(finding -> List.of(RowWords.sentence(finding.message()), WATCHER_ADVICE))
+        .orElse(List.of());
   }
 
   private Optional<String> replaced() {

@@ -216,6 +216,10 @@ public enum Fault {
       "compaction encountered error",
       "failed auto periodic compaction",
       "failed auto revision compaction"),
+  LAGGING_WATCHER(
+      Severity.WARNING,
+      "a lagging watcher delayed writes",
+      "A member reads a watcher's whole backlog again and again, and its writes wait meanwhile. Find the client that watches that member from an old revision, and have it list the keys and watch from the current revision. Frequent compaction limits how far a watcher can fall behind."),
   /** The first of the causes of slow requests, which {@link Ranking} orders by their delay. */
   SLOW_DISK(
       Severity.WARNING,

@@ -211,6 +211,14 @@ public final class HistoryRules {
 
   private void requests() {
     limit(
+        Signal.BLOCKED_APPLIES_PER_SEC,
+        0,
+        Fault.LAGGING_WATCHER,
+        perSec ->
+            "served a slow watcher, and was blocked "
+                + Units.trimmed(perSec, 2)
+                + " times per second for longer than its backend commits explain,");
+    limit(
         Signal.SLOW_APPLY_SHARE,
         MetricRules.MAX_SLOW_APPLY_SHARE,
         Fault.SLOW_REQUESTS,

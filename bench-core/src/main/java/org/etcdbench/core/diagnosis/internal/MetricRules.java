@@ -162,6 +162,7 @@ public final class MetricRules {
     }
     periods.forEach(this::failedProposals);
     periods.forEach(this::slowApplies);
+    new WatcherRules(member, found).check(ordered);
     leaderChanges(periods);
   }
 

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
@@ -129,6 +130,20 @@ public record MetricsDump(String source, Map<Series, Double> values) {
     return histograms.values().stream()
         .flatMap(buckets -> p99(buckets).stream())
         .max(Comparator.comparingDouble(LatencyMetric.Range::toMs));
+  }
+
+  /**
+   * The observations of a histogram that exceed one of its bounds; empty if it lacks that bucket.
+   */
+  OptionalDouble above(String histogram, double bound) {
+    OptionalDouble all = sum(histogram + "_count");
+    OptionalDouble below =
+        sum(
+            histogram + "_bucket",
+            labels -> Objects.equals(Doubles.tryParse(labels.getOrDefault("le", "")), bound));
+    return all.isPresent() && below.isPresent()
+        ? OptionalDouble.of(Math.max(0, all.getAsDouble() - below.getAsDouble()))
+        : OptionalDouble.empty();
   }
 
   static boolean ofClients(Map<String, String> labels) {

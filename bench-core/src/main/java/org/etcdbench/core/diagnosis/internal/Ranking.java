@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.log.LogCause;
 
@@ -25,6 +26,10 @@ public final class Ranking {
   /** The symptoms of slow syncs that stay below the 1 s from which etcd logs them. */
   private static final Set<Fault> SIGNS_OF_SLOW_DISK =
       Set.of(Fault.LATE_HEARTBEATS, Fault.MEMBER_STALLED, Fault.UNEXPLAINED);
+
+  /** etcd does not log that a request waited for a watcher. */
+  private static final Set<Fault> SIGNS_OF_WATCHER =
+      Set.of(Fault.MEMBER_STALLED, Fault.UNEXPLAINED, Fault.SLOW_REQUESTS);
 
   /** The faults that a good status of the cluster disproves. */
   private static final Set<Fault> OF_CLUSTER = Set.of(Fault.QUOTA, Fault.NO_LEADER);
@@ -103,7 +108,38 @@ public final class Ranking {
       }
     }
     all.addAll(others);
-    return of(all);
+    return of(explainedByWatcher(all));
+  }
+
+  /** Slow requests without another cause confirm a watcher that the metrics only suspect. */
+  private static List<Problem> explainedByWatcher(List<Problem> problems) {
+    Predicate<Problem> sign =
+        one -> SIGNS_OF_WATCHER.contains(one.fault()) && one.severity() != Severity.NOTE;
+    List<Problem> watchers =
+        problems.stream()
+            .filter(one -> one.fault() == Fault.LAGGING_WATCHER)
+            // a note from a history is known to be brief, so it cannot explain lasting delays
+            .filter(
+                one ->
+                    one.severity() != Severity.NOTE
+                        || one.evidence().get(0).source() == Source.METRICS)
+            .toList();
+    if (watchers.isEmpty() || problems.stream().noneMatch(sign)) {
+      return problems;
+    }
+    List<Problem> all = new ArrayList<>();
+    for (Problem problem : problems) {
+      if (sign.test(problem)) {
+        all.add(
+            problem.advising(
+                "The lagging watcher can cause this. Fix it first, and then check again."));
+      } else if (watchers.contains(problem) && problem.severity() == Severity.NOTE) {
+        all.add(problem.as(Severity.WARNING).rankedAs(Fault.LATE_HEARTBEATS));
+      } else {
+        all.add(problem);
+      }
+    }
+    return all;
   }
 
   /** A member that has only a note is not named as affected by a worse problem. */

@@ -17,6 +17,8 @@ public enum Signal {
   REQUEST_P99_MS,
   /** The share of requests that took over 100 ms to apply. */
   SLOW_APPLY_SHARE,
+  /** The applies that waited for a lagging watcher; see {@link WatcherDelays}. */
+  BLOCKED_APPLIES_PER_SEC,
   /** The messages that the other members failed to send to a member. */
   PEER_FAILURES_PER_SEC,
   WRITES_PER_SEC,
@@ -40,6 +42,7 @@ public enum Signal {
   REVISIONS,
   FAILED_PROPOSALS,
   UNAPPLIED_ENTRIES,
+  BLOCKED_APPLIES,
   QUOTA_SHARE,
   HISTORY_BYTES,
   GROWTH_BYTES_PER_DAY,

@@ -1,11 +1,14 @@
 package org.etcdbench.core.diagnosis.internal.prometheus;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.etcdbench.core.diagnosis.internal.LatencyMetric;
 import org.etcdbench.core.diagnosis.internal.MetricRules;
 import org.etcdbench.core.diagnosis.internal.Signal;
+import org.etcdbench.core.diagnosis.internal.WatcherDelays;
 import org.etcdbench.core.diagnosis.internal.Windows;
 
 /**
@@ -43,6 +46,7 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
                   rate("etcd_server_slow_apply_total"),
                   MIN_SLOW_PER_SEC,
                   MetricRules.APPLIED.stream().map(this::rate).collect(Collectors.joining(" + ")));
+      case BLOCKED_APPLIES_PER_SEC -> blockedByWatchers();
       case PEER_FAILURES_PER_SEC ->
           "max by (" + PEER + ") (" + rates(cluster, "etcd_network_peer_sent_failures_total") + ")";
       // etcd 3.3 has only the older names
@@ -118,6 +122,50 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
 
   private String rate(String metric) {
     return perMember(rates(cluster, metric));
+  }
+
+  /**
+   * {@link WatcherDelays#frequent}, while a quarter of the scrapes or more found a slow watcher.
+   */
+  private String blockedByWatchers() {
+    List<String> ways = new ArrayList<>();
+    for (WatcherDelays.Threshold threshold : WatcherDelays.Threshold.values()) {
+      ways.add(frequent(above(WatcherDelays.APPLIES, threshold.applySeconds()), threshold));
+    }
+    String withoutHistogram =
+        "(%s unless %s)"
+            .formatted(rate(WatcherDelays.SLOW_APPLIES), gauge(WatcherDelays.APPLIES + "_count"));
+    ways.add(frequent(withoutHistogram, WatcherDelays.Threshold.LONG));
+    return "(%s) and %s > 0"
+        .formatted(
+            String.join(" or ", ways),
+            perMember(
+                "quantile_over_time(0.75, "
+                    + over(cluster, WatcherDelays.SLOW_WATCHERS, windows.rate())
+                    + ")"));
+  }
+
+  private String frequent(String blocked, WatcherDelays.Threshold threshold) {
+    String commits = "(" + rate(LatencyMetric.COMMIT.metric() + "_count") + " > 0)";
+    String passes = rate(WatcherDelays.EVENTS) + " / " + WatcherDelays.MIN_EVENTS_PER_PASS;
+    return "(%1$s > %2$s > %3$s * %4$s >= %5$s * %6$s and (%1$s <= %7$s or %6$s <= %7$s))"
+        .formatted(
+            blocked,
+            MIN_SLOW_PER_SEC,
+            WatcherDelays.MIN_BLOCKED_PER_SLOW_COMMIT,
+            above(LatencyMetric.COMMIT.metric(), threshold.commitSeconds()),
+            WatcherDelays.MIN_BLOCKED_PER_COMMIT,
+            commits,
+            passes);
+  }
+
+  /** The rate of a histogram's observations that exceed one of its bounds. */
+  private String above(String histogram, double bound) {
+    return perMember(
+        "sum without (op, success, version) (%s - ignoring (le) %s)"
+            .formatted(
+                rates(cluster, histogram + "_count"),
+                rates(cluster.and("le", "=", Double.toString(bound)), histogram + "_bucket")));
   }
 
   private String writes(String prefix) {

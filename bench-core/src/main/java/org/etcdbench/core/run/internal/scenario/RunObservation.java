@@ -15,6 +15,7 @@ import org.etcdbench.core.observe.RunObserver;
 import org.etcdbench.core.observe.RunObserver.Observed;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
+import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
@@ -172,6 +173,10 @@ final class RunObservation implements AutoCloseable {
           .map(throttling -> new Finding(Finding.Code.CPU_THROTTLED, throttling.sentence()))
           .forEach(findings::add);
       throttledLatency(observed).ifPresent(findings::add);
+    }
+    if (known.stream().anyMatch(finding -> finding.code() == Finding.Code.PROBE_LATENCY)) {
+      WatcherSample.take(new Scraper(time, targets, cluster.access().tls().sslContext()), time)
+          .ifPresent(findings::add);
     }
     return findings;
   }

@@ -1,0 +1,93 @@
+package org.etcdbench.core.cause;
+
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.diagnosis.internal.WatcherDelays;
+import org.etcdbench.core.diagnosis.internal.WatcherDelays.Threshold;
+import org.etcdbench.core.result.MemberMetrics;
+import org.etcdbench.core.result.MetricReading;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.member.SlowMembers;
+
+/** Finds the members on which a test's requests waited for a lagging watcher. */
+record WatcherEvidence(ScenarioResult result) {
+  /** The members that had one in at least half of the runs. */
+  List<String> members() {
+    // a serializable read does not wait for applies
+    if (!result.scenario().needsQuorum()) {
+      return List.of();
+    }
+    Multiset<String> runs = TreeMultiset.create();
+    for (RunResult run : result.measuredRuns()) {
+      run.observations().stream()
+          .flatMap(observed -> observed.members().stream())
+          .filter(member -> served(member, run) && lagged(member))
+          .forEach(member -> runs.add(member.member()));
+    }
+    return runs.elementSet().stream()
+        .filter(member -> 2 * runs.count(member) >= result.measuredRuns().size())
+        .toList();
+  }
+
+  Optional<String> text() {
+    List<String> members = members();
+    return members.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "requests waited for a lagging watcher on "
+                + SlowMembers.list(members)
+                + ": while it was behind, applies were often blocked for over "
+                + Threshold.SHORT.ms()
+                + " ms, which backend commits do not explain");
+  }
+
+  /** The lock is the member's own, so the clients of other members do not wait. */
+  private static boolean served(MemberMetrics member, RunResult run) {
+    return run.pinned().stream().anyMatch(conns -> conns.startsWith(member.member() + "="));
+  }
+
+  private static boolean lagged(MemberMetrics member) {
+    // healthy watchers under a heavy load are slow only for moments
+    return member
+            .gauge(WatcherDelays.SLOW_WATCHERS)
+            .filter(slow -> slow.min() > 0 || slow.mean() > slow.max() / 4)
+            .isPresent()
+        && Stream.of(Threshold.values())
+            .anyMatch(threshold -> delays(member, threshold).frequent());
+  }
+
+  private static WatcherDelays delays(MemberMetrics member, Threshold threshold) {
+    List<MetricReading.Histogram> applies = MetricNames.histograms(member, MetricNames.APPLY);
+    List<MetricReading.Histogram> commits =
+        MetricNames.histograms(member, MetricNames.BACKEND_COMMIT);
+    return new WatcherDelays(
+        applies.isEmpty() && threshold == Threshold.LONG
+            ? increase(member, MetricNames.SLOW_APPLY)
+            : above(applies, threshold.applySeconds()),
+        above(commits, threshold.commitSeconds()),
+        above(commits, 0),
+        increase(member, WatcherDelays.EVENTS));
+  }
+
+  private static double increase(MemberMetrics member, String name) {
+    return member.counter(name).map(MetricReading.Counter::increase).orElse(0.0);
+  }
+
+  private static double above(List<MetricReading.Histogram> histograms, double bound) {
+    double above = 0;
+    for (MetricReading.Histogram histogram : histograms) {
+      above +=
+          histogram.count()
+              - histogram.buckets().stream()
+                  .filter(bucket -> bucket.le() <= bound)
+                  .mapToLong(MetricReading.Bucket::count)
+                  .max()
+                  .orElse(0);
+    }
+    return above;
+  }
+}
