@@ -19,6 +19,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
@@ -100,9 +101,10 @@ public final class Result {
     return Views.headline(details, Summary.of(details));
   }
 
-  /** Returns whether all rows are valid and no acknowledged write was lost. */
+  /** Returns whether all rows are valid and no acknowledged write or renewed lease was lost. */
   public boolean valid() {
     return details.valid()
+        && details.disturbed().map(DisturbResult::leases).map(LeaseAudit::clean).orElse(true)
         && details
             .disturbed()
             .flatMap(DisturbResult::audited)

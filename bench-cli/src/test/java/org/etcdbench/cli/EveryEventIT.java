@@ -11,6 +11,7 @@ import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EveryEventIT {
 
   private static final String EVENTS =
-      "upgrade=3.5.16@1s move-leader@+0s defragment@+0s compact@+0s snapshot@+0s pause-follower@+0s resume@+3s"
+      "upgrade=3.5.16@1s move-leader@+0s stall=500ms@+0s lagging-watch=500@+0s defragment@+0s compact@+0s snapshot@+0s pause-follower@+0s resume@+3s"
           + " kill-follower@+0s restart@+6s stop-follower@+0s restart@+0s cut-off-follower@+0s reconnect@+0s"
           + " add-member@+0s promote@caught-up remove-m4@+0s replace-follower@+0s"
           + " list@+0s paged-list@+0s";
@@ -49,6 +50,7 @@ class EveryEventIT {
 
   @Test
   void succeedsAndTheWritesAreAudited() throws Exception {
+    Components.program("strace");
     EtcdForTests.version("3.5");
     assertThat(Stream.of(EVENTS.split(" ")).map(event -> DisturbEvent.parse(event).action()))
         .contains(Action.values());

@@ -88,18 +88,22 @@ final class ClusterFactory {
               + delay.label()
               + " added to each round trip between members, using a relay between their peer ports");
     }
-    return LocalClusters.prepare(
-        new LocalSettings(
-            etcd.path(),
-            etcd.origin(),
-            plan.etcdArgs(),
-            local.etcd().workRoot(options.environment()),
-            failedLogs,
-            security(plan, local.security(), result),
-            plan.machine(),
-            plan.etcdEnv()),
-        limits(job, listener),
-        options.time());
+    LocalClusters clusters =
+        LocalClusters.prepare(
+            new LocalSettings(
+                etcd.path(),
+                etcd.origin(),
+                plan.etcdArgs(),
+                local.etcd().workRoot(options.environment()),
+                failedLogs,
+                security(plan, local.security(), result),
+                plan.machine(),
+                plan.etcdEnv()),
+            limits(job, listener),
+            options.time());
+    return HostPlanner.events(plan).anyMatch(event -> event.action() == Action.STALL)
+        ? clusters.allowingStalls()
+        : clusters;
   }
 
   /**
@@ -205,6 +209,23 @@ final class ClusterFactory {
       limits = prepared;
       return prepared;
     } catch (IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  /** Refuses a plan whose members' disks cannot be stalled. */
+  void requireStalls(Plan plan, Site site) throws InterruptedException {
+    if (!(site instanceof Site.Local)) {
+      throw new RunRefusedException(
+          "only the disks of local members can be stalled; remove the stall, or use --cluster local");
+    }
+    if (!plan.machine().whatIf().syncDelay().none()) {
+      throw new RunRefusedException(
+          "a stall cannot be combined with sync-delay, because both trace the member; set -p sync-delay=0ms");
+    }
+    try {
+      LocalClusters.requireStalls(options.environment(), options.time());
+    } catch (ClusterException e) {
       throw RunRefusedException.because(e);
     }
   }

@@ -97,6 +97,9 @@ record DisturbPlanner(
     if (script.events().stream().anyMatch(event -> event.action() == Action.CUT_OFF)) {
       requireCutOff();
     }
+    if (script.has(Action.STALL)) {
+      clusters.requireStalls(plan, site);
+    }
     String version = clusters.binary(etcd, plan, progress).version();
     boolean addsWhileDown = Release.of(version).addsWhileVoterIsDown();
     Map<String, Path> binaries = new HashMap<>();

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
         "Add, stop, kill or upgrade members under load, and report the impact on clients, the recovery time and any lost writes.",
     footer = {
       "",
-      "Events: ACTION-MEMBER@TIME. The actions are add-member, promote, remove, replace, move-leader, stop, kill, pause, resume, restart, cut-off, reconnect, upgrade, defragment, compact, snapshot, list and paged-list. MEMBER, for actions that take one, is leader, follower, learner or a member name. TIME is a time since the start (30s), a delay after the previous event (+10s), or caught-up.",
+      "Events: ACTION-MEMBER@TIME. The actions are add-member, promote, remove, replace, move-leader, stop, kill, pause, resume, restart, cut-off, reconnect, upgrade, defragment, compact, snapshot, list, paged-list, stall and lagging-watch. MEMBER, for actions that take one, is leader, follower, learner or a member name. TIME is a time since the start (30s), a delay after the previous event (+10s), or caught-up. Three actions take a value: upgrade=3.5.16, stall-leader=5s (of its disk) and lagging-watch=100000 (revisions behind).",
       "",
       "Examples:",
       "  etcd-bench disturb scale-out",
@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
       "  etcd-bench disturb failures --etcd-version 3.4.23 --event upgrade=3.5.16@30s",
       "  etcd-bench disturb failures --etcd-version 3.5.16,3.5.30 --runs 6 --dry-run",
       "",
-      "Exit codes: 0 completed, and no acknowledged write was lost; 1 the run, an event or the audit failed; 2 usage error; 10 a write was lost or a target was missed; 11 a target could not be evaluated; 13 invalid result; 130 interrupted."
+      "Exit codes: 0 completed, and no acknowledged write or lease was lost; 1 the run, an event or the audit failed; 2 usage error; 10 a write or lease was lost, or a target was missed; 11 a target could not be evaluated; 13 invalid result; 130 interrupted."
     })
 public final class DisturbCommand implements Callable<Integer> {
   private static final String EVENT = "--event";

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.api.runner.RunPreview;
+import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.disturb.AuditedLeases;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -47,6 +49,12 @@ final class DisturbDryRun {
           kind.plan(preview.plans().get(i), disturb.script(), Map.of()).byDatabase().get(0),
           names.size() > 1 ? "Load of " + names.get(i) + ":" : "Load:",
           out);
+      if (disturb.script().has(Action.STALL)) {
+        out.println(
+            "  keep-alive: one lease of "
+                + AuditedLeases.TTL.toSeconds()
+                + " s at each member, for the audit");
+      }
       DryRun.printDatabases(preview.plans().get(i), out);
     }
     out.println();

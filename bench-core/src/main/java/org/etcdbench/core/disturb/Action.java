@@ -41,7 +41,11 @@ public enum Action {
   /** A member serves a large list repeatedly, each in one response. */
   LIST("list", DefaultTarget.VOTER),
   /** Like {@link #LIST}, but paginated. */
-  PAGED_LIST("paged-list", DefaultTarget.VOTER);
+  PAGED_LIST("paged-list", DefaultTarget.VOTER),
+  /** Holds a member's disk syncs for a time, while its process keeps running. */
+  STALL("stall", DefaultTarget.VOTER),
+  /** A client watches a member from an old revision until it has caught up. */
+  LAGGING_WATCH("lagging-watch", DefaultTarget.VOTER);
 
   /** The member that an action targets if the event names none. */
   enum DefaultTarget {

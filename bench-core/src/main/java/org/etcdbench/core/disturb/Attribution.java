@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Check;
@@ -84,6 +85,15 @@ public final class Attribution {
    * @param untilNs when the next step started, or the load ended
    */
   public Optional<StepEffect> of(Span window, long untilNs) {
+    return of(window, untilNs, "");
+  }
+
+  /**
+   * Checks a step that may slow down only one member.
+   *
+   * @param affected the member whose median latency is checked; empty for all members together
+   */
+  public Optional<StepEffect> of(Span window, long untilNs, String affected) {
     if (usual.lengthNs() < MIN_UNDISTURBED_NS) {
       return Optional.empty();
     }
@@ -93,7 +103,7 @@ public final class Attribution {
     Optional<Span> earlier =
         symptoms.gaps(window).findFirst().filter(gap -> beganBefore(gap, window.fromNs()));
     Span own = new Span(earlier.map(Span::toNs).orElse(window.fromNs()), window.toNs());
-    Requests requests = new Requests(own, untilNs);
+    Requests requests = new Requests(own, untilNs, log.numberOf(affected));
     symptoms.read(new Span(own.fromNs(), untilNs), requests);
     List<Check> checks =
         List.of(
@@ -216,11 +226,13 @@ public final class Attribution {
   private final class Requests implements RequestLog.Reader {
     private final Span window;
     private final long untilNs;
+    private final IntPredicate inMedian;
     private final Stall longest = new Stall();
     private final LongStream.Builder successesNs = LongStream.builder();
     private long errors;
 
-    Requests(Span window, long untilNs) {
+    Requests(Span window, long untilNs, IntPredicate inMedian) {
+      this.inMedian = inMedian;
       this.window = window;
       this.untilNs = untilNs;
     }
@@ -233,7 +245,7 @@ public final class Attribution {
       errors += ok ? 0 : 1;
       if (dueNs < window.toNs()) {
         longest.add(new Span(dueNs, dueNs + responseNs));
-        if (ok) {
+        if (ok && inMedian.test(member)) {
           successesNs.add(responseNs);
         }
       }

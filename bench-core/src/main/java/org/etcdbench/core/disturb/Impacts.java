@@ -80,19 +80,24 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
    * @param baseline the undisturbed period before the first step
    */
   public RequestImpact of(Span baseline, long calmFromNs, long atNs, long untilNs) {
+    return of(baseline, calmFromNs, atNs, untilNs, "");
+  }
+
+  /**
+   * Computes the impact of a step that may slow down only one member.
+   *
+   * @param affected the member whose latency must recover; empty for all members together
+   */
+  public RequestImpact of(
+      Span baseline, long calmFromNs, long atNs, long untilNs, String affected) {
     long[] before = responses(calmFromNs, atNs);
-    long usualNs =
-        Math.max(
-            median(before),
-            Variation.quantile(
-                Arrays.stream(mediansNs(baseline.fromNs(), baseline.toNs()))
-                    .filter(ns -> ns < Long.MAX_VALUE),
-                USUAL_SECONDS));
+    Impacts recovering = only(affected);
+    long usualNs = recovering.usualNs(baseline, calmFromNs, atNs);
     long limitNs = Math.max(Math.round(TOLERANCE * usualNs), usualNs + NOISE_NS);
     long pausedNs = log.pausedNs(atNs, untilNs);
-    OptionalLong recoveredNs = recovered(limitNs, atNs, untilNs);
+    OptionalLong recoveredNs = recovering.recovered(limitNs, atNs, untilNs);
     boolean recoveryKnown =
-        recoveredNs.isPresent() || (usualNs > 0 && endsSlow(limitNs, atNs, untilNs));
+        recoveredNs.isPresent() || (usualNs > 0 && recovering.endsSlow(limitNs, atNs, untilNs));
     Span gap = longestGap("", atNs, untilNs);
     Map<String, Double> ofMembers = new LinkedHashMap<>();
     for (String member : log.members()) {
@@ -134,6 +139,20 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
         pausedNs == 0 ? null : pausedNs / NS_PER_S,
         recoveryKnown ? null : true,
         test);
+  }
+
+  private long usualNs(Span baseline, long calmFromNs, long atNs) {
+    return Math.max(
+        median(responses(calmFromNs, atNs)),
+        Variation.quantile(
+            Arrays.stream(mediansNs(baseline.fromNs(), baseline.toNs()))
+                .filter(ns -> ns < Long.MAX_VALUE),
+            USUAL_SECONDS));
+  }
+
+  /** The impacts on the clients of one member, or of all for an empty name. */
+  public Impacts only(String member) {
+    return member.isEmpty() ? this : new Impacts(operation, log.only(member), test);
   }
 
   /** The requests that were due in a period. */

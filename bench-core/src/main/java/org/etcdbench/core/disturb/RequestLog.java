@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 import org.etcdbench.core.scenario.Outcome;
 
@@ -181,19 +182,41 @@ public final class RequestLog {
 
   /** Returns the sorted success times in a period; an empty name selects all members. */
   long[] successes(String member, long fromNs, long toNs) {
-    int only = member.isEmpty() ? -1 : members.getOrDefault(member, MEMBER_MASK);
+    IntPredicate selected = numberOf(member);
     LongStream.Builder answered = LongStream.builder();
     read(
         Long.MIN_VALUE,
         toNs,
         (who, dueNs, ok, responseNs) -> {
           long atNs = dueNs + responseNs;
-          if (ok && (only < 0 || only == who) && atNs >= fromNs && atNs < toNs) {
+          if (ok && selected.test(who) && atNs >= fromNs && atNs < toNs) {
             answered.add(atNs);
           }
         });
     long[] ascending = answered.build().toArray();
     Arrays.sort(ascending);
     return ascending;
+  }
+
+  /** Selects a member's number, or all numbers for an empty name. */
+  IntPredicate numberOf(String member) {
+    int only = members.getOrDefault(member, MEMBER_MASK);
+    return number -> member.isEmpty() || number == only;
+  }
+
+  /** Returns a copy with the requests to one member. */
+  RequestLog only(String member) {
+    RequestLog copy = new RequestLog();
+    copy.pauses.addAll(pauses);
+    IntPredicate selected = numberOf(member);
+    read(
+        Long.MIN_VALUE,
+        Long.MAX_VALUE,
+        (who, dueNs, ok, responseNs) -> {
+          if (selected.test(who)) {
+            copy.add(member, dueNs, ok ? Outcome.OK : Outcome.FAILED, responseNs);
+          }
+        });
+    return copy;
   }
 }

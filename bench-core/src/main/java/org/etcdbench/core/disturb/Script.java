@@ -92,6 +92,10 @@ public record Script(List<DisturbEvent> events) {
     private final Set<String> paused = new LinkedHashSet<>();
     private final JoinRules rules;
     private int joined;
+    private boolean compacted;
+
+    /** The voters that are unavailable only during the current event. */
+    private int stalled;
 
     DryRun(int members, JoinRules rules) {
       this.rules = rules;
@@ -109,7 +113,9 @@ public record Script(List<DisturbEvent> events) {
     }
 
     int running() {
-      return voters.size() - (int) down.stream().filter(name -> !learners.contains(name)).count();
+      return voters.size()
+          - stalled
+          - (int) down.stream().filter(name -> !learners.contains(name)).count();
     }
 
     void apply(DisturbEvent asked) {
@@ -136,6 +142,7 @@ public record Script(List<DisturbEvent> events) {
                 + event.text()
                 + ": caught-up requires a learner; put add-member before this event");
       }
+      stalled = 0;
       switch (event.action()) {
         case ADD -> add(event);
         case PROMOTE -> promote(event, unnamed);
@@ -153,9 +160,38 @@ public record Script(List<DisturbEvent> events) {
         }
         case RESUME -> back(event, unnamed, true);
         case RESTART -> back(event, unnamed, false);
-        case MOVE_LEADER, UPGRADE, DEFRAGMENT, COMPACT, SNAPSHOT, LIST, PAGED_LIST -> {
+        case STALL -> stall(event);
+        case LAGGING_WATCH -> watch(event);
+        case COMPACT -> compacted = true;
+        case MOVE_LEADER, UPGRADE, DEFRAGMENT, SNAPSHOT, LIST, PAGED_LIST -> {
           // these actions do not change which members are available
         }
+      }
+    }
+
+    private void stall(DisturbEvent event) {
+      requireUp(event);
+      stalled = learners.contains(event.who()) ? 0 : 1;
+    }
+
+    private void watch(DisturbEvent event) {
+      requireUp(event);
+      if (learners.contains(event.who())) {
+        throw new IllegalArgumentException(
+            "event " + event.text() + ": a learner serves no watches; name a voter");
+      }
+      if (compacted) {
+        throw new IllegalArgumentException(
+            "event "
+                + event.text()
+                + ": compact deletes the revisions that it needs; put it before compact");
+      }
+    }
+
+    private void requireUp(DisturbEvent event) {
+      if (down.contains(event.who())) {
+        throw new IllegalArgumentException(
+            "event " + event.text() + ": the member is down at that point; name another");
       }
     }
 
@@ -169,7 +205,13 @@ public record Script(List<DisturbEvent> events) {
                           "event "
                               + event.text()
                               + ": there is no learner at that point; add one with add-member"));
-      return new DisturbEvent(event.action(), learner, event.version(), event.when());
+      return new DisturbEvent(
+          event.action(),
+          learner,
+          event.version(),
+          event.when(),
+          event.length(),
+          event.revisions());
     }
 
     private void add(DisturbEvent event) {

@@ -10,12 +10,22 @@ import org.jspecify.annotations.Nullable;
  * @param steps the steps of all runs, in chronological order
  * @param audit the check for lost writes; null if it could not run
  * @param storage the figures for each database and run; null except in storage tests
+ * @param leases the check for lost leases; null unless a disk was stalled
  */
 public record DisturbResult(
-    List<DisturbStep> steps, @Nullable WriteAudit audit, @Nullable List<StorageRun> storage) {
+    List<DisturbStep> steps,
+    @Nullable WriteAudit audit,
+    @Nullable List<StorageRun> storage,
+    @Nullable LeaseAudit leases) {
   public DisturbResult {
     steps = List.copyOf(steps);
     storage = storage == null ? null : List.copyOf(storage);
+  }
+
+  /** Creates a result without a check for lost leases. */
+  public DisturbResult(
+      List<DisturbStep> steps, @Nullable WriteAudit audit, @Nullable List<StorageRun> storage) {
+    this(steps, audit, storage, null);
   }
 
   /** Creates a result without storage figures. */

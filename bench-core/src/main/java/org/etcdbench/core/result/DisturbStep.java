@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param joined the member that was added; null if none, and in older results
  * @param run the 1-based run number; null in older results
  * @param database the members' initial database; null if empty
+ * @param watch the cost of a lagging watch; null for other events
  */
 public record DisturbStep(
     String event,
@@ -29,13 +30,29 @@ public record DisturbStep(
     List<SeenChange> seen,
     @Nullable String joined,
     @Nullable Integer run,
-    @Nullable Database database) {
+    @Nullable Database database,
+    @Nullable WatchLag watch) {
 
   public DisturbStep {
     Objects.requireNonNull(event, "event is null");
     Objects.requireNonNull(what, "what is null");
     impacts = List.copyOf(impacts);
     seen = List.copyOf(seen);
+  }
+
+  /** A step that is not a lagging watch. */
+  public DisturbStep(
+      String event,
+      String what,
+      @Nullable String failure,
+      double atSeconds,
+      double tookSeconds,
+      List<RequestImpact> impacts,
+      List<SeenChange> seen,
+      @Nullable String joined,
+      @Nullable Integer run,
+      @Nullable Database database) {
+    this(event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, database, null);
   }
 
   /** A step on members that started empty. */
@@ -85,13 +102,29 @@ public record DisturbStep(
   /** Returns a copy with the given run number. */
   public DisturbStep inRun(int number) {
     return new DisturbStep(
-        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, number, database);
+        event,
+        what,
+        failure,
+        atSeconds,
+        tookSeconds,
+        impacts,
+        seen,
+        joined,
+        number,
+        database,
+        watch);
   }
 
   /** Returns a copy with the given initial database; null means an empty database. */
   public DisturbStep on(@Nullable Database other) {
     return new DisturbStep(
-        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, other);
+        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, other, watch);
+  }
+
+  /** Returns a copy with the cost of its lagging watch. */
+  public DisturbStep with(WatchLag lag) {
+    return new DisturbStep(
+        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, database, lag);
   }
 
   /** Returns the error message, if the step failed. */

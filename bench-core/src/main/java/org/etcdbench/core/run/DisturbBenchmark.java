@@ -133,6 +133,13 @@ public final class DisturbBenchmark {
     }
 
     @Override
+    public Optional<Duration> longestStall() {
+      return disturb.script().events().stream()
+          .flatMap(event -> Stream.ofNullable(event.length()))
+          .max(Duration::compareTo);
+    }
+
+    @Override
     public boolean grows() {
       return disturb.grows();
     }

@@ -15,6 +15,7 @@ import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.disturb.When;
 import org.etcdbench.core.run.internal.disturb.AuditedKeys;
+import org.etcdbench.core.run.internal.disturb.LaggingWatch;
 import org.etcdbench.core.run.internal.disturb.LargeList;
 import org.etcdbench.core.run.internal.prefill.DatabaseTimes;
 import org.etcdbench.core.run.internal.prefill.KeySet;
@@ -51,6 +52,10 @@ public record DisturbPlan(
     plan = steady(plan);
     for (Plan one : byDatabase(plan)) {
       requireLoads(one, expected(script));
+      if (script.has(Action.STALL, Action.LAGGING_WATCH) && AuditedKeys.of(one).isEmpty()) {
+        throw new IllegalArgumentException(
+            "stall and lagging-watch act on writes, but the profile has none; add a put test");
+      }
       if (sizesStorage && one.scenarios().get(0).stored().isEmpty()) {
         throw new IllegalArgumentException(
             "every test of this profile needs db-size; set it at the top level");
@@ -84,7 +89,16 @@ public record DisturbPlan(
   }
 
   List<KeySet> keys() {
-    return script.has(Action.LIST, Action.PAGED_LIST) ? List.of(LargeList.keys()) : List.of();
+    List<KeySet> sets = new ArrayList<>();
+    if (script.has(Action.LIST, Action.PAGED_LIST)) {
+      sets.add(LargeList.keys());
+    }
+    revisions(script).max(Long::compare).map(LaggingWatch::backlog).ifPresent(sets::add);
+    return sets;
+  }
+
+  private static Stream<Long> revisions(Script script) {
+    return script.events().stream().flatMap(event -> Stream.ofNullable(event.revisions()));
   }
 
   boolean grows() {
@@ -194,7 +208,9 @@ public record DisturbPlan(
   }
 
   private static Duration expected(Script script) {
-    return schedule(script, EACH, CALM).get(script.events().size());
+    return revisions(script)
+        .map(LaggingWatch::expected)
+        .reduce(schedule(script, EACH, CALM).get(script.events().size()), Duration::plus);
   }
 
   private static List<Duration> schedule(Script script, Duration catchUp, Duration calm) {
@@ -209,6 +225,7 @@ public record DisturbPlan(
         sum = sum.plus(catchUp);
       }
       times.add(sum);
+      sum = sum.plus(Objects.requireNonNullElse(event.length(), Duration.ZERO));
       if (event.action() == Action.LIST || event.action() == Action.PAGED_LIST) {
         sum = sum.plus(LargeList.LENGTH);
       }

@@ -19,6 +19,8 @@ class DisturbEventTest {
     "restart-m2@+10s, RESTART, m2, +10s",
     "remove-member@1m, REMOVE, '', 1m",
     "move-leader@1m30s, MOVE_LEADER, '', 90s",
+    "Stall-Leader = 1500ms @ 20s, STALL, leader, 20s",
+    "lagging-watch-m2=100_000, LAGGING_WATCH, m2, +20s",
     "pause, PAUSE, '', +20s"
   })
   void parsesActionTargetAndTime(String text, Action action, String who, String when) {
@@ -38,7 +40,23 @@ class DisturbEventTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"explode@1m", "kill-leader@noon", "upgrade@1m", "add-member-m7@1m", ""})
+  @ValueSource(
+      strings = {
+        "explode@1m",
+        "kill-leader@noon",
+        "upgrade@1m",
+        "add-member-m7@1m",
+        "stall",
+        "stall=5",
+        "stall=0s",
+        "stall=11m",
+        "lagging-watch",
+        "lagging-watch=0",
+        "lagging-watch=5s",
+        "lagging-watch=1000001",
+        "kill=5s",
+        ""
+      })
   void explainsTheSyntaxOfAnInvalidEvent(String text) {
     assertThatThrownBy(() -> DisturbEvent.parse(text))
         .isInstanceOf(IllegalArgumentException.class)

@@ -22,6 +22,8 @@ class ScriptTest {
               check(3, "replace-m1@20s", "promote-m4@caught-up");
               check(3, "kill-leader@20s", "restart", "kill-leader", "restart", "pause-m2");
               check(3, "cut-off-m1+m2@20s", "reconnect", "cut-off-leader", "reconnect");
+              check(
+                  3, "stall-leader=5s", "stall=5s", "kill-leader", "lagging-watch=500", "compact");
               check(5, "kill-leader@20s", "kill-follower", "restart", "stop-follower");
             })
         .doesNotThrowAnyException();

@@ -14,16 +14,19 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Check;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.core.result.WatchLag;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.summary.internal.disturb.WatchFigure;
 import org.etcdbench.report.text.JsonText;
 
 /** Writes disturb results as JSON. Missing values are null. */
@@ -52,6 +55,16 @@ public final class DisturbJson {
                 .put("event", difference.event())
                 .put("gap_ms", difference.gapMs())
                 .put("baseline_gap_ms", difference.baselineGapMs()));
+    array(
+        object,
+        "watch_differences",
+        comparison.watchDifferences(),
+        (node, difference) ->
+            node.put("variant", difference.variant())
+                .put("event", difference.event())
+                .put("figure", difference.figure())
+                .put("value", finite(difference.value()))
+                .put("baseline_value", finite(difference.baselineValue())));
     putResults(object, comparison.sides());
     JsonText.write(object, out);
   }
@@ -78,6 +91,8 @@ public final class DisturbJson {
     array(object, "steps", steps, DisturbJson::put);
     objectOrNull(
         object, "audit", result.disturbed().flatMap(DisturbResult::audited), DisturbJson::put);
+    objectOrNull(
+        object, "lease_audit", result.disturbed().map(DisturbResult::leases), DisturbJson::put);
     return object;
   }
 
@@ -129,6 +144,7 @@ public final class DisturbJson {
     node.put("at_seconds", step.atSeconds());
     node.put("took_seconds", step.tookSeconds());
     array(node, "requests", step.impacts(), DisturbJson::put);
+    objectOrNull(node, "watch", Optional.ofNullable(step.watch()), DisturbJson::put);
     array(
         node,
         "seen",
@@ -173,6 +189,35 @@ public final class DisturbJson {
       node.putNull("skipped");
     } else {
       audit.notChecked().forEach(node.putArray("skipped")::add);
+    }
+  }
+
+  private static void put(ObjectNode node, LeaseAudit audit) {
+    node.put("ttl_seconds", audit.ttlSeconds());
+    node.put("leases", audit.leases());
+    node.put("acknowledged", audit.acknowledged());
+    node.put("failed", audit.failed());
+    array(
+        node,
+        "expired",
+        audit.expired(),
+        (child, one) ->
+            child
+                .put("member", one.member())
+                .put("run", one.run())
+                .put("at_seconds", one.atSeconds())
+                .put("since_renewal_seconds", one.sinceRenewalSeconds())
+                .put("lost", one.lost()));
+  }
+
+  private static void put(ObjectNode node, WatchLag watch) {
+    node.put("member", watch.member());
+    node.put("revisions", watch.revisions());
+    node.put("remaining_revisions", watch.remainingRevisions());
+    ObjectNode before = node.putObject("before");
+    for (WatchFigure figure : WatchFigure.values()) {
+      node.put(lower(figure), figure.during(watch).filter(Double::isFinite).orElse(null));
+      figure.before(watch).ifPresent(value -> before.put(lower(figure), value));
     }
   }
 }

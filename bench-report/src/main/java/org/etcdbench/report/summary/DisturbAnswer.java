@@ -20,6 +20,7 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.result.internal.RequestKind;
@@ -31,6 +32,8 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.disturb.JoinTimes;
+import org.etcdbench.report.summary.internal.disturb.LeaseSentences;
+import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 
 /**
  * The summary of a disturb result.
@@ -65,7 +68,7 @@ public record DisturbAnswer(
     RESULT,
     /** An event failed, the audit did not run, or the run stopped early. */
     PARTIAL,
-    /** Acknowledged writes are missing. */
+    /** Acknowledged writes are missing, or a lease expired although it was renewed in time. */
     LOST,
     /** The generator was too slow, or etcd violated a guarantee other than durability. */
     INVALID,
@@ -117,9 +120,10 @@ public record DisturbAnswer(
               step.seen(),
               step.joined(),
               step.run(),
-              step.database()));
+              step.database(),
+              step.watch()));
     }
-    return new DisturbResult(steps, disturbed.audit(), disturbed.storage());
+    return new DisturbResult(steps, disturbed.audit(), disturbed.storage(), disturbed.leases());
   }
 
   /** The label of a step's database; empty if all steps have the same. */
@@ -216,7 +220,7 @@ public record DisturbAnswer(
   }
 
   private static Standing standing(BenchResult result, DisturbResult disturbed) {
-    if (disturbed.audited().filter(audit -> !audit.clean()).isPresent()) {
+    if (lostWrites(disturbed) || lostLeases(disturbed)) {
       return Standing.LOST;
     }
     boolean all = disturbed.steps().stream().allMatch(step -> step.failed().isEmpty());
@@ -227,6 +231,14 @@ public record DisturbAnswer(
       return Standing.INVALID;
     }
     return effects(result, disturbed).tooNoisy() ? Standing.NOISY : Standing.RESULT;
+  }
+
+  private static boolean lostWrites(DisturbResult disturbed) {
+    return disturbed.audited().filter(audit -> !audit.clean()).isPresent();
+  }
+
+  private static boolean lostLeases(DisturbResult disturbed) {
+    return Stream.ofNullable(disturbed.leases()).anyMatch(audit -> !audit.clean());
   }
 
   private static boolean lacksAudit(BenchResult result, DisturbResult disturbed) {
@@ -267,7 +279,17 @@ public record DisturbAnswer(
     if (lacksAudit(result, disturbed)) {
       sentences.add("The audit did not run, so it is unknown whether writes were lost.");
     }
+    LeaseAudit leases = disturbed.leases();
+    if (leases != null) {
+      boolean first = lostLeases(disturbed) && !lostWrites(disturbed);
+      sentences.addAll(
+          first ? 0 : sentences.size(), LeaseSentences.of(leases, runs(disturbed.steps())));
+    }
     sentences.addAll(findings(result));
+    for (DisturbedEvent event : DisturbedEvent.of(disturbed.steps())) {
+      String label = databaseOf(event.first(), disturbed.steps()).map(own -> own + ": ").orElse("");
+      WatchCosts.of(event.runs()).ifPresent(costs -> sentences.add(label + costs.sentence()));
+    }
     boolean noisy = standing(result, disturbed) == Standing.NOISY;
     sentences.addAll(noisy ? 0 : sentences.size(), effects(result, disturbed).sentences());
     for (DisturbedEvent event : DisturbedEvent.of(disturbed.steps())) {

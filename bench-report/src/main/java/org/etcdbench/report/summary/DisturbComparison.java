@@ -3,6 +3,7 @@ package org.etcdbench.report.summary;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import org.apache.commons.math3.util.CombinatoricsUtils;
 import org.etcdbench.core.internal.Units;
@@ -12,9 +13,12 @@ import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.report.summary.DisturbAnswer.Standing;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.summary.internal.disturb.WatchCosts;
+import org.etcdbench.report.summary.internal.disturb.WatchFigure;
 
 /**
- * Compares the unavailability after each event between interleaved configurations.
+ * Compares the unavailability after each event, and the cost of each lagging watch, between
+ * interleaved configurations.
  *
  * <p>A difference requires that every run of one side is worse than every run of the other. With n
  * runs each, this happens by chance with probability 2 / C(2n, n), the exact two-sided rank-sum
@@ -43,7 +47,10 @@ public record DisturbComparison(List<Side> sides) {
 
   /** The minimum number of runs per side that can show a significant difference. */
   public int runsNeeded() {
-    int tests = Math.max(1, sides.get(0).answer().events().size() * (sides.size() - 1));
+    int figures =
+        sides.get(0).answer().events().size()
+            + WatchFigure.values().length * watches(sides.get(0)).size();
+    int tests = Math.max(1, figures * (sides.size() - 1));
     int runs = 1;
     while (2.0 * tests / CombinatoricsUtils.binomialCoefficientDouble(2 * runs, runs) > ALPHA) {
       runs++;
@@ -84,6 +91,45 @@ public record DisturbComparison(List<Side> sides) {
     return found;
   }
 
+  /** A figure of a lagging watch in which a side differs from the baseline, with both medians. */
+  public record WatchDifference(
+      String variant, String event, String figure, double value, double baselineValue) {}
+
+  /** The statistically significant differences in the cost of lagging watches. */
+  public List<WatchDifference> watchDifferences() {
+    return costDifferences().stream()
+        .map(
+            one ->
+                new WatchDifference(
+                    one.variant(),
+                    one.event(),
+                    one.figure().name().toLowerCase(Locale.ROOT),
+                    one.value(),
+                    one.baseline()))
+        .toList();
+  }
+
+  private List<WatchCosts.Difference> costDifferences() {
+    if (!complete() || runs() < runsNeeded()) {
+      return List.of();
+    }
+    List<WatchCosts> baseline = watches(sides.get(0));
+    List<WatchCosts.Difference> found = new ArrayList<>();
+    for (Side side : sides.subList(1, sides.size())) {
+      List<WatchCosts> own = watches(side);
+      for (int i = 0; i < Math.min(own.size(), baseline.size()); i++) {
+        found.addAll(own.get(i).differences(side.name(), baseline.get(i)));
+      }
+    }
+    return found;
+  }
+
+  private static List<WatchCosts> watches(Side side) {
+    return side.answer().events().stream()
+        .flatMap(event -> WatchCosts.of(event.runs()).stream())
+        .toList();
+  }
+
   private static boolean alwaysWorse(DisturbedEvent one, DisturbedEvent other) {
     return one.caused(Figure.GAP_MS) && gapMs(one).min() > gapMs(other).max();
   }
@@ -95,6 +141,7 @@ public record DisturbComparison(List<Side> sides) {
   /** The conclusion, followed by each side's problems and target outcomes. */
   public List<String> sentences() {
     List<String> sentences = new ArrayList<>(conclusion());
+    costDifferences().forEach(one -> sentences.add(one.sentence(sides.get(0).name())));
     for (Side side : sides) {
       DisturbAnswer answer = side.answer();
       if (answer.standing() != Standing.RESULT) {
@@ -136,7 +183,7 @@ public record DisturbComparison(List<Side> sides) {
   private List<String> conclusion() {
     if (!complete()) {
       return List.of(
-          "The results are not compared, because one is incomplete, is invalid or has lost writes.");
+          "The results are not compared, because one is incomplete, is invalid or has lost writes or leases.");
     }
     if (runs() < runsNeeded()) {
       return List.of(
@@ -146,9 +193,11 @@ public record DisturbComparison(List<Side> sides) {
               + runsNeeded()
               + " or more.");
     }
-    if (differences().isEmpty()) {
+    if (differences().isEmpty() && costDifferences().isEmpty()) {
       return List.of(
-          "No difference in unavailability was found in "
+          "No difference in unavailability"
+              + (watches(sides.get(0)).isEmpty() ? "" : " or in the cost of the watch")
+              + " was found in "
               + runs()
               + " runs each. One within the ranges below cannot be ruled out.");
     }

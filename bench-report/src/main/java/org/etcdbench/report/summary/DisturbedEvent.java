@@ -105,7 +105,8 @@ public record DisturbedEvent(List<DisturbStep> runs) {
                         step.seen(),
                         step.joined(),
                         step.run(),
-                        step.database()))
+                        step.database(),
+                        step.watch()))
             .toList());
   }
 
@@ -159,7 +160,8 @@ public record DisturbedEvent(List<DisturbStep> runs) {
   /** The median and the extremes of a figure over the runs. */
   public record Range(double median, double min, double max) {
 
-    static Optional<Range> of(DoubleStream values) {
+    /** Summarizes the values; empty if there are none. */
+    public static Optional<Range> of(DoubleStream values) {
       double[] ascending = values.sorted().toArray();
       int count = ascending.length;
       return count == 0

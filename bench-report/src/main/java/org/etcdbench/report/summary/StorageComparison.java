@@ -169,7 +169,7 @@ public record StorageComparison(List<DisturbComparison.Side> sides) {
   private List<String> conclusion() {
     if (!complete()) {
       return List.of(
-          "The results are not compared, because one is incomplete, is invalid or has lost writes.");
+          "The results are not compared, because one is incomplete, is invalid or has lost writes or leases.");
     }
     List<String> found =
         changes().stream()

@@ -59,4 +59,10 @@ record ClusterStarter(
   ClusterStarter with(CpuLimits others) {
     return new ClusterStarter(settings, access, time, ports, lifetime, others, relay);
   }
+
+  /** Returns a copy whose members a {@link DiskStall} can attach to. */
+  ClusterStarter traceable() {
+    ProcessLifetime traceable = command -> lifetime.wrap(DiskStall.TRACEABLE.wrap(command));
+    return new ClusterStarter(settings, access, time, ports, traceable, limits, relay);
+  }
 }

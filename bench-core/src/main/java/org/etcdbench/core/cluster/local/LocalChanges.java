@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.local;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -9,12 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.connected.OwnChanges;
+import org.etcdbench.core.cluster.internal.StallsDisks;
 import org.etcdbench.core.cluster.relay.Relay;
 import org.etcdbench.core.driver.Endpoint;
 
 /** Changes a cluster whose members are processes on this machine. */
 final class LocalChanges extends OwnChanges<MemberProcess, MemberLauncher.Place>
-    implements AutoCloseable {
+    implements AutoCloseable, StallsDisks {
   private final List<MemberProcess> processes;
   private final MemberLauncher launcher;
   private final List<Relay.Passage> passages = new ArrayList<>();
@@ -86,6 +88,20 @@ final class LocalChanges extends OwnChanges<MemberProcess, MemberLauncher.Place>
     } catch (IOException e) {
       throw new ClusterException(
           "cannot start member " + place.name() + ": " + LocalClusters.describe(e), e);
+    }
+  }
+
+  @Override
+  public void stall(String member, Duration length) throws ClusterException, InterruptedException {
+    long pid =
+        processes
+            .get(index(member))
+            .processId()
+            .orElseThrow(() -> new ClusterException(member + " is not running"));
+    try {
+      new DiskStall(launcher.common().time(), DeathGuard.best()).hold(pid, length);
+    } catch (IOException e) {
+      throw new ClusterException("cannot stall the disk of " + member + ": " + e.getMessage(), e);
     }
   }
 

@@ -119,6 +119,17 @@ public final class LocalClusters implements ClusterProvider {
     SlowSyncs.require(environment);
   }
 
+  /** Fails on a machine where a member's disk cannot be stalled. */
+  public static void requireStalls(Map<String, String> environment, Time time)
+      throws ClusterException, InterruptedException {
+    new DiskStall(time, DeathGuard.best()).require(environment);
+  }
+
+  /** Returns a provider whose members can be stalled without root. Close only one of the two. */
+  public LocalClusters allowingStalls() {
+    return new LocalClusters(settings, work, access, starter.traceable());
+  }
+
   @Override
   public WhatIf whatIf() {
     return settings.machine().whatIf();

@@ -48,13 +48,7 @@ record SlowSyncs(Duration delay) implements ProcessLifetime {
   /** Fails if this machine cannot delay syncs. */
   static void require(Map<String, String> environment)
       throws ClusterException, InterruptedException {
-    boolean installed =
-        Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
-            .anyMatch(directory -> Files.isExecutable(Path.of(directory, "strace")));
-    if (!installed) {
-      throw new ClusterException(
-          "sync-delay requires the program strace, which is not on the PATH; install it, for example with apt install strace");
-    }
+    requireInstalled("sync-delay", environment);
     try {
       Process probe =
           new ProcessBuilder(new SlowSyncs(Duration.ofMillis(1)).wrap(List.of("true")))
@@ -71,6 +65,16 @@ record SlowSyncs(Duration delay) implements ProcessLifetime {
           "sync-delay requires strace 5.3 or later, and permission to use ptrace and seccomp: "
               + e.getMessage(),
           e);
+    }
+  }
+
+  static void requireInstalled(String feature, Map<String, String> environment)
+      throws ClusterException {
+    if (Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
+        .noneMatch(directory -> Files.isExecutable(Path.of(directory, "strace")))) {
+      throw new ClusterException(
+          feature
+              + " requires the program strace, which is not on the PATH; install it, for example with apt install strace");
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.run.internal.disturb;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.StorageRun;
@@ -62,6 +64,7 @@ public final class DisturbedRun {
   private List<DisturbStep> steps = List.of();
   private List<ScenarioResult> rows = List.of();
   private @Nullable WriteAudit audit;
+  private @Nullable LeaseAudit leaseAudit;
   private boolean interrupted;
 
   /** The members of an existing cluster that could not serve requests when the load ended. */
@@ -97,6 +100,11 @@ public final class DisturbedRun {
 
     default List<KeySet> keys() {
       return List.of();
+    }
+
+    /** The longest stall of a disk. Leases are audited if there is one. */
+    default Optional<Duration> longestStall() {
+      return Optional.empty();
     }
 
     /** Whether members will be added. */
@@ -159,7 +167,7 @@ public final class DisturbedRun {
         interrupted ? Status.INTERRUPTED : failure == null ? Status.COMPLETE : Status.FAILED;
     return new Benchmark.End(
         Sessions.result(session, plan, startedAt, status, rows)
-            .withDisturbance(new DisturbResult(steps, audit, storage)),
+            .withDisturbance(new DisturbResult(steps, audit, storage, leaseAudit)),
         failure);
   }
 
@@ -214,17 +222,27 @@ public final class DisturbedRun {
             new MemberTimeline(cluster.access(), cluster.tokens(), time, originNs);
         PauseMeter pauses = PauseMeter.start(time);
         MemberSampler sampler = MemberSampler.start(targets, cluster.access(), time);
+        AuditedLeases leases = new AuditedLeases(time, originNs, turn.run());
         DisturbedLoads loads = new DisturbedLoads(plan, session, held, monitor, originNs, turn)) {
       cluster.endpoints().forEach(member -> timeline.follow(member, false));
       Stage stage = new Stage(cluster, monitor, timeline, loads, originNs);
+      if (changes.longestStall().isPresent()) {
+        leases.begin(cluster);
+      }
       await(stage);
       long endNs = monitor.stoppedAtNs().orElseGet(time::nanoTime) - originNs;
       Optional<Trouble> trouble = monitor.trouble();
       endLoads(stage);
       sampler.stop();
+      leaseAudit = changes.longestStall().map(leases::audit).orElse(null);
       StepImpacts impacts = changes.steps(stage, endNs);
       steps =
-          impacts.measure(loads.logs(), pauses.pausesNs(originNs)).stream()
+          impacts
+              .withWatches(
+                  impacts.measure(loads.logs(), pauses.pausesNs(originNs)),
+                  loads.logs(),
+                  sampler.points())
+              .stream()
               .map(step -> step.inRun(turn.run()).on(plan.scenarios().get(0).database()))
               .toList();
       if (!steps.isEmpty()) {

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.result.Verdict;
@@ -77,7 +78,10 @@ public final class DisturbedRuns {
     Stream<StorageRun> all =
         runs.stream().flatMap(run -> Stream.ofNullable(run.storage())).flatMap(List::stream);
     return new DisturbResult(
-        merged.steps(), merged.audit(), ScriptKind.of(disturb).storageRuns(all::toList));
+        merged.steps(),
+        merged.audit(),
+        ScriptKind.of(disturb).storageRuns(all::toList),
+        merged.leases());
   }
 
   private static ScenarioResult merge(ScenarioResult first, ScenarioResult second) {
@@ -100,7 +104,21 @@ public final class DisturbedRuns {
             .reduce(DisturbedRuns::merge)
             .filter(audit -> allAudited || !audit.clean())
             .orElse(null),
-        null);
+        null,
+        runs.stream()
+            .flatMap(run -> Stream.ofNullable(run.leases()))
+            .reduce(DisturbedRuns::merge)
+            .orElse(null));
+  }
+
+  private static LeaseAudit merge(LeaseAudit first, LeaseAudit second) {
+    return new LeaseAudit(
+        first.ttlSeconds(),
+        first.longestStallSeconds(),
+        first.leases() + second.leases(),
+        first.acknowledged() + second.acknowledged(),
+        first.failed() + second.failed(),
+        Stream.concat(first.expired().stream(), second.expired().stream()).toList());
   }
 
   private static WriteAudit merge(WriteAudit first, WriteAudit second) {

@@ -9,16 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterChanges;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberControl;
+import org.etcdbench.core.cluster.internal.StallsDisks;
 import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.disturb.When;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.StorageRun.Kind;
 import org.etcdbench.core.run.internal.disturb.StepRecord.Work;
 import org.etcdbench.core.time.Time;
@@ -57,6 +60,8 @@ public final class EventExecutor {
   /** The maintenance work that the current event caused. */
   private @Nullable Work work;
 
+  private @Nullable LaggingWatch watch;
+
   /**
    * Creates an executor.
    *
@@ -84,6 +89,7 @@ public final class EventExecutor {
     long fromNs = time.nanoTime();
     joined = null;
     work = null;
+    watch = null;
     doneNs = OptionalLong.empty();
     try {
       await(event.when());
@@ -109,7 +115,8 @@ public final class EventExecutor {
         fromNs - originNs,
         lastDoneNs - originNs,
         joined,
-        failure == null ? work : null);
+        failure == null ? work : null,
+        watch);
   }
 
   private void await(When when) throws ClusterException, InterruptedException {
@@ -173,6 +180,8 @@ public final class EventExecutor {
       case UPGRADE -> upgrade(event.version());
       case DEFRAGMENT -> defragment(target(event));
       case LIST, PAGED_LIST -> list(target(event), event.action() == Action.PAGED_LIST);
+      case STALL -> stall(target(event), Objects.requireNonNull(event.length()));
+      case LAGGING_WATCH -> watch(target(event), Objects.requireNonNull(event.revisions()));
       case COMPACT -> {
         changes.compact();
         work = new Work(Kind.COMPACTION, "", null, null);
@@ -210,14 +219,35 @@ public final class EventExecutor {
     return named + " was defragmented";
   }
 
-  private String list(String who, boolean paged) throws ClusterException, InterruptedException {
-    Endpoint member =
-        changes.members().stream()
-            .filter(target -> target.member().equals(who))
-            .findFirst()
-            .orElseThrow(() -> new ClusterException("there is no member named " + who));
+  private String stall(String who, Duration length) throws ClusterException, InterruptedException {
+    if (!(changes instanceof StallsDisks disks)) {
+      throw new ClusterException("only the disks of local members can be stalled");
+    }
     String named = named(who);
-    LargeList list = LargeList.repeat(member, paged, cluster.access(), time);
+    disks.stall(who, length);
+    return "the disk of "
+        + named
+        + " stalled for "
+        + Units.trimmed(length.toNanos() / NS_PER_S, 3)
+        + " s";
+  }
+
+  private String watch(String who, long revisions) throws ClusterException, InterruptedException {
+    String named = named(who);
+    watch = LaggingWatch.follow(cluster, endpoint(who), revisions, time);
+    return named + " served a lagging watch";
+  }
+
+  private Endpoint endpoint(String who) throws ClusterException {
+    return changes.members().stream()
+        .filter(target -> target.member().equals(who))
+        .findFirst()
+        .orElseThrow(() -> new ClusterException("there is no member named " + who));
+  }
+
+  private String list(String who, boolean paged) throws ClusterException, InterruptedException {
+    String named = named(who);
+    LargeList list = LargeList.repeat(endpoint(who), paged, cluster.access(), time);
     work = new Work(paged ? Kind.PAGED_LIST : Kind.LIST, who, list.medianSeconds(), list.bytes());
     return String.format(
         Locale.ROOT,

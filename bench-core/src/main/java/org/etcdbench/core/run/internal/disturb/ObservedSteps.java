@@ -55,7 +55,7 @@ public final class ObservedSteps {
         fromNs = Math.min(fromNs, previous.fromNs());
         what = previous.what() + "; " + what;
       }
-      steps.add(new StepRecord("seen", what, null, fromNs, seenNs, null, null));
+      steps.add(new StepRecord("seen", what, null, fromNs, seenNs, null, null, null));
     }
     return new StepImpacts(steps, List.of(), endNs, LEAD);
   }

@@ -19,6 +19,7 @@ import org.etcdbench.core.disturb.Span;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.result.internal.RequestKind;
 
 /**
@@ -64,10 +65,11 @@ public record StepImpacts(
     for (int i = 0; i < steps.size(); i++) {
       long atNs = steps.get(i).fromNs();
       long untilNs = untilNs(i);
+      String member = steps.get(i).affectedMember();
       long beforeNs = Math.min(atNs, Math.max(calmFromNs, atNs - BEFORE.toNanos()));
       List<RequestImpact> ofStep =
           logs.entrySet().stream()
-              .map(log -> impacts(log).of(baseline, beforeNs, atNs, untilNs))
+              .map(log -> impacts(log).of(baseline, beforeNs, atNs, untilNs, member))
               .toList();
       impacts.add(ofStep);
       double recoverySeconds =
@@ -90,6 +92,24 @@ public record StepImpacts(
         .toList();
   }
 
+  /** Adds the cost of each lagging watch to the measured steps. */
+  List<DisturbStep> withWatches(
+      List<DisturbStep> measured, Map<RequestKind, RequestLog> logs, List<SeriesPoint> points) {
+    List<DisturbStep> all = new ArrayList<>(measured);
+    for (int i = 0; i < steps.size(); i++) {
+      StepRecord step = steps.get(i);
+      LaggingWatch watch = step.watch();
+      if (watch != null) {
+        all.set(
+            i,
+            all.get(i)
+                .with(
+                    watch.measure(baseline(), new Span(step.fromNs(), step.toNs()), logs, points)));
+      }
+    }
+    return all;
+  }
+
   static Impacts impacts(Map.Entry<RequestKind, RequestLog> log) {
     return new Impacts(log.getKey().operation(), log.getValue(), log.getKey().test());
   }
@@ -105,7 +125,10 @@ public record StepImpacts(
     for (RequestImpact impact : impacts) {
       Attribution attribution = Objects.requireNonNull(attributions.get(RequestKind.of(impact)));
       checked.add(
-          attribution.of(window(index), startNs(index + 1)).map(impact::with).orElse(impact));
+          attribution
+              .of(window(index), startNs(index + 1), steps.get(index).affectedMember())
+              .map(impact::with)
+              .orElse(impact));
     }
     return steps.get(index).with(checked, seenIn(index));
   }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param toNs the end, on the same scale
  * @param joined the member that was added; null if none
  * @param work null if the step failed, or its cost does not depend on the data
+ * @param watch null unless the step is a lagging watch
  */
 public record StepRecord(
     String event,
@@ -27,7 +28,8 @@ public record StepRecord(
     long fromNs,
     long toNs,
     @Nullable String joined,
-    @Nullable Work work) {
+    @Nullable Work work,
+    @Nullable LaggingWatch watch) {
   /**
    * Work whose cost depends on the data.
    *
@@ -37,6 +39,11 @@ public record StepRecord(
    */
   public record Work(
       StorageRun.Kind kind, String member, @Nullable Double seconds, @Nullable Long bytes) {}
+
+  /** The member whose median latency shows the step's effect; empty for all members. */
+  String affectedMember() {
+    return watch == null ? "" : watch.member();
+  }
 
   /** Completes the step with its client impact and the changes observed during it. */
   public DisturbStep with(List<RequestImpact> impacts, List<SeenChange> seen) {
@@ -49,6 +56,7 @@ public record StepRecord(
         impacts,
         seen,
         joined,
+        null,
         null,
         null);
   }

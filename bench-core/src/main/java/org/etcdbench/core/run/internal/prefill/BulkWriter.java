@@ -18,6 +18,9 @@ final class BulkWriter implements AutoCloseable {
   /** Enough to keep a member's raft loop and its apply loop busy at the same time. */
   private static final int WRITERS = 4;
 
+  /** Single writes need many writers, so that they share their syncs. */
+  private static final int BACKLOG_WRITERS = 128;
+
   /** A member keeps its last 5,000 raft entries in memory, so they must stay small. */
   private static final int BATCH_BYTES = 128 << 10;
 
@@ -29,9 +32,8 @@ final class BulkWriter implements AutoCloseable {
 
   private final ControlPlane control;
   private final DoubleConsumer written;
-  private final ExecutorService threads =
-      Executors.newFixedThreadPool(
-          WRITERS, new ThreadFactoryBuilder().setNameFormat("prefill-%d").setDaemon(true).build());
+  private final ExecutorService threads = pool(WRITERS);
+  private final ExecutorService backlogThreads = pool(BACKLOG_WRITERS);
   private double writtenBytes;
 
   /**
@@ -42,6 +44,11 @@ final class BulkWriter implements AutoCloseable {
   BulkWriter(ControlPlane control, DoubleConsumer written) {
     this.control = control;
     this.written = written;
+  }
+
+  private static ExecutorService pool(int size) {
+    return Executors.newFixedThreadPool(
+        size, new ThreadFactoryBuilder().setNameFormat("prefill-%d").setDaemon(true).build());
   }
 
   /** Writes a whole set. */
@@ -58,20 +65,26 @@ final class BulkWriter implements AutoCloseable {
       for (; next < end && batches.size() < BATCHES_PER_SLAB; next += batchKeys) {
         long from = next;
         long size = Math.min(batchKeys, end - from);
-        batches.add(
-            () -> {
-              control.prefill(size, i -> set.keys().key(from + i), i -> set.value(from + i));
-              return size;
-            });
+        batches.add(() -> writeBatch(set, from, size));
       }
-      writtenBytes += run(batches) * set.pairBytes();
+      writtenBytes += run(batches, set.backlog() ? backlogThreads : threads) * set.pairBytes();
       written.accept(writtenBytes);
     }
   }
 
+  private long writeBatch(KeySet set, long first, long count) throws ClusterException {
+    long keysPerRevision = set.backlog() ? 1 : count;
+    for (long done = 0; done < count; done += keysPerRevision) {
+      long from = first + done;
+      control.prefill(keysPerRevision, i -> set.keys().key(from + i), i -> set.value(from + i));
+    }
+    return count;
+  }
+
   /** Runs the batches. The first failure cancels the rest, so they do not wait for deadlines. */
-  private long run(List<Callable<Long>> batches) throws ClusterException, InterruptedException {
-    List<Future<Long>> futures = batches.stream().map(threads::submit).toList();
+  private static long run(List<Callable<Long>> batches, ExecutorService pool)
+      throws ClusterException, InterruptedException {
+    List<Future<Long>> futures = batches.stream().map(pool::submit).toList();
     try {
       long keys = 0;
       for (Future<Long> future : futures) {
@@ -91,5 +104,6 @@ final class BulkWriter implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+    backlogThreads.shutdownNow();
   }
 }

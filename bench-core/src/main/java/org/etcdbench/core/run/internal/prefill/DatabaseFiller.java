@@ -46,9 +46,19 @@ record DatabaseFiller(Database database, ControlPlane control, BulkWriter writer
     OptionalLong deletedAt =
         database.freePct() == 0 ? OptionalLong.empty() : OptionalLong.of(writeAndDelete());
     for (KeySet set : others) {
+      if (!set.backlog()) {
+        writer.write(set);
+      }
+    }
+    List<KeySet> backlogs = others.stream().filter(KeySet::backlog).toList();
+    double backlogBytes =
+        backlogs.stream()
+            .mapToDouble(set -> set.data().keySpace() * (set.pairBytes() + RECORD_BYTES))
+            .sum();
+    fill(STORED, database.history(), database.sizeBytes() - Math.round(backlogBytes));
+    for (KeySet set : backlogs) {
       writer.write(set);
     }
-    fill(STORED, database.history(), database.sizeBytes());
     if (deletedAt.isPresent()) {
       control.compact(deletedAt.getAsLong());
     }

@@ -24,6 +24,9 @@ public record InitialData(Optional<Database> database, List<Workload> loads, Lis
   /** Below this, starting the member that builds a database takes longer than writing the keys. */
   public static final long LARGE_BYTES = 32L << 20;
 
+  /** A backlog takes one request for each key, so it is slow to write at any size. */
+  private static final long LARGE_BACKLOG = 20_000;
+
   /** Part of each cached file's name; change it whenever the same description gives other data. */
   private static final String LAYOUT = "1";
 
@@ -49,7 +52,9 @@ public record InitialData(Optional<Database> database, List<Workload> loads, Lis
 
   /** Whether the data is large enough to build once and copy. */
   public boolean large() {
-    return database.isPresent() || keyBytes() >= LARGE_BYTES;
+    return database.isPresent()
+        || keyBytes() >= LARGE_BYTES
+        || sets.stream().anyMatch(set -> set.backlog() && set.data().keySpace() >= LARGE_BACKLOG);
   }
 
   private double keyBytes() {

@@ -7,17 +7,25 @@ import org.etcdbench.core.workload.Keys;
 import org.etcdbench.core.workload.Values;
 import org.etcdbench.core.workload.Workload;
 
-/** Numbered keys and their values. */
-public record KeySet(Keys keys, Values values, Data data) {
+/**
+ * Numbered keys and their values.
+ *
+ * @param backlog whether they must be the last revisions of the database, one for each key
+ */
+public record KeySet(Keys keys, Values values, Data data, boolean backlog) {
   /** Returns the keys that a workload expects to exist. */
   static KeySet of(Workload workload) {
-    return new KeySet(workload.keys(), workload.values(), workload.data());
+    return new KeySet(workload.keys(), workload.values(), workload.data(), false);
   }
 
   /** Keys that no request of a load uses. */
   public static KeySet of(String prefix, int digits, int valueSizeBytes, long count) {
     Data data = new Data(digits, valueSizeBytes, count, KeyOrder.SEQUENTIAL, 1, null, null, null);
-    return new KeySet(new Keys(prefix, data), new Values(data), data);
+    return new KeySet(new Keys(prefix, data), new Values(data), data, false);
+  }
+
+  public KeySet asBacklog() {
+    return new KeySet(keys, values, data, true);
   }
 
   /** The mean size of a key with its value. */
@@ -43,6 +51,7 @@ public record KeySet(Keys keys, Values values, Data data) {
         + "="
         + data.valueSizes()
         + "@"
-        + data.seed();
+        + data.seed()
+        + (backlog ? " backlog" : "");
   }
 }

@@ -44,7 +44,7 @@ final class SimulatedDisturbance {
   }
 
   SimulatedDisturbance step(double at) {
-    steps.add(new StepRecord("event", "what", null, ns(at), ns(at + 0.05), null, null));
+    steps.add(new StepRecord("event", "what", null, ns(at), ns(at + 0.05), null, null, null));
     return this;
   }
 

@@ -42,7 +42,8 @@ class StoragePhasesTest {
         fromMs * MS,
         toMs * MS,
         null,
-        new StepRecord.Work(kind, member, null, null));
+        new StepRecord.Work(kind, member, null, null),
+        null);
   }
 
   @Test

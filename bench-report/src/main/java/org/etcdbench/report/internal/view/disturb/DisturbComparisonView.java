@@ -1,5 +1,6 @@
 package org.etcdbench.report.internal.view.disturb;
 
+import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -7,8 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.DisturbResult;
+import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.report.internal.doc.Block;
@@ -17,6 +22,8 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.summary.internal.disturb.WatchCosts;
+import org.etcdbench.report.summary.internal.disturb.WatchFigure;
 import org.etcdbench.report.table.DisturbRows;
 
 /** Compares disturb results, with a column for each side. */
@@ -35,25 +42,58 @@ public final class DisturbComparisonView {
       int position = i;
       addEvent(rows, sides.stream().map(side -> side.get(position)).toList());
     }
+    addLeases(rows, comparison);
     String note =
         (comparison.runs() > 1 ? "Figures are medians, with their range in parentheses. " : "")
             + "A figure is listed if it exceeded the undisturbed variation in most runs of a configuration.";
     List<Block> blocks = new ArrayList<>();
     comparison.sentences().forEach(sentence -> blocks.add(new Block.Prose(sentence)));
-    blocks.add(Table.of("", note, Stream.concat(Stream.of(""), names.stream()).toList(), 1, rows));
+    blocks.add(Table.of("", note, headers(names), 1, rows));
     String runs = Units.count(comparison.runs(), "run");
     return Document.of(
         "Impact of each event: " + String.join(" vs ", names) + ", " + runs + " each", blocks);
   }
 
+  /**
+   * Names such as {@code election-timeout_1000} state their setting once, so that all sides fit.
+   */
+  private static List<String> headers(List<String> names) {
+    String shared = names.stream().reduce(Strings::commonPrefix).orElseThrow();
+    int end = shared.lastIndexOf('_');
+    return Stream.concat(
+            Stream.of(shared.substring(0, Math.max(0, end))),
+            names.stream().map(name -> name.substring(end + 1)))
+        .toList();
+  }
+
   private static void addEvent(List<List<String>> rows, List<DisturbedEvent> sides) {
     addLine(rows, sides.get(0).first().event(), sides, DisturbComparisonView::effect);
+    boolean watches = sides.stream().anyMatch(side -> WatchCosts.of(side.runs()).isPresent());
+    if (watches) {
+      for (WatchFigure figure : WatchFigure.values()) {
+        addLine(
+            rows,
+            INDENT + figure.heading(),
+            sides,
+            side ->
+                cell(
+                    side,
+                    WatchCosts.of(side.runs())
+                        .flatMap(costs -> Range.of(DoubleStream.of(costs.during(figure)))),
+                    figure::digits));
+      }
+    }
     for (Figure figure : Figure.values()) {
-      if (sides.stream().anyMatch(side -> side.caused(figure))) {
+      // the median of a lagging watch has its own line
+      if (sides.stream().anyMatch(side -> side.caused(figure))
+          && (figure != Figure.MEDIAN_MS || !watches)) {
         DoubleFunction<String> digits = figure == Figure.ERRORS ? Units::number : Units::ms;
         addLine(
             rows, INDENT + label(figure), sides, side -> cell(side, side.range(figure), digits));
       }
+    }
+    if (sides.stream().map(DisturbComparisonView::leaderChanged).distinct().count() > 1) {
+      addLine(rows, INDENT + "leader changed", sides, DisturbComparisonView::leaderChanged);
     }
     if (sides.stream().anyMatch(side -> side.mostly(Conclusion.EFFECT))) {
       addLine(
@@ -68,11 +108,42 @@ public final class DisturbComparisonView {
     }
   }
 
-  private static void addLine(
-      List<List<String>> rows,
-      String label,
-      List<DisturbedEvent> sides,
-      Function<DisturbedEvent, String> cell) {
+  private static String leaderChanged(DisturbedEvent event) {
+    long runs =
+        event.runs().stream()
+            .filter(
+                step ->
+                    step.seen().stream()
+                        .anyMatch(seen -> seen.kind() == DisturbStep.SeenChange.Kind.BECAME_LEADER))
+            .count();
+    if (event.runs().size() == 1) {
+      return runs == 1 ? "yes" : "no";
+    }
+    return "in " + runs + " of " + event.runs().size();
+  }
+
+  private static void addLeases(List<List<String>> rows, DisturbComparison comparison) {
+    List<LeaseAudit> audits =
+        comparison.sides().stream()
+            .flatMap(side -> side.result().disturbed().map(DisturbResult::leases).stream())
+            .toList();
+    if (audits.size() == comparison.sides().size()) {
+      addLine(
+          rows,
+          "leases checked",
+          audits,
+          audit -> audit.leases() + " (TTL " + audit.ttlSeconds() + " s)");
+      addLine(rows, INDENT + "lost although renewed", audits, audit -> expired(audit, true));
+      addLine(rows, INDENT + "expired, not renewed", audits, audit -> expired(audit, false));
+    }
+  }
+
+  private static String expired(LeaseAudit audit, boolean lost) {
+    return Units.number(audit.expired().stream().filter(one -> one.lost() == lost).count());
+  }
+
+  private static <T> void addLine(
+      List<List<String>> rows, String label, List<T> sides, Function<T, String> cell) {
     rows.add(Stream.concat(Stream.of(label), sides.stream().map(cell)).toList());
   }
 

@@ -149,7 +149,8 @@ public final class DisturbView {
     return shown.stream()
         .filter(
             event ->
-                !event.caused(Figure.GAP_MS)
+                event.first().watch() == null
+                    && !event.caused(Figure.GAP_MS)
                     && !event.caused(Figure.LONGEST_MS)
                     && event.caused(Figure.MEDIAN_MS))
         .map(
