@@ -185,6 +185,7 @@ public record DisturbPlan(
   /** About how long it takes from the start of the first load to the end of the last. */
   public Duration expected() {
     Duration all = BETWEEN_RUNS.negated();
+    Duration backlog = LaggingWatch.expectedWrite(revisions(script).max(Long::compare).orElse(0L));
     for (Plan one : byDatabase()) {
       DatabaseTimes times = DatabaseTimes.of(one.scenarios());
       Duration run =
@@ -194,7 +195,7 @@ public record DisturbPlan(
               .plus(BETWEEN_RUNS)
               .plus(times.restore(grows()))
               .plus(times.events(script));
-      all = all.plus(times.build()).plus(run.multipliedBy(runs()));
+      all = all.plus(times.build()).plus(backlog).plus(run.multipliedBy(runs()));
     }
     return all;
   }

@@ -40,11 +40,19 @@ public record LaggingWatch(
   private static final Duration BETWEEN_PASSES = Duration.ofMillis(100);
 
   /** The time to read one revision on two shared CPUs. */
-  private static final Duration READ = Duration.ofNanos(3_000);
+  private static final Duration READ = Duration.ofNanos(6_000);
+
+  /** The time to write one revision of the backlog there. */
+  private static final Duration WRITE = Duration.ofNanos(150_000);
 
   /** Returns the keys to prefill, so that the members have this many revisions. */
   public static KeySet backlog(long revisions) {
     return KeySet.of("/backlog/", DIGITS, VALUE_BYTES, revisions).asBacklog();
+  }
+
+  /** About how long it takes to write a backlog that is not cached. */
+  public static Duration expectedWrite(long revisions) {
+    return WRITE.multipliedBy(revisions);
   }
 
   /** About how long a watch takes to catch up. */
