@@ -8,7 +8,7 @@ import java.util.Objects;
  * member renews a lease there, and replaces it when it has expired.
  *
  * @param ttlSeconds the time to live that etcd granted
- * @param longestStallSeconds the longest stall of the script
+ * @param longestStallSeconds the longest stall that ran to its end
  * @param leases how many were granted
  * @param acknowledged renewals that a member confirmed
  * @param failed renewals that got an error or no response

@@ -3,6 +3,7 @@ package org.etcdbench.core.run;
 import static org.etcdbench.core.internal.Units.BYTES_PER_MB;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.logs.ReceivedSnapshot;
@@ -98,6 +100,7 @@ public final class DisturbBenchmark {
 
   private final class Scripted implements DisturbedRun.Changes {
     private final List<StepRecord> done = new ArrayList<>();
+    private Duration longestStall = Duration.ZERO;
 
     @Override
     public void await(DisturbedRun.Stage stage) throws ClusterException, InterruptedException {
@@ -115,6 +118,9 @@ public final class DisturbBenchmark {
         for (DisturbEvent event : disturb.script().events()) {
           StepRecord step = executor.execute(event);
           done.add(step);
+          if (event.length() != null && step.failure() == null) {
+            longestStall = Comparators.max(longestStall, event.length());
+          }
           listener.stepEnded(step.with(List.of(), List.of()));
           if (stage.loads().stopped()) {
             return;
@@ -133,10 +139,13 @@ public final class DisturbBenchmark {
     }
 
     @Override
-    public Optional<Duration> longestStall() {
-      return disturb.script().events().stream()
-          .flatMap(event -> Stream.ofNullable(event.length()))
-          .max(Duration::compareTo);
+    public boolean stalls() {
+      return disturb.script().has(Action.STALL);
+    }
+
+    @Override
+    public Duration longestStall() {
+      return longestStall;
     }
 
     @Override

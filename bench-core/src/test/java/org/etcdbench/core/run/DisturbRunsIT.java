@@ -14,12 +14,16 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.disturb.Script;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
@@ -55,16 +59,19 @@ class DisturbRunsIT {
     }
   }
 
-  @Test
-  void configurationsAlternateAndEachRunHasItsOwnMembers() throws Exception {
+  private static DisturbPlan twice(String... events) throws ProfileException {
     Plan plan =
         Profiles.parse(
             "runs.yaml",
             "{ members: 1, generator-warmup: 0s, scenarios: [{ operation: put, target: all, rate: 200 }] }",
             List.of(ProfileOverride.parse("runs=2")),
             MemberNames.ours());
-    DisturbPlan disturb =
-        new DisturbPlan(plan, Script.parse(List.of("snapshot-m1@300ms")), Map.of());
+    return new DisturbPlan(plan, Script.parse(List.of(events)), Map.of());
+  }
+
+  @Test
+  void configurationsAlternateAndEachRunHasItsOwnMembers() throws Exception {
+    DisturbPlan disturb = twice("snapshot-m1@300ms");
     List<String> turns = new ArrayList<>();
     DisturbListener listener =
         new DisturbListener() {
@@ -89,6 +96,30 @@ class DisturbRunsIT {
 
       assertThat(turns).containsExactly("A1", "B1", "B2", "A2");
       assertThat(ends).hasSize(2).allSatisfy(end -> assertTwoRuns(end.result()));
+    }
+  }
+
+  @Test
+  void anInterruptedScriptAuditsLeasesOnlyForTheStallsThatEnded() throws Exception {
+    Components.program("strace");
+    DisturbPlan disturb = twice("stall-m1=500ms@300ms", "stall-m1=11s");
+    DisturbListener interrupts =
+        new DisturbListener() {
+          @Override
+          public void stepEnded(DisturbStep step) {
+            Thread.currentThread().interrupt();
+          }
+        };
+    LocalSettings settings = EtcdForTests.syncing(EtcdForTests.any(), workRoot);
+    try (LocalClusters clusters = LocalClusters.prepare(settings, Time.SYSTEM)) {
+      Session session =
+          new Session("it", clusters.allowingStalls(), "test", Time.SYSTEM, new RunListener() {});
+
+      BenchResult result = new DisturbBenchmark(disturb, session, interrupts).run().result();
+
+      assertThat(result.status()).isEqualTo(BenchResult.Status.INTERRUPTED);
+      assertThat(result.disturbed().map(DisturbResult::leases).map(LeaseAudit::longestStallSeconds))
+          .hasValue(0.5);
     }
   }
 

@@ -194,6 +194,7 @@ public final class DisturbJson {
 
   private static void put(ObjectNode node, LeaseAudit audit) {
     node.put("ttl_seconds", audit.ttlSeconds());
+    node.put("longest_stall_seconds", audit.longestStallSeconds());
     node.put("leases", audit.leases());
     node.put("acknowledged", audit.acknowledged());
     node.put("failed", audit.failed());

@@ -142,6 +142,24 @@ class WatchesAndLeasesTest {
   }
 
   @Test
+  void aComparisonCountsLostLeasesOnlyWhereTheStallOutlastedTheTtl() throws IOException {
+    BenchResult shortTtl = result(1, 139, 0);
+    BenchResult longTtl =
+        shortTtl.withDisturbance(
+            new DisturbResult(
+                shortTtl.disturbed().orElseThrow().steps(),
+                CLEAN,
+                null,
+                new LeaseAudit(15, 11, 3, 280, 3, List.of())));
+    StringBuilder out = new StringBuilder();
+
+    new TerminalWriter(80, false)
+        .writeSummary(DisturbComparisonView.of(DisturbEffectsTest.compare(shortTtl, longTtl)), out);
+
+    assertThat(out.toString()).containsPattern("renewed +0 +not tested");
+  }
+
+  @Test
   void theJsonFieldsAreListedAndDocumented() throws IOException {
     JsonNode single = json(result(1, 139, 0, LOST));
     StringBuilder compared = new StringBuilder();

@@ -102,9 +102,14 @@ public final class DisturbedRun {
       return List.of();
     }
 
-    /** The longest stall of a disk. Leases are audited if there is one. */
-    default Optional<Duration> longestStall() {
-      return Optional.empty();
+    /** Whether a disk will be stalled, in which case leases are audited. */
+    default boolean stalls() {
+      return false;
+    }
+
+    /** The longest stall that has run to its end. */
+    default Duration longestStall() {
+      return Duration.ZERO;
     }
 
     /** Whether members will be added. */
@@ -226,7 +231,7 @@ public final class DisturbedRun {
         DisturbedLoads loads = new DisturbedLoads(plan, session, held, monitor, originNs, turn)) {
       cluster.endpoints().forEach(member -> timeline.follow(member, false));
       Stage stage = new Stage(cluster, monitor, timeline, loads, originNs);
-      if (changes.longestStall().isPresent()) {
+      if (changes.stalls()) {
         leases.begin(cluster);
       }
       await(stage);
@@ -234,7 +239,7 @@ public final class DisturbedRun {
       Optional<Trouble> trouble = monitor.trouble();
       endLoads(stage);
       sampler.stop();
-      leaseAudit = changes.longestStall().map(leases::audit).orElse(null);
+      leaseAudit = changes.stalls() ? leases.audit(changes.longestStall()) : null;
       StepImpacts impacts = changes.steps(stage, endNs);
       steps =
           impacts

@@ -114,7 +114,7 @@ public final class DisturbedRuns {
   private static LeaseAudit merge(LeaseAudit first, LeaseAudit second) {
     return new LeaseAudit(
         first.ttlSeconds(),
-        first.longestStallSeconds(),
+        Math.max(first.longestStallSeconds(), second.longestStallSeconds()),
         first.leases() + second.leases(),
         first.acknowledged() + second.acknowledged(),
         first.failed() + second.failed(),

@@ -22,6 +22,7 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.summary.internal.disturb.LeaseSentences;
 import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 import org.etcdbench.report.summary.internal.disturb.WatchFigure;
 import org.etcdbench.report.table.DisturbRows;
@@ -42,10 +43,16 @@ public final class DisturbComparisonView {
       int position = i;
       addEvent(rows, sides.stream().map(side -> side.get(position)).toList());
     }
-    addLeases(rows, comparison);
+    List<LeaseAudit> audits = leaseAudits(comparison);
+    if (!audits.isEmpty()) {
+      addLeases(rows, audits);
+    }
     String note =
         (comparison.runs() > 1 ? "Figures are medians, with their range in parentheses. " : "")
-            + "A figure is listed if it exceeded the undisturbed variation in most runs of a configuration.";
+            + "A figure is listed if it exceeded the undisturbed variation in most runs of a configuration."
+            + (audits.stream().anyMatch(LeaseSentences::untested)
+                ? " Only a stall longer than the TTL tests for lost leases."
+                : "");
     List<Block> blocks = new ArrayList<>();
     comparison.sentences().forEach(sentence -> blocks.add(new Block.Prose(sentence)));
     blocks.add(Table.of("", note, headers(names), 1, rows));
@@ -122,20 +129,27 @@ public final class DisturbComparisonView {
     return "in " + runs + " of " + event.runs().size();
   }
 
-  private static void addLeases(List<List<String>> rows, DisturbComparison comparison) {
+  /** Empty unless every side has one. */
+  private static List<LeaseAudit> leaseAudits(DisturbComparison comparison) {
     List<LeaseAudit> audits =
         comparison.sides().stream()
             .flatMap(side -> side.result().disturbed().map(DisturbResult::leases).stream())
             .toList();
-    if (audits.size() == comparison.sides().size()) {
-      addLine(
-          rows,
-          "leases checked",
-          audits,
-          audit -> audit.leases() + " (TTL " + audit.ttlSeconds() + " s)");
-      addLine(rows, INDENT + "lost although renewed", audits, audit -> expired(audit, true));
-      addLine(rows, INDENT + "expired, not renewed", audits, audit -> expired(audit, false));
-    }
+    return audits.size() == comparison.sides().size() ? audits : List.of();
+  }
+
+  private static void addLeases(List<List<String>> rows, List<LeaseAudit> audits) {
+    addLine(
+        rows,
+        "leases checked",
+        audits,
+        audit -> audit.leases() + " (TTL " + audit.ttlSeconds() + " s)");
+    addLine(
+        rows,
+        INDENT + "lost although renewed",
+        audits,
+        audit -> LeaseSentences.untested(audit) ? "not tested" : expired(audit, true));
+    addLine(rows, INDENT + "expired, not renewed", audits, audit -> expired(audit, false));
   }
 
   private static String expired(LeaseAudit audit, boolean lost) {

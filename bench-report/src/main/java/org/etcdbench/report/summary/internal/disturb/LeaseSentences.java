@@ -16,6 +16,11 @@ public final class LeaseSentences {
     return Stream.concat(Stream.of(lost(audit, runs)), notRenewed(audit, runs).stream()).toList();
   }
 
+  /** Whether no lease was lost, but no stall lasted long enough to put one at risk. */
+  public static boolean untested(LeaseAudit audit) {
+    return audit.clean() && audit.longestStallSeconds() < audit.ttlSeconds();
+  }
+
   private static String lost(LeaseAudit audit, int runs) {
     if (audit.clean()) {
       return "No renewed lease was lost ("
@@ -23,9 +28,7 @@ public final class LeaseSentences {
           + " checked, with a TTL of "
           + audit.ttlSeconds()
           + " s"
-          + (audit.longestStallSeconds() < audit.ttlSeconds()
-              ? "; only a longer stall tests that)."
-              : ").");
+          + (untested(audit) ? "; only a longer stall tests that)." : ").");
     }
     List<LeaseAudit.Expiry> lost =
         audit.expired().stream().filter(LeaseAudit.Expiry::lost).toList();
