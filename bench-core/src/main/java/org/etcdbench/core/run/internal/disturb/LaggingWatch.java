@@ -40,10 +40,10 @@ public record LaggingWatch(
   private static final Duration BETWEEN_PASSES = Duration.ofMillis(100);
 
   /** The time to read one revision on two shared CPUs. */
-  private static final Duration READ = Duration.ofNanos(6_000);
+  private static final Duration READ = Duration.ofNanos(9_000);
 
   /** The time to write one revision of the backlog there. */
-  private static final Duration WRITE = Duration.ofNanos(150_000);
+  private static final Duration WRITE = Duration.ofNanos(250_000);
 
   /** Returns the keys to prefill, so that the members have this many revisions. */
   public static KeySet backlog(long revisions) {
