@@ -44,7 +44,7 @@ record RatioBounds(Metric metric, Row row, Row base) {
     return metric.equals(Metrics.QPS) ? scores(maxThroughput(test), test) : Optional.empty();
   }
 
-  /** A short iteration undercounts slow calls, but its clients cannot exceed Little's law. */
+  /** An invalid iteration may undercount slow calls, but its clients cannot exceed Little's law. */
   private static Metric maxThroughput(ScenarioResult test) {
     int clients = test.clients().orElse(0);
     return new Metric(

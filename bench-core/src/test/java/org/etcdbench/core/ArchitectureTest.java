@@ -200,6 +200,7 @@ class ArchitectureTest {
             "observe",
             "record..",
             "result",
+            "result.internal",
             "scenario..",
             "time.."),
         verdictArrows(),

@@ -8,9 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.WindowMargins;
 import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.LoadFootprint;
@@ -18,6 +20,7 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.WriteForecast;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
 
 /**
@@ -98,6 +101,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
 
   private List<String> lines(String load, String stops) {
     List<String> lines = new ArrayList<>(List.of(members(), "Load: " + load, peak()));
+    extension().ifPresent(lines::add);
     if (ExistingRanges.readOnlyKey(plan).isPresent()) {
       lines.addAll(List.of("Writes: none", stops));
       return lines;
@@ -125,6 +129,22 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
                 + " keys/s");
     lines.add(stops);
     return lines;
+  }
+
+  /** The requests around a counted window are part of the announced writes instead. */
+  private Optional<String> extension() {
+    boolean timed =
+        plan.scenarios().stream()
+            .filter(test -> test.clients().isPresent())
+            .flatMap(test -> Stream.of(test.warmup(), test.measurement()))
+            .anyMatch(
+                each -> each.count() > 0 && !(each.length() instanceof IterationLength.Requests));
+    return timed
+        ? Optional.of(
+            "Slow requests can extend the load of each iteration by "
+                + WindowMargins.MAX_EXTENSION_PCT
+                + "% and a few requests per client")
+        : Optional.empty();
   }
 
   private Optional<String> apiServers() {

@@ -84,6 +84,7 @@ class LoadNoticeTest {
         .contains(
             "3 members, of which 2 are used, ",
             "2 tests x 1 run, full speed with up to 100 clients; ",
+            "each iteration by 75%",
             "Writes: as many as the cluster accepts",
             "the keys are kept")
         .endsWith("Does not stop when other clients are slow: --stop-if never");

@@ -17,19 +17,19 @@ final class Client implements Sender {
   private final ClosedLoop loop;
   private final Connection connection;
   private final Requests requests;
-  private long intendedNs;
+  private final ClientTally tally;
   private long sentNs;
-  private boolean begun;
   private long endedCount;
 
   /** Written by the client's current thread, and read by the sampling thread. */
   @SuppressWarnings("UnusedVariable") // accessed through a VarHandle
   private boolean inFlight;
 
-  Client(ClosedLoop loop, Connection connection, Requests requests) {
+  Client(ClosedLoop loop, Connection connection, Requests requests, ClientTally tally) {
     this.loop = loop;
     this.connection = connection;
     this.requests = requests;
+    this.tally = tally;
   }
 
   /** Starts or resumes sending, unless the load has ended. */
@@ -38,19 +38,14 @@ final class Client implements Sender {
   }
 
   private void begin() {
-    if (!begun) {
-      begun = true;
-      loop.begun();
-    }
-    if (loop.admitsRequest()) {
-      intendedNs = loop.nanoTime();
-      send();
-    } else {
-      loop.stopped();
-    }
+    send(loop.nanoTime());
   }
 
-  private void send() {
+  private void send(long intendedNs) {
+    if (!tally.admits(intendedNs)) {
+      loop.stopped();
+      return;
+    }
     Request request = loop.next(requests);
     sentNs = loop.nanoTime();
     IN_FLIGHT.setOpaque(this, true);
@@ -72,9 +67,13 @@ final class Client implements Sender {
     return endedCount;
   }
 
+  ClientTally tally() {
+    return tally;
+  }
+
   @Override
   public long intendedNs() {
-    return intendedNs;
+    return tally.startNs();
   }
 
   @Override
@@ -85,32 +84,29 @@ final class Client implements Sender {
   @Override
   public void succeeded() {
     long doneNs = loop.nanoTime();
-    succeeded(intendedNs, sentNs, doneNs);
+    succeeded(doneNs, doneNs - intendedNs(), doneNs - sentNs);
   }
 
   @Override
   public void succeeded(long tookNs) {
-    long doneNs = loop.nanoTime();
-    succeeded(doneNs - tookNs, doneNs - tookNs, doneNs);
+    succeeded(loop.nanoTime(), tookNs, tookNs);
   }
 
-  private void succeeded(long fromNs, long beganNs, long doneNs) {
+  private void succeeded(long doneNs, long responseNs, long serviceNs) {
     markCompleted();
-    loop.ended(requests.kind(), Outcome.OK, fromNs, beganNs, doneNs);
-    if (loop.admitsRequest()) {
-      intendedNs = doneNs;
-      send();
-    } else {
-      loop.stopped();
+    if (tally.succeeded(requests.kind(), doneNs, responseNs, serviceNs)) {
+      loop.record(requests.kind(), Outcome.OK, intendedNs(), responseNs, serviceNs);
     }
+    send(doneNs);
   }
 
   @Override
   public void failed(Outcome outcome, String message) {
     long doneNs = loop.nanoTime();
-    loop.failed(requests.last(), outcome);
+    boolean recorded = loop.failed(requests.last(), outcome, doneNs);
     markCompleted();
-    if (loop.ended(requests.kind(), outcome, intendedNs, sentNs, doneNs)) {
+    if (recorded) {
+      loop.record(requests.kind(), outcome, intendedNs(), doneNs - intendedNs(), doneNs - sentNs);
       loop.errorText(requests.kind(), message);
     }
     // Pause, because repeated synchronous failures would spin or recurse.

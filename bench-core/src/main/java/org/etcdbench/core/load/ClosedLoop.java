@@ -1,5 +1,7 @@
 package org.etcdbench.core.load;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecorder;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.record.RequestListener;
+import org.etcdbench.core.result.CompletionRate;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
@@ -59,7 +62,6 @@ final class ClosedLoop implements WindowedLoop {
   private final List<IterationRecorder> recorders;
   private final ConcurrentLinkedQueue<Client> paused = new ConcurrentLinkedQueue<>();
   private final AtomicInteger active;
-  private final AtomicInteger idle;
   private final InFlightSampler sampler;
   private int sampleOffset;
   private RequestListener listener = RequestListener.NONE;
@@ -81,10 +83,10 @@ final class ClosedLoop implements WindowedLoop {
     this.window = window;
     this.recorders = Stream.generate(IterationRecorder::inOrder).limit(workload.kinds()).toList();
     this.active = new AtomicInteger(clients);
-    this.idle = new AtomicInteger(clients);
     this.sampler = new InFlightSampler(time.nanoTime(), SAMPLES);
     for (Connection connection : groupedByLoop(connections, clients)) {
-      this.clients.add(new Client(this, connection, workload.newRequests()));
+      this.clients.add(
+          new Client(this, connection, workload.newRequests(), new ClientTally(window)));
     }
   }
 
@@ -103,8 +105,8 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   /**
-   * Runs until the window closes and all clients have stopped. An interrupt closes the window
-   * early; an interrupt while waiting for clients abandons them.
+   * Runs until the measured requests have ended and all clients have stopped. An interrupt ends the
+   * load at once; an interrupt while waiting for clients abandons them.
    */
   @Override
   public List<LoopResult> run() {
@@ -119,7 +121,7 @@ final class ClosedLoop implements WindowedLoop {
     } catch (InterruptedException e) {
       reason = StopReason.interrupted();
     }
-    window.close(time.nanoTime());
+    window.end(time.nanoTime());
     GeneratorProbe.Stretch cost = probe.lap();
     long ended = clients.stream().mapToLong(Client::endedCount).sum();
     boolean waited = awaitClients(reason);
@@ -129,18 +131,35 @@ final class ClosedLoop implements WindowedLoop {
     if (clients.stream().anyMatch(Client::inFlight)) {
       limits.failed(workload.writes(), Outcome.TIMEOUT);
     }
+    List<ClientTally> tallies = clients.stream().map(Client::tally).toList();
+    for (ClientTally.Success edge : EdgeRequests.toRecord(tallies)) {
+      record(edge.kind(), Outcome.OK, edge.startNs(), edge.responseNs(), edge.serviceNs());
+    }
     abandoned = true;
     List<IterationRecording> kinds = recorders.stream().map(IterationRecorder::finish).toList();
-    GeneratorResult generator = generator(cost, ended);
+    GeneratorResult generator = generator(cost, ended, tallies);
     return List.of(
         new LoopResult(
             startedAt.plusNanos(window.openedNsOr(startedNs) - startedNs),
-            window.lengthNs(),
+            measuredNs(tallies),
             IterationRecording.merge(kinds),
             generator,
             waited ? active.get() : 0,
             reason,
             workload.mixed() ? parts(kinds, generator) : List.of()));
+  }
+
+  /**
+   * The time that the measured successes represent. The throughput is the work that was done in the
+   * window ÷ its length, where a request at an edge counts in part. Results count whole requests,
+   * so they get the length that gives the same quotient.
+   */
+  private long measuredNs(List<ClientTally> tallies) {
+    long measured = tallies.stream().mapToLong(ClientTally::measured).sum();
+    double served = tallies.stream().mapToDouble(ClientTally::served).sum();
+    return measured == 0 || served == 0
+        ? window.lengthNs()
+        : Math.max(1, Math.round(window.lengthNs() * (measured / served)));
   }
 
   private static List<LoopResult.Part> parts(
@@ -150,20 +169,23 @@ final class ClosedLoop implements WindowedLoop {
         .toList();
   }
 
-  private GeneratorResult generator(GeneratorProbe.Stretch cost, long ended) {
+  private GeneratorResult generator(
+      GeneratorProbe.Stretch cost, long ended, List<ClientTally> tallies) {
+    long completed = tallies.stream().mapToLong(ClientTally::completedWhileOpen).sum();
+    long clockNs = window.lengthNs();
     return new GeneratorResult(
         cost.elapsedNs(),
         cost.cpuNs(),
         cost.busiestThreadPct(),
         ended,
         sampler.result().orElse(null),
-        null);
+        null,
+        clockNs == 0 ? null : new CompletionRate(completed * NS_PER_S / clockNs, clockNs));
   }
 
   private @Nullable StopReason awaitWindow(long startedNs) throws InterruptedException {
-    while (!window.closed()) {
-      Optional<StopReason> stop =
-          limits.agreed().apply(limits.reasonToStop(time.nanoTime() - startedNs));
+    while (!window.ended()) {
+      Optional<StopReason> stop = limits.agreed().apply(reasonToStop(startedNs));
       if (stop.isPresent()) {
         return stop.get();
       }
@@ -179,8 +201,21 @@ final class ClosedLoop implements WindowedLoop {
     return null;
   }
 
+  /** The time limit also ends the wait for slow clients, but a complete window stays valid. */
+  private Optional<StopReason> reasonToStop(long startedNs) {
+    long nowNs = time.nanoTime();
+    Optional<StopReason> reason = limits.reasonToStop(nowNs - startedNs);
+    if (reason.isPresent()
+        && reason.get().kind() == StopReason.Kind.LIMIT
+        && window.reachedItsLength(nowNs)) {
+      window.end(nowNs);
+      return Optional.empty();
+    }
+    return reason;
+  }
+
   private void sampleUntil(long untilNs) throws InterruptedException {
-    while (untilNs - time.nanoTime() > 0 && !window.closed()) {
+    while (untilNs - time.nanoTime() > 0 && !window.ended()) {
       long nextNs = sampler.nextNs();
       time.sleepUntil(untilNs - nextNs < 0 ? untilNs : nextNs);
       long nowNs = time.nanoTime();
@@ -191,7 +226,7 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   private void sample(long nowNs) {
-    if (window.opened() && !window.closed()) {
+    if (window.isOpen()) {
       sampler.sample(nowNs, inFlight());
     } else {
       sampler.skip(nowNs);
@@ -264,16 +299,6 @@ final class ClosedLoop implements WindowedLoop {
     return requests.next(numbers.next(), 0);
   }
 
-  /** Whether a client may send another request, which it then must. */
-  boolean admitsRequest() {
-    return window.admitsRequest();
-  }
-
-  /** Called just before a client sends its first request. */
-  void begun() {
-    idle.decrementAndGet();
-  }
-
   void stopped() {
     active.decrementAndGet();
   }
@@ -283,32 +308,29 @@ final class ClosedLoop implements WindowedLoop {
     paused.add(client);
   }
 
-  /** Called for every failure, including those outside the window. */
-  void failed(Request request, Outcome outcome) {
+  /**
+   * Handles a failure, and returns whether to record it. All failures after the ramp-up count, even
+   * outside the window, because a client that hangs may start no request within it.
+   */
+  boolean failed(Request request, Outcome outcome, long doneNs) {
     limits.failed(request.operation().writes(), outcome);
+    return window.complete(doneNs) && !abandoned;
   }
 
-  /** Handles a completed request, and returns whether it was recorded. */
-  boolean ended(int kind, Outcome outcome, long intendedNs, long sentNs, long doneNs) {
-    // Fast clients may complete many requests before the last client starts.
-    if (abandoned || (idle.get() > 0 && !window.opened())) {
-      return false;
+  /** Records a request in the second of the window in which it started. */
+  void record(int kind, Outcome outcome, long startNs, long responseNs, long serviceNs) {
+    if (abandoned) {
+      return;
     }
-    boolean counts = window.counts(doneNs);
-    // Keep the failures of requests that were still in flight when the window closed.
-    boolean recorded = counts || (outcome != Outcome.OK && window.opened() && window.closed());
-    if (recorded) {
-      listener.recorded(kind, outcome, Math.max(0, doneNs - intendedNs));
-      recorders
-          .get(kind)
-          .record(
-              outcome,
-              window.sinceOpenedNs(doneNs),
-              Math.max(0, doneNs - intendedNs),
-              Math.max(0, doneNs - sentNs),
-              Math.max(0, sentNs - intendedNs));
-    }
-    return recorded;
+    listener.recorded(kind, outcome, Math.max(0, responseNs));
+    recorders
+        .get(kind)
+        .record(
+            outcome,
+            window.sinceOpenedNs(startNs),
+            Math.max(0, responseNs),
+            Math.max(0, serviceNs),
+            Math.max(0, responseNs - serviceNs));
   }
 
   void errorText(int kind, String message) {

@@ -187,7 +187,7 @@ final class ExpiryLoop implements LoadLoop {
         Math.max(0, lastNs - openedNs),
         recorder.finish(),
         new GeneratorResult(
-            cost.elapsedNs(), cost.cpuNs(), cost.busiestThreadPct(), ended.get(), null, null),
+            cost.elapsedNs(), cost.cpuNs(), cost.busiestThreadPct(), ended.get(), null, null, null),
         left,
         reason,
         written == null

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.result.CompletionRate;
 import org.etcdbench.core.result.GeneratorResult;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The result of one iteration.
  *
  * @param startedAt when the window opened, or when the load started if it never opened
- * @param windowNs the length of the window
+ * @param windowNs the length of the window; for a closed load, corrected for requests at its edges
  * @param generator the load generator's own statistics
  * @param unanswered the number of requests with no outcome, even after their deadline
  * @param stopReason why the iteration ended early, or null
@@ -48,6 +49,12 @@ public record LoopResult(
         unanswered,
         reason,
         Stream.concat(parts.stream(), more.stream()).toList());
+  }
+
+  /** The time between the window's edges, without the correction of {@link #windowNs}. */
+  public long clockNs() {
+    CompletionRate completions = generator.completions();
+    return completions == null ? windowNs : completions.clockNs();
   }
 
   public Optional<StopReason> stopped() {

@@ -388,6 +388,9 @@ final class OpenLoop implements WindowedLoop {
       recordings
           .get(slot.requests().kind())
           .record(windows.indexOf(dueNs), dueNs, outcome, slot, message);
+      if (outcome == Outcome.OK) {
+        windows.of(dueNs).succeeded(dueNs, slot.doneNs - slot.intendedNs);
+      }
       listener.recorded(slot.requests().kind(), outcome, slot.doneNs - slot.intendedNs);
       watch.ended(slot.member(), request, dueNs, outcome, slot.doneNs - slot.intendedNs);
     }

@@ -7,12 +7,15 @@ import java.util.List;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.result.internal.Backlog;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A measurement window of an open load. It counts the requests due within it, whenever they
- * complete. Times are nanoseconds since the start of the load. Confined to the pacer.
+ * complete. Times are nanoseconds since the start of the load. Confined to the pacer, except for
+ * {@link #succeeded}.
  */
 final class OpenWindow {
   private static final int MAX_SAMPLED = 1024;
@@ -26,6 +29,7 @@ final class OpenWindow {
   private final int index;
   private final Span span;
   private final InFlightSampler sampler;
+  private final LatencyTrend trend;
   private GeneratorProbe.@Nullable Stretch cost;
   private long due;
   private long mostBacklog;
@@ -34,6 +38,7 @@ final class OpenWindow {
   OpenWindow(int index, Span span) {
     this.index = index;
     this.span = span;
+    this.trend = new LatencyTrend(span);
     long betweenNs = Math.min(MAX_INTERVAL_NS, (span.toNs() - span.fromNs()) / SAMPLES);
     this.sampler =
         new InFlightSampler(span.fromNs(), Duration.ofNanos(Math.max(MIN_INTERVAL_NS, betweenNs)));
@@ -49,6 +54,11 @@ final class OpenWindow {
   /** Counts a request that is due in this window. */
   void due() {
     due++;
+  }
+
+  /** Notes the response time of a request that was due in this window. Thread-safe. */
+  void succeeded(long dueNs, long responseNs) {
+    trend.add(dueNs, responseNs);
   }
 
   /** The time of the next in-flight sample; {@code Long.MAX_VALUE} if past the window's end. */
@@ -107,23 +117,57 @@ final class OpenWindow {
       @Nullable StopReason stop) {
     IterationRecording all = IterationRecording.merge(kinds);
     ScheduleResult schedule = schedule(lanes, kinds.size());
-    GeneratorResult generator = generator(all, schedule);
+    long lengthNs = Math.max(0, Math.min(span.toNs(), stopNs) - span.fromNs());
+    Backlog backlog = new Backlog(schedule, lengthNs, sampler.result().orElse(null), all.ok());
+    double behindShare =
+        Math.min(1, okBehind(backlog, all.requests()) / Math.max(1, schedule.okLate()));
+    GeneratorResult generator = generator(all, behindBy(schedule, behindShare));
     return new LoopResult(
         loadBegan.plusNanos(span.fromNs()),
-        Math.max(0, Math.min(span.toNs(), stopNs) - span.fromNs()),
+        lengthNs,
         all,
         generator,
         unanswered,
         stop,
-        mixed ? parts(kinds, lanes, generator) : List.of());
+        mixed ? parts(kinds, lanes, generator, behindShare) : List.of());
+  }
+
+  /**
+   * The successes by which the load had fallen behind at the end. Every window ends with requests
+   * in flight, so a late success counts as throughput unless there is evidence of a queue.
+   */
+  private double okBehind(Backlog backlog, long ended) {
+    Latency ok = backlog.ok();
+    long okLate = backlog.schedule().okLate();
+    if (ended < due || (backlog.showsOverload() && !trend.isLevel())) {
+      // Nothing could complete before the fastest response time, so the rate is taken after it.
+      double servingNs = (double) Math.max(1, backlog.windowNs() - ok.minNs());
+      return Math.max(0, ok.count() - (ok.count() - okLate) * (backlog.windowNs() / servingNs));
+    }
+    double growth = trend.growth();
+    return ok.count() * growth / (1 + growth);
+  }
+
+  private static ScheduleResult behindBy(ScheduleResult counts, double shareOfLate) {
+    return new ScheduleResult(
+        counts.due(),
+        counts.sent(),
+        counts.endedLate(),
+        counts.okLate(),
+        counts.waited(),
+        counts.mostBacklog(),
+        Math.round(counts.okLate() * shareOfLate));
   }
 
   private List<LoopResult.Part> parts(
-      List<IterationRecording> kinds, List<Lane> lanes, GeneratorResult generator) {
+      List<IterationRecording> kinds,
+      List<Lane> lanes,
+      GeneratorResult generator,
+      double behindShare) {
     List<LoopResult.Part> parts = new ArrayList<>();
     for (int kind = 0; kind < kinds.size(); kind++) {
       IterationRecording recording = kinds.get(kind);
-      ScheduleResult tally = tally(lanes, kind, recording.requests());
+      ScheduleResult tally = behindBy(tally(lanes, kind, recording.requests()), behindShare);
       parts.add(new LoopResult.Part(recording, generator.part(recording.requests(), tally)));
     }
     return parts;
@@ -137,7 +181,8 @@ final class OpenWindow {
         spent.busiestThreadPct(),
         recording.requests(),
         sampler.result().orElse(null),
-        schedule);
+        schedule,
+        null);
   }
 
   private ScheduleResult schedule(List<Lane> lanes, int kinds) {
@@ -152,7 +197,7 @@ final class OpenWindow {
       endedLate += one.endedLate();
       okLate += one.okLate();
     }
-    return new ScheduleResult(due, inTime, endedLate, okLate, waited, mostBacklog);
+    return new ScheduleResult(due, inTime, endedLate, okLate, waited, mostBacklog, null);
   }
 
   /** Sums the counters for one request kind. Unsent requests are omitted, as they have no kind. */
@@ -168,6 +213,6 @@ final class OpenWindow {
       endedLate += tally.endedLate(index, kind);
       okLate += tally.okLate(index, kind);
     }
-    return new ScheduleResult(Math.max(ended, inTime), inTime, endedLate, okLate, waited, 0);
+    return new ScheduleResult(Math.max(ended, inTime), inTime, endedLate, okLate, waited, 0, null);
   }
 }

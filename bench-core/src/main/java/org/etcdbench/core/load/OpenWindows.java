@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.etcdbench.core.observe.GeneratorProbe;
 
-/** The consecutive windows of an open load. Confined to the pacer, except for {@link #indexOf}. */
+/**
+ * The consecutive windows of an open load. Confined to the pacer, except for {@link #indexOf} and
+ * {@link #of}.
+ */
 final class OpenWindows {
   private final List<OpenWindow> all = new ArrayList<>();
   private final long[] fromNs;

@@ -1,155 +1,239 @@
 package org.etcdbench.core.load;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.etcdbench.core.internal.WindowMargins;
 import org.etcdbench.core.scenario.IterationLength;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from completion times which requests of a closed load are measured. The window opens
- * after all clients have started and as many requests as clients have completed. This excludes
- * ramp-up and tail, so that Little's law holds. Only the window of an exact number of requests
- * covers the whole load. Thread-safe.
+ * Decides which requests of a closed load are measured: those that start while the window is open.
+ * The decision precedes the request, so it cannot favor fast or slow ones (Wald's identity).
+ *
+ * <p>The window opens when every client has completed a request, and a timed one closes when every
+ * client has spent its duration on whole requests. Both edges therefore lie between two requests of
+ * the slowest client, and slow and fast clients are measured for equally long. The load continues
+ * until the measured requests have ended, so that the last ones do not meet an idle cluster. {@link
+ * WindowMargins} limits these three waits.
+ *
+ * <p>The window of an exact number of requests covers the whole load instead. Thread-safe.
  */
 final class Window {
-  private static final long UNSET = Long.MIN_VALUE;
+  /** The consecutive stages of the load. A request belongs to the one in which it starts. */
+  enum Stage {
+    LEAD_IN,
+    OPEN,
+    LEAD_OUT,
+    /** No further request is sent. */
+    ENDED
+  }
 
-  /** The slowest requests to throttled members take about three times the mean. */
-  private static final int SETTLING_ROUNDS = 4;
-
-  private final long leadIn;
-  private final long settlingNs;
+  private final int clients;
   private final IterationLength length;
-  private final AtomicLong ended = new AtomicLong();
+
+  /** Zero for a counted window. */
+  private final long durationNs;
+
+  private final long marginNs;
+  private final RampUp rampUp;
   private final AtomicLong admitted = new AtomicLong();
-  private volatile long firstEndNs = UNSET;
-  private volatile long openedNs = UNSET;
-  private volatile long closedNs = UNSET;
-  private volatile boolean cutOff;
+  private final AtomicLong completed = new AtomicLong();
+  private final Wait opening = new Wait();
+  private final Wait closing = new Wait();
+  private final Wait ending = new Wait();
+  private volatile Stage stage = Stage.LEAD_IN;
+  private volatile boolean opened;
+  private volatile long startedNs;
+  private volatile long openedNs;
+  private volatile long closedNs;
 
   /**
-   * Creates a window. Throttled members complete requests in bursts, so with a settling time the
-   * window opens and closes on whole rounds of requests, because cutting a burst would omit the
-   * other clients' waiting time.
+   * Creates a window.
    *
-   * @param settling time for queues to form before a timed window opens; zero for an ordinary
-   *     window
+   * @param settling time for the queues of throttled members to form before a timed window opens;
+   *     zero for other members
    */
   Window(int clients, IterationLength length, Duration settling) {
-    this.settlingNs = settling.toNanos();
-    this.leadIn = length.exact() ? 0 : clients;
+    Duration duration =
+        length instanceof IterationLength.Time timed ? timed.duration() : Duration.ZERO;
+    this.clients = clients;
     this.length = length;
+    this.durationNs = duration.toNanos();
+    this.marginNs = WindowMargins.time(duration).toNanos();
+    this.rampUp = new RampUp(clients, duration.isZero() ? Duration.ZERO : settling);
+  }
+
+  /** One client's progress through the stages. Used by one thread at a time. */
+  static final class Progress {
+    private boolean begun;
+
+    /** The start of the request that was in flight when the window opened. */
+    private long fromNs;
+
+    private @Nullable Wait arrivedAt;
+  }
+
+  /** Waits for all clients, within the margins. */
+  private final class Wait {
+    private final AtomicInteger arrived = new AtomicInteger();
+    private final AtomicLong requests = new AtomicLong();
+
+    void arrive(Progress client) {
+      if (client.arrivedAt != this) {
+        client.arrivedAt = this;
+        arrived.incrementAndGet();
+      }
+    }
+
+    /** Counts a request that is about to start, and returns whether the wait is over. */
+    boolean isOver(long waitedNs) {
+      return arrived.get() == clients
+          || (requests.incrementAndGet() > WindowMargins.requests(clients)
+              && Math.max(0, waitedNs) >= marginNs);
+    }
   }
 
   /** Call before any client starts. */
   void loadStarts(long atNs) {
+    startedNs = atNs;
     if (length.exact()) {
-      openedNs = atNs;
+      open(atNs);
     }
   }
 
-  /** Whether another request may be sent. Call once before each request. */
-  boolean admitsRequest() {
-    return !closed()
-        && !(length instanceof IterationLength.Requests total
-            && total.exact()
-            && admitted.incrementAndGet() > total.count());
+  /** Returns the stage of a client's next request. Call once before each request. */
+  Stage admit(Progress client, long startNs) {
+    if (stage == Stage.LEAD_IN) {
+      if (!opens(client, startNs)) {
+        return Stage.LEAD_IN;
+      }
+      open(startNs);
+    }
+    if (stage == Stage.OPEN) {
+      if (!isFull(client, startNs)) {
+        return Stage.OPEN;
+      }
+      if (length.exact()) {
+        return Stage.ENDED;
+      }
+      close(startNs);
+    }
+    ending.arrive(client);
+    if (ending.isOver(startNs - closedNs)) {
+      end(startNs);
+    }
+    return stage;
   }
 
-  /**
-   * Whether a completed request is measured. Call once per request after all clients have started.
-   */
-  boolean counts(long doneNs) {
+  private boolean opens(Progress client, long startNs) {
+    client.fromNs = startNs;
+    if (!client.begun) {
+      client.begun = true;
+      rampUp.clientBegins();
+      return false;
+    }
+    // Both edges then follow a whole round, and so fall at the same point of a burst.
+    if (!rampUp.settling()) {
+      opening.arrive(client);
+    }
+    return rampUp.over() && opening.isOver(startNs - startedNs);
+  }
+
+  private boolean isFull(Progress client, long startNs) {
     if (length instanceof IterationLength.Requests requests) {
-      return countsByNumber(doneNs, requests.count());
+      return admitted.incrementAndGet() > requests.count();
     }
-    long durationNs = ((IterationLength.Time) length).duration().toNanos();
-    return settlingNs == 0 ? countsByTime(doneNs, durationNs) : countsByRounds(doneNs, durationNs);
+    if (startNs - client.fromNs < durationNs) {
+      return false;
+    }
+    closing.arrive(client);
+    return closing.isOver(startNs - openedNs - durationNs);
   }
 
-  private boolean countsByRounds(long doneNs, long durationNs) {
-    if (firstEndNs == UNSET) {
-      firstEndNs = doneNs;
-    }
-    long rank = ended.incrementAndGet();
-    boolean roundEnds = rank % leadIn == 0;
-    if (openedNs == UNSET) {
-      if (roundEnds && rank >= SETTLING_ROUNDS * leadIn && doneNs - firstEndNs >= settlingNs) {
-        openedNs = doneNs;
+  /** Notes a completed request, and returns whether it ended after the ramp-up. */
+  boolean complete(long doneNs) {
+    if (length instanceof IterationLength.Requests total && total.exact()) {
+      if (completed.incrementAndGet() == total.count()) {
+        end(doneNs);
       }
-      return false;
+      return true;
     }
-    return !closed() && (!roundEnds || doneNs - openedNs < durationNs || end(doneNs));
+    if (rampUp.over()) {
+      return true;
+    }
+    if (!ended()) {
+      rampUp.completed(doneNs - startedNs);
+    }
+    return false;
   }
 
-  private boolean countsByNumber(long doneNs, long count) {
-    long rank = ended.incrementAndGet();
-    if (rank == leadIn) {
-      openedNs = doneNs;
+  private synchronized void open(long atNs) {
+    if (stage == Stage.LEAD_IN) {
+      openedNs = atNs;
+      opened = true;
+      stage = Stage.OPEN;
     }
-    if (rank <= leadIn || rank > leadIn + count || cutOff) {
-      return false;
-    }
-    // A lower rank still counts if it arrives later from a slower thread.
-    return rank < leadIn + count || end(doneNs);
   }
 
-  private boolean countsByTime(long doneNs, long durationNs) {
-    if (openedNs == UNSET) {
-      // Requests that complete while the window is opening still belong to the lead-in.
-      if (ended.incrementAndGet() == leadIn) {
-        openedNs = doneNs;
-      }
-      return false;
+  private synchronized void close(long atNs) {
+    if (stage == Stage.OPEN) {
+      // Another thread may have read the clock earlier than the one that opened the window.
+      closedNs = openedNs + Math.max(1, atNs - openedNs);
+      stage = Stage.LEAD_OUT;
     }
-    if (closed()) {
-      return false;
-    }
-    // The first completion past the duration closes the window and is counted. Closing between
-    // completions would add time that no counted request covers.
-    boolean over = doneNs - openedNs >= durationNs;
-    return over ? end(doneNs) : true;
   }
 
-  /** Closes the window early if it is still open, excluding later completions. */
-  synchronized void close(long atNs) {
-    cutOff |= end(atNs);
+  /** Ends the load, and closes the window if it is open. */
+  synchronized void end(long atNs) {
+    close(atNs);
+    stage = Stage.ENDED;
   }
 
-  /** Closes the window at this moment; returns false if it is closed already. */
-  private synchronized boolean end(long atNs) {
-    if (closedNs != UNSET) {
-      return false;
-    }
-    closedNs = atNs;
-    return true;
+  boolean isOpen() {
+    return stage == Stage.OPEN;
+  }
+
+  /** Whether the window has closed, or will never open. */
+  boolean closed() {
+    return stage.compareTo(Stage.OPEN) > 0;
+  }
+
+  boolean ended() {
+    return stage == Stage.ENDED;
+  }
+
+  /** Whether the window has reached its length, so that the load only waits for slow clients. */
+  boolean reachedItsLength(long nowNs) {
+    return closed() || (durationNs > 0 && sinceOpenedNs(nowNs) >= durationNs);
   }
 
   /** Whether the window was open at the given past time. */
   boolean holds(long atNs) {
-    return opened() && atNs - openedNs >= 0 && (!closed() || atNs - closedNs < 0);
+    return opened && atNs - openedNs >= 0 && (!closed() || atNs - closedNs < 0);
   }
 
-  boolean opened() {
-    return openedNs != UNSET;
-  }
-
-  boolean closed() {
-    return closedNs != UNSET;
+  /** The share of a completed request's duration during which the window was open. */
+  double shareOf(long startNs, long doneNs) {
+    if (doneNs == startNs) {
+      return holds(startNs) ? 1 : 0;
+    }
+    long endNs = closed() && closedNs - doneNs < 0 ? closedNs : doneNs;
+    return Math.max(0, sinceOpenedNs(endNs) - sinceOpenedNs(startNs)) / (double) (doneNs - startNs);
   }
 
   /** The time at which the window opened, or {@code otherNs} if it never did. */
   long openedNsOr(long otherNs) {
-    return opened() ? openedNs : otherNs;
+    return opened ? openedNs : otherNs;
   }
 
   /** Nanoseconds since the window opened, or 0 for an earlier time. */
   long sinceOpenedNs(long atNs) {
-    long from = openedNs;
-    return from == UNSET ? 0 : Math.max(0, atNs - from);
+    return opened ? Math.max(0, atNs - openedNs) : 0;
   }
 
-  /** Length of the closed window; 0 if it never opened. */
+  /** The time between the edges of the closed window; 0 if it never opened. */
   long lengthNs() {
-    return opened() && closed() ? Math.max(0, closedNs - openedNs) : 0;
+    return sinceOpenedNs(closedNs);
   }
 }

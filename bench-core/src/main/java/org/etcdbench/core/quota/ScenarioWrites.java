@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.WindowMargins;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.ClosedLoad;
@@ -204,8 +205,8 @@ public final class ScenarioWrites {
 
   private static double requests(Scenario scenario, Iterations iterations) {
     if (iterations.length() instanceof IterationLength.Requests requests) {
-      // an unmeasured request of each client precedes and follows the counted ones
-      long unmeasured = requests.exact() ? 0 : 2L * scenario.clients().orElse(0);
+      long unmeasured =
+          requests.exact() ? 0 : WindowMargins.unmeasuredRequests(scenario.clients().orElse(0));
       return (double) iterations.count() * (requests.count() + unmeasured);
     }
     if (!(scenario.load() instanceof OpenLoad open)) {

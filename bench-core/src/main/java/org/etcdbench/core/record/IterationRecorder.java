@@ -44,7 +44,7 @@ public final class IterationRecorder {
     this.finishedAfter = finishedAfter;
   }
 
-  /** Creates a recorder for threads that record in order, and so hold only one second each. */
+  /** Creates a recorder for threads that record nearly in order, and so hold few seconds each. */
   public static IterationRecorder inOrder() {
     return new IterationRecorder(0);
   }

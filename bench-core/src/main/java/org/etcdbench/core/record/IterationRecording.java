@@ -58,6 +58,15 @@ public record IterationRecording(
     return outcomes.stream().mapToLong(OutcomeResult::count).sum();
   }
 
+  /** The response times of the successful requests. */
+  public Latency ok() {
+    return outcomes.stream()
+        .filter(outcome -> outcome.outcome() == Outcome.OK)
+        .map(OutcomeResult::response)
+        .findFirst()
+        .orElseGet(() -> Latency.merge(List.of()));
+  }
+
   private static OutcomeResult total(Outcome outcome, List<IntervalRecording> parts) {
     return new OutcomeResult(
         outcome,

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     load, only those scheduled during the load
  * @param inFlight requests in flight during the window; null if not sampled
  * @param schedule open-load schedule statistics; null for a closed load
+ * @param completions a check of a closed load's throughput; null if not counted
  */
 public record GeneratorResult(
     long elapsedNs,
@@ -23,7 +24,8 @@ public record GeneratorResult(
     double busiestThreadPct,
     long requests,
     @Nullable InFlight inFlight,
-    @Nullable ScheduleResult schedule) {
+    @Nullable ScheduleResult schedule,
+    @Nullable CompletionRate completions) {
 
   public GeneratorResult {
     checkArgument(
@@ -35,6 +37,17 @@ public record GeneratorResult(
     Require.nonNegative("busiestThreadPct", busiestThreadPct);
   }
 
+  /** Creates statistics without a completion rate. */
+  public GeneratorResult(
+      long elapsedNs,
+      long cpuNs,
+      double busiestThreadPct,
+      long requests,
+      @Nullable InFlight inFlight,
+      @Nullable ScheduleResult schedule) {
+    this(elapsedNs, cpuNs, busiestThreadPct, requests, inFlight, schedule, null);
+  }
+
   /**
    * Returns the share of one request type, apportioning CPU time by request count.
    *
@@ -43,7 +56,7 @@ public record GeneratorResult(
    */
   public GeneratorResult part(long count, @Nullable ScheduleResult ofPart) {
     long ns = requests == 0 ? 0 : Math.round((double) cpuNs * count / requests);
-    return new GeneratorResult(elapsedNs, ns, busiestThreadPct, count, null, ofPart);
+    return new GeneratorResult(elapsedNs, ns, busiestThreadPct, count, null, ofPart, null);
   }
 
   /** CPU time of the generator for each request, in microseconds; NaN without requests. */

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index the 1-based index among iterations of the same kind
  * @param startedAt start of the measurement window
- * @param windowNs length of the window; a request counts if it completed in the window or, for an
- *     open load, was scheduled in it
+ * @param windowNs length of the window, in which the measured requests were due; for a closed load,
+ *     corrected for the requests that lie partly outside it
  * @param outcomes one entry per outcome that occurred
  * @param errorTexts the count of each error message
  * @param trimmedNs time removed from the start of the window because the cluster was not yet steady
@@ -75,9 +75,9 @@ public record IterationResult(
     return windowNs == 0 ? Double.NaN : okInWindow() / (windowNs / NS_PER_S);
   }
 
-  /** Counts successes within the window, excluding open-load requests that finished later. */
+  /** Counts the window's successes, excluding those by which an open load had fallen behind. */
   public long okInWindow() {
-    return ok().count() - schedule().map(ScheduleResult::okLate).orElse(0L);
+    return ok().count() - schedule().map(ScheduleResult::okExcluded).orElse(0L);
   }
 
   /** Returns the load generator's statistics, if recorded. */

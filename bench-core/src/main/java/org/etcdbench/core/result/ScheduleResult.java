@@ -3,6 +3,8 @@ package org.etcdbench.core.result;
 import static com.google.common.base.Preconditions.checkArgument;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Counts of the requests that an open load scheduled within a measurement window.
  *
@@ -12,9 +14,17 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
  * @param okLate requests that succeeded after the window closed
  * @param waited requests delayed by {@code max-in-flight}
  * @param mostBacklog peak number of requests that were due but not yet sent
+ * @param okBehind the part of {@code okLate} by which the load had fallen behind; 0 if it kept up,
+ *     and null in older results
  */
 public record ScheduleResult(
-    long due, long sent, long endedLate, long okLate, long waited, long mostBacklog) {
+    long due,
+    long sent,
+    long endedLate,
+    long okLate,
+    long waited,
+    long mostBacklog,
+    @Nullable Long okBehind) {
 
   public ScheduleResult {
     checkArgument(
@@ -24,17 +34,39 @@ public record ScheduleResult(
         endedLate,
         sent,
         okLate);
+    checkArgument(
+        okBehind == null || (okBehind >= 0 && okBehind <= okLate),
+        "okBehind must be 0..%s, got: %s",
+        okLate,
+        okBehind);
     if (waited < 0 || mostBacklog < 0) {
       throw new IllegalArgumentException(
           "waited and mostBacklog must be >= 0, got: " + waited + ", " + mostBacklog);
     }
   }
 
+  /** Creates counts in which no late success adds to the throughput. */
+  public ScheduleResult(
+      long due, long sent, long endedLate, long okLate, long waited, long mostBacklog) {
+    this(due, sent, endedLate, okLate, waited, mostBacklog, null);
+  }
+
+  /** Returns the successes that the throughput leaves out; in older results, all late ones. */
+  public long okExcluded() {
+    return okBehind == null ? okLate : okBehind;
+  }
+
   /** Returns a copy without the first requests, assuming they were sent within the window. */
   public ScheduleResult without(long first) {
     long left = Math.max(0, due - first);
     return new ScheduleResult(
-        left, Math.min(left, Math.max(0, sent - first)), endedLate, okLate, waited, mostBacklog);
+        left,
+        Math.min(left, Math.max(0, sent - first)),
+        endedLate,
+        okLate,
+        waited,
+        mostBacklog,
+        okBehind);
   }
 
   /** Returns the scheduled request rate over a window of the given length. */

@@ -46,6 +46,9 @@ public final class Estimate {
   /** The sync time that the expected rates include. */
   private static final Duration FAST_SYNC = Duration.ofNanos(500_000);
 
+  /** Each client typically sends two requests before a window, and one after it. */
+  private static final int UNMEASURED_ROUNDS = 3;
+
   private Estimate() {}
 
   /** Estimates the duration of the whole plan. */
@@ -88,10 +91,11 @@ public final class Estimate {
     for (Scenario test : plan.scenarios()) {
       int clients = test.writes() ? test.clients().orElse(0) : 0;
       for (Iterations each : List.of(test.warmup(), test.measurement())) {
+        double rounds = each.length().exact() ? 0 : UNMEASURED_ROUNDS;
         if (clients > 0 && each.length() instanceof IterationLength.Requests requests) {
-          double rounds = (double) each.count() * requests.count() / clients;
-          addedSeconds += rounds * Math.min(2, clients) * slowerSeconds;
+          rounds += (double) requests.count() / clients;
         }
+        addedSeconds += each.count() * rounds * Math.min(2, clients) * slowerSeconds;
       }
     }
     return Duration.ofMillis(Math.round(addedSeconds * Units.MS_PER_S));

@@ -1,6 +1,7 @@
 package org.etcdbench.core.run;
 
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.WindowMargins;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
@@ -37,11 +38,14 @@ public record WriteForecast(long writes, long bytes, boolean assumed) {
     if (!scenario.writes() || !(scenario.load() instanceof ClosedLoad)) {
       return 0;
     }
-    double seconds =
-        Stream.of(scenario.warmup(), scenario.measurement())
-            .filter(iterations -> !(iterations.length() instanceof IterationLength.Requests))
-            .mapToDouble(iterations -> Estimate.of(scenario, iterations).toMillis() / 1e3)
-            .sum();
-    return seconds * Estimate.assumedPerSec(scenario);
+    long aroundWindow = WindowMargins.unmeasuredRequests(scenario.clients().orElseThrow());
+    double perSec = Estimate.assumedPerSec(scenario);
+    return Stream.of(scenario.warmup(), scenario.measurement())
+        .filter(iterations -> !(iterations.length() instanceof IterationLength.Requests))
+        .mapToDouble(
+            iterations ->
+                Estimate.of(scenario, iterations).toMillis() / 1e3 * perSec
+                    + (double) iterations.count() * aroundWindow)
+        .sum();
   }
 }

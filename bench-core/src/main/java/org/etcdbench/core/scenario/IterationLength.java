@@ -17,7 +17,7 @@ public sealed interface IterationLength {
    *
    * @param count requests, 1..{@link #MOST}
    * @param exact whether no other request is sent, so that the start and the end of the load are
-   *     measured too; otherwise an unmeasured request of each client precedes and follows them
+   *     measured too; otherwise a few unmeasured requests of each client precede and follow them
    */
   record Requests(long count, boolean exact) implements IterationLength {
     /** The maximum request count; more would take years. */

@@ -101,6 +101,8 @@ public final class GeneratorChecks {
     if (!row.scenario().operation().takesTurns()) {
       checks.inFlight().ifPresent(findings::add);
     }
+    ThroughputChecks.of(checks.measured, row.scenario().clients().orElse(0))
+        .ifPresent(findings::add);
     if (row.scenario().driver() != DriverKind.LOOPBACK) {
       checks.inAnyPhase(phase -> cpu(phase, checks.threadLimitPct)).ifPresent(findings::add);
     }

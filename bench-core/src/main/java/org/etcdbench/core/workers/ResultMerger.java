@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.record.IterationRecording;
+import org.etcdbench.core.result.CompletionRate;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.InFlight;
 import org.etcdbench.core.result.ScheduleResult;
@@ -22,8 +23,10 @@ final class ResultMerger {
    * Merges each window that the first worker measured.
    *
    * @param first if present, overrides the workers' stop reasons
+   * @param exact whether the workers shared an exact number of requests
    */
-  static List<LoopResult> of(List<List<LoopResult>> workers, Optional<StopReason> first) {
+  static List<LoopResult> of(
+      List<List<LoopResult>> workers, Optional<StopReason> first, boolean exact) {
     // Rank DECIDED last: a worker that was stopped by another does not know the cause.
     StopReason stopped =
         first
@@ -42,16 +45,22 @@ final class ResultMerger {
             i ->
                 window(
                     workers.stream().flatMap(windows -> windows.stream().skip(i).limit(1)).toList(),
-                    i == count - 1 ? stopped : null))
+                    i == count - 1 ? stopped : null,
+                    exact))
         .toList();
   }
 
-  private static LoopResult window(List<LoopResult> all, @Nullable StopReason stopped) {
+  private static LoopResult window(
+      List<LoopResult> all, @Nullable StopReason stopped, boolean exact) {
+    // a total lasts until its last request ends, although other workers are idle by then
+    long windowNs =
+        exact ? all.stream().mapToLong(LoopResult::windowNs).max().orElseThrow() : windowNs(all);
     return new LoopResult(
         all.get(0).startedAt(),
-        windowNs(all),
+        windowNs,
         IterationRecording.merge(all.stream().map(LoopResult::recording).toList()),
-        generator(all.stream().map(LoopResult::generator).toList()),
+        generator(
+            all.stream().map(one -> exact ? idleUntil(windowNs, one) : one.generator()).toList()),
         (int) sum(all, LoopResult::unanswered),
         stopped,
         IntStream.range(0, all.get(0).parts().size())
@@ -64,11 +73,11 @@ final class ResultMerger {
     List<LoopResult> opened = all.stream().filter(one -> one.windowNs() > 0).toList();
     double perNs =
         opened.stream()
-            .mapToDouble(one -> (double) one.recording().requests() / one.windowNs())
+            .mapToDouble(one -> (double) one.recording().ok().count() / one.windowNs())
             .sum();
     return perNs == 0
         ? all.get(0).windowNs()
-        : Math.round(sum(opened, one -> one.recording().requests()) / perNs);
+        : Math.round(sum(opened, one -> one.recording().ok().count()) / perNs);
   }
 
   private static LoopResult.Part part(List<LoopResult.Part> all) {
@@ -83,13 +92,45 @@ final class ResultMerger {
     List<InFlight> inFlight = all.stream().flatMap(one -> one.sampledInFlight().stream()).toList();
     List<ScheduleResult> schedules =
         all.stream().flatMap(one -> one.openSchedule().stream()).toList();
+    List<CompletionRate> rates =
+        all.stream().flatMap(one -> Stream.ofNullable(one.completions())).toList();
     return new GeneratorResult(
         all.get(0).elapsedNs(),
         sum(all, GeneratorResult::cpuNs),
         all.stream().mapToDouble(GeneratorResult::busiestThreadPct).max().orElseThrow(),
         sum(all, GeneratorResult::requests),
         inFlight.size() < all.size() ? null : inFlight(inFlight),
-        schedules.isEmpty() ? null : schedule(schedules));
+        schedules.isEmpty() ? null : schedule(schedules),
+        rates.isEmpty() ? null : completions(rates));
+  }
+
+  /** Averages a worker's rates over a longer window, for the rest of which it sent nothing. */
+  private static GeneratorResult idleUntil(long windowNs, LoopResult worker) {
+    GeneratorResult own = worker.generator();
+    CompletionRate rate = own.completions();
+    double share = worker.windowNs() / (double) Math.max(1, windowNs);
+    return new GeneratorResult(
+        own.elapsedNs(),
+        own.cpuNs(),
+        own.busiestThreadPct(),
+        own.requests(),
+        own.sampledInFlight()
+            .map(
+                seen ->
+                    new InFlight(
+                        seen.samples(),
+                        seen.mean() * share,
+                        seen.standardError() * share,
+                        seen.meanLateNs()))
+            .orElse(null),
+        own.schedule(),
+        rate == null ? null : new CompletionRate(rate.okPerSec() * share, rate.clockNs()));
+  }
+
+  private static CompletionRate completions(List<CompletionRate> all) {
+    return new CompletionRate(
+        all.stream().mapToDouble(CompletionRate::okPerSec).sum(),
+        all.stream().mapToLong(CompletionRate::clockNs).min().orElseThrow());
   }
 
   /** Standard errors add linearly, because all workers see the same stalls. */
@@ -108,7 +149,8 @@ final class ResultMerger {
         sum(all, ScheduleResult::endedLate),
         sum(all, ScheduleResult::okLate),
         sum(all, ScheduleResult::waited),
-        sum(all, ScheduleResult::mostBacklog));
+        sum(all, ScheduleResult::mostBacklog),
+        sum(all, ScheduleResult::okExcluded));
   }
 
   private static <T> long sum(List<T> all, ToLongFunction<T> count) {

@@ -127,7 +127,8 @@ public final class Team {
         all,
         Thread.interrupted()
             ? Optional.of(StopReason.interrupted())
-            : lost().map(why -> new StopReason(StopReason.Kind.WORKER_LOST, why.message())));
+            : lost().map(why -> new StopReason(StopReason.Kind.WORKER_LOST, why.message())),
+        order.length().exact());
   }
 
   private void note(Order order, int index, List<LoopResult> windows, long apartNs) {

@@ -98,14 +98,13 @@ class ClosedLoopTest {
   }
 
   @Test
-  void measuresWhatEndsWithinTheTime() {
+  void measuresWhatStartsWithinTheTime() {
     LoopResult result =
         run(
             FakeDriver.answeringAfter(time, LATENCY),
             new IterationLength.Time(Duration.ofMillis(200)));
 
-    // The first completion at 200 ms closes the window.
-    assertThat(ok(result).count()).isEqualTo(CLIENTS * 39L + 1);
+    assertThat(ok(result).count()).isEqualTo(CLIENTS * 40L);
     assertThat(result.windowNs()).isEqualTo(200_000_000);
   }
 
@@ -134,8 +133,8 @@ class ClosedLoopTest {
 
     assertThat(result.recording().intervals())
         .extracting(i -> i.second() + ": " + i.response().count())
-        // Four complete every 5 ms for 2500 ms. A boundary belongs to the next second.
-        .containsExactly("0: 796", "1: 800", "2: 404");
+        // Four start every 5 ms. The window opens with the last of four.
+        .containsExactly("0: 797", "1: 800", "2: 403");
   }
 
   @Test
@@ -193,8 +192,9 @@ class ClosedLoopTest {
     assertThat(result.stopped())
         .contains(new StopReason(StopReason.Kind.INTERRUPTED, "the run was interrupted"));
     assertThat(result.unanswered()).isZero();
-    assertThat(ok(result).count()).isEqualTo(CLIENTS * 9L);
-    assertThat(result.windowNs()).isEqualTo(47_000_000);
+    assertThat(ok(result).count()).isEqualTo(CLIENTS * 9L + 1);
+    assertThat(result.clockNs()).isEqualTo(47_000_000);
+    assertThat(result.windowNs()).isEqualTo(ok(result).sumNs() / CLIENTS);
     assertThat(Thread.currentThread().isInterrupted()).isFalse();
   }
 
@@ -220,12 +220,13 @@ class ClosedLoopTest {
     for (LoopResult result : List.of(direct, looped)) {
       OutcomeResult failed = result.recording().outcomes().get(0);
       assertThat(failed.outcome()).isEqualTo(Outcome.UNAVAILABLE);
-      assertThat(failed.count()).isEqualTo(100);
+      // three clients fail once more before the fourth opens the window
+      assertThat(failed.count()).isEqualTo(103);
       assertThat(result.recording().errorTexts())
           .isEqualTo(Map.of("unavailable: refused", failed.count()));
       assertThat(result.unanswered()).isZero();
     }
-    // 104 failures of 4 clients, 20 ms apart
+    // 107 failures of 4 clients, 20 ms apart
     assertThat(directly).isBetween(Duration.ofMillis(480), Duration.ofMillis(560));
     assertThat(time.passed().minus(directly))
         .isBetween(Duration.ofMillis(480), Duration.ofMillis(560));

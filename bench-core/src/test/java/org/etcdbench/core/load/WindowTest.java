@@ -1,176 +1,142 @@
 package org.etcdbench.core.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.etcdbench.core.load.Window.Stage.ENDED;
+import static org.etcdbench.core.load.Window.Stage.LEAD_IN;
+import static org.etcdbench.core.load.Window.Stage.LEAD_OUT;
+import static org.etcdbench.core.load.Window.Stage.OPEN;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.load.Window.Progress;
+import org.etcdbench.core.load.Window.Stage;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.time.ManualTime;
 import org.junit.jupiter.api.Test;
 
 class WindowTest {
-  /** A clock reading that is about to overflow. */
-  private static final long START_NS = new ManualTime().nanoTime() + 999_999_500;
+  private static final long MS = 1_000_000;
 
-  private static Window byNumber(int clients, long count) {
-    return new Window(clients, new IterationLength.Requests(count), Duration.ZERO);
+  /** A clock reading that overflows after 5 ms. */
+  private static final long START_NS = new ManualTime().nanoTime() + 995 * MS;
+
+  private final List<Progress> clients = List.of(new Progress(), new Progress());
+
+  private static Window window(IterationLength length, Duration settling) {
+    Window window = new Window(2, length, settling);
+    window.loadStarts(START_NS);
+    return window;
   }
 
-  private static Window byTime(int clients) {
-    return new Window(clients, new IterationLength.Time(Duration.ofMillis(10)), Duration.ZERO);
+  private Window started(IterationLength length, Duration settling) {
+    Window window = window(length, settling);
+    clients.forEach(client -> window.admit(client, START_NS));
+    return window;
   }
 
-  /** Completes requests 100 ns apart, and returns whether each was counted. */
-  private static List<Boolean> counted(Window window, int requests) {
-    List<Boolean> counted = new ArrayList<>();
-    for (int i = 1; i <= requests; i++) {
-      counted.add(window.counts(START_NS + i * 100L));
-    }
-    return counted;
-  }
-
-  @Test
-  void countsAsManyAsAskedForAfterTheLeadIn() {
-    Window window = byNumber(3, 4);
-
-    assertThat(counted(window, 9))
-        .containsExactly(false, false, false, true, true, true, true, false, false);
-    assertThat(window.lengthNs()).isEqualTo(400);
-    assertThat(window.openedNsOr(0)).isEqualTo(START_NS + 300);
-    assertThat(window.sinceOpenedNs(START_NS + 700)).isEqualTo(400);
-    assertThat(window.sinceOpenedNs(START_NS + 200)).isZero();
-  }
-
-  @Test
-  void opensWithTheLastOfTheLeadInAndClosesWithTheLastThatCounts() {
-    Window window = byNumber(2, 1);
-
-    assertThat(window.counts(START_NS)).isFalse();
-    assertThat(window.opened()).isFalse();
-    assertThat(window.openedNsOr(7)).isEqualTo(7);
-    assertThat(window.counts(START_NS + 1)).isFalse();
-    assertThat(window.opened()).isTrue();
-    assertThat(window.closed()).isFalse();
-    assertThat(window.counts(START_NS + 2)).isTrue();
-    assertThat(window.closed()).isTrue();
+  /** The two clients take turns to complete a request and start the next, one every 2 ms. */
+  private List<Stage> stages(Window window, int requests) {
+    return LongStream.rangeClosed(1, requests)
+        .mapToObj(
+            i -> {
+              window.complete(START_NS + 2 * i * MS);
+              return window.admit(clients.get((int) (i % 2)), START_NS + 2 * i * MS);
+            })
+        .toList();
   }
 
   @Test
-  void countsNothingAfterItWasCutOff() {
-    Window window = byNumber(1, 4);
-    assertThat(counted(window, 3)).containsExactly(false, true, true);
+  void aCountedWindowAdmitsItsRequestsOnceEveryClientHasCompletedOne() {
+    Window window = started(new IterationLength.Requests(3), Duration.ZERO);
 
-    window.close(START_NS + 350);
+    assertThat(stages(window, 6)).containsExactly(LEAD_IN, OPEN, OPEN, OPEN, LEAD_OUT, ENDED);
+    assertThat(window.openedNsOr(0)).isEqualTo(START_NS + 4 * MS);
+    assertThat(window.lengthNs()).isEqualTo(6 * MS);
+  }
 
-    // Without the cut-off, the first three of these would count.
-    assertThat(counted(window, 4)).containsOnly(false);
-    assertThat(window.lengthNs()).isEqualTo(250);
+  @Test
+  void aTimedWindowClosesWhenEveryClientHasSpentItsDuration() {
+    Window window = started(SimulatedLoad.millis(10), Duration.ZERO);
+
+    assertThat(stages(window, 9)).startsWith(LEAD_IN, OPEN).endsWith(OPEN, LEAD_OUT, ENDED);
+    assertThat(window.lengthNs()).isEqualTo(12 * MS);
+    assertThat(window.shareOf(START_NS + MS, START_NS + 5 * MS)).isEqualTo(0.25);
+    assertThat(window.shareOf(START_NS + 14 * MS, START_NS + 18 * MS)).isEqualTo(0.5);
+    assertThat(window.shareOf(START_NS + 17 * MS, START_NS + 18 * MS)).isZero();
+  }
+
+  @Test
+  void opensOnlyAfterThrottledMembersHaveSettled() {
+    Window window = started(SimulatedLoad.millis(100), Duration.ofMillis(50));
+
+    assertThat(stages(window, 26)).endsWith(LEAD_IN, OPEN);
+  }
+
+  @Test
+  void admitsNothingAfterItWasCutOff() {
+    Window window = started(new IterationLength.Requests(100), Duration.ZERO);
+    stages(window, 3);
+
+    window.end(START_NS + 7 * MS);
+
+    assertThat(window.admit(clients.get(0), START_NS + 8 * MS)).isEqualTo(ENDED);
+    assertThat(window.lengthNs()).isEqualTo(3 * MS);
   }
 
   @Test
   void keepsItsEndWhenItIsCutOffAfterwards() {
-    Window window = byNumber(1, 2);
-    assertThat(counted(window, 3)).containsExactly(false, true, true);
+    Window window = started(new IterationLength.Requests(3), Duration.ZERO);
+    stages(window, 5);
 
-    window.close(START_NS + 9000);
+    window.end(START_NS + 90 * MS);
 
-    assertThat(window.lengthNs()).isEqualTo(200);
-  }
-
-  @Test
-  void closesWithTheFirstThatEndsWhenTheTimeIsOver() {
-    Window window = byTime(2);
-    assertThat(window.counts(START_NS)).isFalse();
-    assertThat(window.counts(START_NS + 5)).isFalse();
-
-    assertThat(window.counts(START_NS + 6)).isTrue();
-    assertThat(window.counts(START_NS + 5 + 9_999_999)).isTrue();
-    assertThat(window.closed()).isFalse();
-    assertThat(window.counts(START_NS + 5 + 10_000_003)).isTrue();
-    assertThat(window.closed()).isTrue();
-    assertThat(window.counts(START_NS + 5 + 10_000_003)).isFalse();
-    assertThat(window.counts(START_NS + 7)).isFalse();
-    assertThat(window.lengthNs()).isEqualTo(10_000_003);
-  }
-
-  @Test
-  void isShorterThanItsTimeWhenItIsCutOff() {
-    Window window = byTime(1);
-    assertThat(counted(window, 3)).containsExactly(false, true, true);
-
-    window.close(START_NS + 1_000_100);
-
-    assertThat(window.counts(START_NS + 1_000_101)).isFalse();
-    assertThat(window.lengthNs()).isEqualTo(1_000_000);
+    assertThat(window.lengthNs()).isEqualTo(6 * MS);
   }
 
   @Test
   void hasNoLengthIfItNeverOpened() {
-    Window window = byNumber(10, 5);
-    assertThat(counted(window, 9)).containsOnly(false);
+    Window window = started(new IterationLength.Requests(3), Duration.ZERO);
+    stages(window, 1);
 
-    window.close(START_NS + 5000);
+    window.end(START_NS + 3 * MS);
 
     assertThat(window.lengthNs()).isZero();
-    assertThat(window.sinceOpenedNs(START_NS + 9000)).isZero();
+    assertThat(window.openedNsOr(7)).isEqualTo(7);
+    assertThat(window.sinceOpenedNs(START_NS + 9 * MS)).isZero();
   }
 
   @Test
-  void countsExactlyAsManyWhateverTheThreadsDo() throws Exception {
-    int threads = 2;
-    long count = 3;
-    List<Window> windows = Stream.generate(() -> byNumber(1, count)).limit(20_000).toList();
-    AtomicInteger arrived = new AtomicInteger();
-    Callable<Long> part =
-        () -> {
-          long counted = 0;
-          for (int w = 0; w < windows.size(); w++) {
-            // Start both threads together, so that they race at the end of each window.
-            arrived.incrementAndGet();
-            while (arrived.get() < threads * (w + 1)) {
-              Thread.onSpinWait();
-            }
-            for (int i = 0; i < count; i++) {
-              counted += windows.get(w).counts(START_NS + i) ? 1 : 0;
-            }
-          }
-          return counted;
-        };
-    ExecutorService pool = Executors.newFixedThreadPool(threads);
-    long counted = 0;
-    for (Future<Long> result : pool.invokeAll(Collections.nCopies(threads, part))) {
-      counted += result.get();
+  void admitsExactlyItsCountWhateverTheThreadsDo() throws Exception {
+    List<Window> windows =
+        Stream.generate(() -> window(new IterationLength.Requests(3), Duration.ZERO))
+            .limit(5_000)
+            .toList();
+    // A window opens only after both clients have begun, so they race at each edge.
+    Callable<Long> client = () -> windows.stream().mapToLong(WindowTest::measuredByOneClient).sum();
+    ExecutorService pool = Executors.newFixedThreadPool(2);
+    long measured = 0;
+    for (Future<Long> result : pool.invokeAll(Collections.nCopies(2, client))) {
+      measured += result.get();
     }
     pool.shutdown();
 
-    assertThat(counted).isEqualTo(count * windows.size());
-    assertThat(windows).allMatch(Window::closed);
+    assertThat(measured).isEqualTo(3L * windows.size());
   }
 
-  @Test
-  void obeysLittlesLawWhenAllClientsCompleteInBursts() {
-    int clients = 10;
-    long periodNs = 40_000_000;
-    Window window =
-        new Window(
-            clients, new IterationLength.Time(Duration.ofMillis(100)), Duration.ofMillis(50));
-    long counted = 0;
-    for (long burst = 1; !window.closed(); burst++) {
-      for (int client = 0; client < clients; client++) {
-        counted += window.counts(burst * periodNs + client) ? 1 : 0;
-      }
+  private static long measuredByOneClient(Window window) {
+    Progress client = new Progress();
+    long measured = 0;
+    while (!window.ended()) {
+      measured += window.admit(client, START_NS) == OPEN ? 1 : 0;
+      window.complete(START_NS);
     }
-
-    // each request takes one period
-    assertThat(counted).isEqualTo(3L * clients);
-    assertThat(counted * periodNs).isEqualTo(clients * window.lengthNs());
+    return measured;
   }
 }

@@ -105,7 +105,7 @@ class EstimateTest {
   }
 
   @Test
-  void slowSyncsLengthenOnlyAFixedNumberOfWrites() {
+  void slowSyncsLengthenAFixedNumberOfWritesAndThoseAroundAWindow() {
     Duration sync = Duration.ofNanos(10_500_000);
     IterationLength total = new IterationLength.Requests(1000, true);
     Scenario alone = Scenarios.put(3, Target.ALL, new ClosedLoad(1, 1), 0, 1, total);
@@ -121,7 +121,7 @@ class EstimateTest {
 
     assertThat(Estimate.addedBySyncs(Plans.of(1, alone), sync)).hasSeconds(10);
     assertThat(Estimate.addedBySyncs(Plans.of(1, hundred), sync)).hasMillis(200);
-    assertThat(Estimate.addedBySyncs(Plans.of(1, timed), sync)).isZero();
+    assertThat(Estimate.addedBySyncs(Plans.of(1, timed), sync)).hasMillis(30);
     assertThat(Estimate.addedBySyncs(Plans.of(1, alone), Duration.ZERO)).isZero();
   }
 }

@@ -34,7 +34,7 @@ class GrowthTest {
         Scenarios.put(
             3, Target.ALL, new ClosedLoad(1, 1000), 0, 1, new IterationLength.Requests(100));
 
-    assertThat(Growth.of(Plans.of(1, scenario))).isEqualTo(new Growth(2100 * 408, false));
+    assertThat(Growth.of(Plans.of(1, scenario))).isEqualTo(new Growth(6100 * 408, false));
   }
 
   @Test

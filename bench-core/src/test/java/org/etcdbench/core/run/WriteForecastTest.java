@@ -35,7 +35,9 @@ class WriteForecastTest {
     WriteForecast forecast = WriteForecast.of(Plans.of(2, scenario));
 
     assertThat(forecast.assumed()).isTrue();
-    assertThat(forecast.writes()).isEqualTo(Math.round(2 * 15 * Estimate.assumedPerSec(scenario)));
+    // six windows of 5 s, each with up to six requests around it
+    assertThat(forecast.writes())
+        .isEqualTo(Math.round(6 * (5 * Estimate.assumedPerSec(scenario) + 6)));
     assertThat(forecast.bytes()).isGreaterThan(forecast.writes() * 64);
   }
 }

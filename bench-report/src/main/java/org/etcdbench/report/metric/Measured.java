@@ -146,9 +146,10 @@ public final class Measured {
   }
 
   /**
-   * Like {@link #okPerSec}, plus the open-load requests that were due too late to complete within
-   * their window. To exclude queueing, only requests due in the last two unqueued response times
-   * count: a follower needs two peer round trips, and a leader one.
+   * The same as {@link #okPerSec}, except in older results, where it adds the open-load requests
+   * that were due too late to complete within their window. To exclude queueing, only requests due
+   * in the last two unqueued response times count: a follower needs two peer round trips, and a
+   * leader one.
    */
   public double servedPerSec() {
     if (importedFigures != null || windowNs() == 0) {
@@ -159,7 +160,12 @@ public final class Measured {
   }
 
   private static double dueTooLate(IterationResult iteration) {
-    long late = iteration.ok().count() - iteration.okInWindow();
+    long late =
+        iteration
+            .schedule()
+            .filter(schedule -> schedule.okBehind() == null)
+            .map(ScheduleResult::okLate)
+            .orElse(0L);
     if (late <= 0 || iteration.windowNs() == 0) {
       return 0;
     }
@@ -251,7 +257,10 @@ public final class Measured {
                     a.endedLate() + b.endedLate(),
                     a.okLate() + b.okLate(),
                     a.waited() + b.waited(),
-                    Math.max(a.mostBacklog(), b.mostBacklog())));
+                    Math.max(a.mostBacklog(), b.mostBacklog()),
+                    a.okBehind() == null && b.okBehind() == null
+                        ? null
+                        : a.okExcluded() + b.okExcluded()));
   }
 
   private long windowNs() {

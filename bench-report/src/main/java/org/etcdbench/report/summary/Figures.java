@@ -23,7 +23,8 @@ import org.etcdbench.report.summary.internal.status.ProblemWords;
  * @param bottlenecks the primary bottleneck first; empty if not analyzed
  * @param phases the figures of each phase; empty for a load without phases
  * @param meanMs mean response time
- * @param servedPerSec {@code perSec}, plus requests that were due too late to end in the window
+ * @param servedPerSec {@code perSec}; in older results, plus requests that were due too late to end
+ *     in the window
  * @param invalidatedBy the codes of the findings that {@code problem} describes
  */
 public record Figures(

@@ -268,10 +268,13 @@ final class Summarizer {
         codes);
   }
 
-  /** A valid test was not overloaded, so requests that completed after its windows count too. */
+  /**
+   * Older results omit all late successes from the throughput, although a valid test served them.
+   */
   private static double servedPerSec(ScenarioResult row, Measured measured) {
     return measured
         .schedule()
+        .filter(schedule -> schedule.okBehind() == null)
         .filter(
             schedule -> row.verdict().valid() && schedule.okLate() < STALL_SHARE * schedule.due())
         .map(schedule -> measured.offeredPerSec() * measured.okCount() / schedule.due())

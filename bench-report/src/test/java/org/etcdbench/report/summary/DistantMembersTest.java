@@ -21,6 +21,7 @@ import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DistantMembersTest {
@@ -53,8 +54,18 @@ class DistantMembersTest {
     assertThat(answer(5, 16)).contains("kept up with 200 writes/s");
   }
 
+  @Test
+  void theAnswerFollowsTheThroughputIfTheResultSaysHowFarTheLoadFellBehind() {
+    assertThat(answer(200, 60, 0L)).contains("kept up with 200 writes/s");
+    assertThat(answer(200, 60, 20L)).contains("did not keep up with 200 writes/s");
+  }
+
   /** The answer for two seconds at 200 requests/s, of which {@code late} end after the window. */
   private static String answer(double meanMs, int late) {
+    return answer(meanMs, late, null);
+  }
+
+  private static String answer(double meanMs, int late, @Nullable Long behind) {
     ResultSamples samples = new ResultSamples();
     Histogram histogram = Latency.newHistogram();
     long ns = (long) (meanMs * 1e6);
@@ -69,7 +80,8 @@ class DistantMembersTest {
             List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
             Map.of(),
             0,
-            OpenSamples.generator(WINDOW_NS, DUE, new ScheduleResult(DUE, DUE, late, late, 0, 1)));
+            OpenSamples.generator(
+                WINDOW_NS, DUE, new ScheduleResult(DUE, DUE, late, late, 0, 1, behind)));
     return Summary.of(
             samples
                 .row(

@@ -93,6 +93,24 @@ class RunJsonTest {
   }
 
   @Test
+  void lateSuccessesCountOnlyIfTheResultSaysThatTheLoadKeptUp() throws IOException {
+    BenchResult older = read(golden());
+    BenchResult newer = read(golden().replace("\"okLate\"", "\"okBehind\": 0, \"okLate\""));
+
+    assertThat(excludedSuccesses(older)).contains(3L);
+    assertThat(excludedSuccesses(read(RunJson.write(older)))).isEqualTo(excludedSuccesses(older));
+    assertThat(excludedSuccesses(read(RunJson.write(newer)))).containsOnly(0L);
+  }
+
+  private static List<Long> excludedSuccesses(BenchResult result) {
+    return result.scenarios().stream()
+        .flatMap(row -> row.runs().stream())
+        .flatMap(run -> run.measured().stream())
+        .map(iteration -> iteration.ok().count() - iteration.okInWindow())
+        .toList();
+  }
+
+  @Test
   void readsSchemaVersion1() throws IOException {
     assertThat(read(resource("run-v1.json")))
         .usingRecursiveComparison()

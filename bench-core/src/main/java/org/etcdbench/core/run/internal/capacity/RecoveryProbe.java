@@ -14,7 +14,6 @@ import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.result.Latency;
-import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
@@ -28,7 +27,6 @@ import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
@@ -126,7 +124,7 @@ public final class RecoveryProbe {
   private static double fullSpeedPerSec(ActiveLoad lane, Duration length)
       throws InterruptedException {
     LoopResult result = lane.runAtFullSpeed(CLIENTS, length);
-    return ok(result).count() * NS_PER_S / Math.max(1, result.windowNs());
+    return result.recording().ok().count() * NS_PER_S / Math.max(1, result.windowNs());
   }
 
   /** Measures the median response time of the idle cluster. */
@@ -167,16 +165,8 @@ public final class RecoveryProbe {
     if (stopped.isPresent() && !cluster.managed()) {
       throw new ClusterException("stopped between trials: " + stopped.get().message());
     }
-    Latency ok = ok(result);
+    Latency ok = result.recording().ok();
     // a second without a success counts as a timeout
     return ok.count() == 0 ? scenario.timeout() : Duration.ofNanos(Math.round(ok.percentileNs(50)));
-  }
-
-  private static Latency ok(LoopResult result) {
-    return Latency.merge(
-        result.recording().outcomes().stream()
-            .filter(outcome -> outcome.outcome() == Outcome.OK)
-            .map(OutcomeResult::response)
-            .toList());
   }
 }

@@ -18,6 +18,9 @@ import org.etcdbench.core.scenario.Outcome;
 public final class LoadSeries {
   private static final long NS_PER_S = 1_000_000_000L;
 
+  /** A closed load's window ends just after a burst, which would dominate a shorter last point. */
+  private static final long SHORTEST_NS = NS_PER_S / 5;
+
   private LoadSeries() {}
 
   /** Returns one point per second, including empty seconds; the last may be partial. */
@@ -26,7 +29,8 @@ public final class LoadSeries {
         intervals.stream().collect(Collectors.groupingBy(IntervalRecording::second));
     List<SeriesPoint> points = new ArrayList<>();
     // failures recorded after the end of the window are omitted
-    for (long second = 0; second * NS_PER_S < iteration.windowNs(); second++) {
+    long untilNs = iteration.windowNs() - (iteration.windowNs() > NS_PER_S ? SHORTEST_NS : 0);
+    for (long second = 0; second * NS_PER_S < untilNs; second++) {
       points.add(point(iteration, second, bySecond.getOrDefault(second, List.of())));
     }
     return points;

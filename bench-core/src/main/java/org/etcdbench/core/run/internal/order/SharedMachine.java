@@ -73,7 +73,8 @@ final class SharedMachine {
                         all.busiestThreadPct(),
                         all.requests(),
                         all.inFlight(),
-                        all.schedule()))
+                        all.schedule(),
+                        all.completions()))
             .orElse(null);
     return new IterationResult(
         iteration.kind(),

@@ -82,7 +82,7 @@ final class IterationSequence {
     done = step.index();
     if (step.kind() == Kind.WARMUP && steady.isPresent()) {
       warmups.add(result);
-      warmed = warmed.plusNanos(result.windowNs());
+      warmed = warmed.plusNanos(result.clockNs());
       checkSteady(steady.get());
     }
   }

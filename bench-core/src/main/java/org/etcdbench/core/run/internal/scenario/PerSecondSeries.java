@@ -36,7 +36,7 @@ final class PerSecondSeries {
   }
 
   private static int wholeSeconds(LoopResult result) {
-    return (int) (result.windowNs() / NS_PER_S);
+    return (int) (result.clockNs() / NS_PER_S);
   }
 
   private static SteadySeries series(double[] ok, double[] okNs, double[] bad) {

@@ -9,6 +9,7 @@ import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.steady.SteadyState;
 import org.etcdbench.core.steady.SteadyVerdict;
 import org.jspecify.annotations.Nullable;
@@ -51,13 +52,26 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
     LoopResult rest =
         new LoopResult(
             result.startedAt().plusNanos(trimmedNs),
-            result.windowNs() - trimmedNs,
+            remainingNs(result, all.recording().ok(), trimmedNs),
             all.recording(),
             Objects.requireNonNull(all.generator()),
             result.unanswered(),
             result.stopReason(),
             result.parts().stream().map(part -> trimmed(part, seconds)).toList());
     return new SteadyPart(rest, trimmedNs, null);
+  }
+
+  /**
+   * Clients that complete together do not start on a whole second, so a closed load keeps the share
+   * of its window that the remaining requests took. That moves the edge by at most one latency.
+   */
+  private static long remainingNs(LoopResult whole, Latency kept, long trimmedNs) {
+    long byClockNs = Math.max(1, whole.windowNs() - trimmedNs);
+    if (whole.generator().openSchedule().isPresent() || kept.sumNs() == 0) {
+      return byClockNs;
+    }
+    double byShareNs = (double) whole.windowNs() * kept.sumNs() / whole.recording().ok().sumNs();
+    return Math.abs(byShareNs - byClockNs) <= kept.meanNs() ? Math.round(byShareNs) : byClockNs;
   }
 
   private static LoopResult.Part trimmed(LoopResult.Part whole, int seconds) {
@@ -76,7 +90,7 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
         generator == null ? null : without(generator, cut));
   }
 
-  /** Removes trimmed requests, and the in-flight samples, which describe the whole window. */
+  /** Removes trimmed requests, and the independent checks, which describe the whole window. */
   private static GeneratorResult without(GeneratorResult whole, long cut) {
     return new GeneratorResult(
         whole.elapsedNs(),
@@ -84,6 +98,7 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
         whole.busiestThreadPct(),
         whole.requests(),
         null,
-        whole.openSchedule().map(schedule -> schedule.without(cut)).orElse(null));
+        whole.openSchedule().map(schedule -> schedule.without(cut)).orElse(null),
+        null);
   }
 }

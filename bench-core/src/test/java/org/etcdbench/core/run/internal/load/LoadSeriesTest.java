@@ -67,4 +67,13 @@ class LoadSeriesTest {
         .containsExactly(0.0, 4.0);
     assertThat(points.get(1).at()).isEqualTo(START.plusMillis(1_250));
   }
+
+  @Test
+  void omitsALastPointThatIsTooShortForARate() {
+    recorder.record(Outcome.OK, NS_PER_S, 3 * NS_PER_MS, 3 * NS_PER_MS, 0);
+
+    assertThat(points(NS_PER_S + NS_PER_MS))
+        .extracting(SeriesPoint::at)
+        .containsExactly(START.plusSeconds(1));
+  }
 }

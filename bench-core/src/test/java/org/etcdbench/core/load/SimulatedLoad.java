@@ -1,0 +1,127 @@
+package org.etcdbench.core.load;
+
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.etcdbench.core.driver.Completion;
+import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.time.SimulatedTime;
+import org.etcdbench.core.verdict.Judge;
+import org.etcdbench.core.workload.Workload;
+
+/** Runs the real loops once against a {@link KnownServer}, in simulated time. */
+public final class SimulatedLoad {
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Endpoint MEMBER = new Endpoint("m1", URI.create("http://localhost:1"));
+
+  /** Shared, because it takes longer to create than most loads take to simulate. */
+  private static final Workload WORKLOAD = new Workload(Scenarios.put(3, 1), "");
+
+  private final SimulatedTime time = new SimulatedTime();
+  private final Scenario scenario;
+  private final KnownServer server;
+  private final Loops loops;
+  private double lastSentMs;
+
+  public SimulatedLoad(Scenario scenario, KnownServer server) {
+    this.scenario = scenario;
+    this.server = server;
+    this.loops = new Loops(time, scenario, WORKLOAD, 1);
+  }
+
+  public static IterationLength millis(double ms) {
+    return new IterationLength.Time(duration(ms));
+  }
+
+  private static Duration duration(double ms) {
+    return Duration.ofNanos(Math.round(ms * 1e6));
+  }
+
+  SimulatedTime time() {
+    return time;
+  }
+
+  Loops loops() {
+    return loops;
+  }
+
+  double lastSentMs() {
+    return lastSentMs;
+  }
+
+  public List<LoopResult> run() {
+    return run(new Limits(TIMEOUT, Duration.ofMinutes(10), Optional::empty));
+  }
+
+  List<LoopResult> run(Limits limits) {
+    List<Connection> connections =
+        IntStream.range(0, scenario.load().conns()).mapToObj(this::connect).toList();
+    return loops.measurement(connections, scenario.measurement().length(), 1, limits).run();
+  }
+
+  /** Runs the load, and returns the row that a user would get. */
+  ScenarioResult measure() {
+    return judge(scenario, run());
+  }
+
+  private Connection connect(int index) {
+    return new FakeDriver(FakeDriver.loopOf(time), (request, done) -> answer(index, done))
+        .connect(MEMBER);
+  }
+
+  private void answer(int connection, Completion completion) {
+    lastSentMs = time.passed().toNanos() / 1e6;
+    double tookMs = server.doneMs(connection, lastSentMs) - lastSentMs;
+    if (tookMs > TIMEOUT.toMillis()) {
+      time.after(TIMEOUT, () -> completion.failed(Outcome.TIMEOUT, "no answer"));
+    } else if (server.fails(connection)) {
+      time.after(duration(tookMs), () -> completion.failed(Outcome.UNAVAILABLE, "down"));
+    } else {
+      time.after(duration(tookMs), completion::succeeded);
+    }
+  }
+
+  /** Pools the windows as the iterations of one run. */
+  public static ScenarioResult judge(Scenario scenario, List<LoopResult> windows) {
+    RunResult run =
+        new RunResult(
+            1,
+            1,
+            Instant.EPOCH,
+            "",
+            List.of(),
+            ClusterSnapshot.NONE,
+            ClusterSnapshot.NONE,
+            IntStream.range(0, windows.size())
+                .mapToObj(i -> iteration(i + 1, windows.get(i)))
+                .toList(),
+            null,
+            List.of());
+    return new Judge(0.1, false).judge(scenario, List.of(run));
+  }
+
+  private static IterationResult iteration(int index, LoopResult window) {
+    return new IterationResult(
+        IterationResult.Kind.MEASUREMENT,
+        index,
+        window.startedAt(),
+        window.windowNs(),
+        window.recording().outcomes(),
+        window.recording().errorTexts(),
+        0,
+        window.generator());
+  }
+}
