@@ -1,4 +1,4 @@
-/** Units, number formats and text input for all modules. Internal. */
+/** Units, number formats, text input and shared limits for all modules. Internal. */
 @NullMarked
 package org.etcdbench.core.internal;
 

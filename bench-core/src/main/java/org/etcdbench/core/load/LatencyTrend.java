@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class LatencyTrend {
   private static final int PARTS = 10;
 
-  /** Of the 45 pairs of parts, at most 7 fall in 0.2% of random orders (Kendall's test). */
+  /** Only 0.2% of random orders have this few falling pairs among their 45 (Kendall's test). */
   private static final int MAX_FALLING_PAIRS = 7;
 
   /** Periodic syncs can imitate a smaller growth, if their period is close to a part's length. */
