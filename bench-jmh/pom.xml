@@ -27,6 +27,10 @@
       <artifactId>bench-report</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

@@ -197,10 +197,14 @@ public final class Bench {
   /**
    * Sets the warm-up time of each run, and of the load generator's one-time warm-up. Default: 2 s
    * and 5 s. {@link #capacity}, {@link #disturb} and {@link #observe} use only the second.
+   *
+   * <p>On managed members, custom code also warms up until the JVM has compiled it, for at most 60
+   * s or the planned duration. Only {@code set("generator-warmup", limit)} changes that limit.
    */
   public Bench warmup(Duration length) {
-    return set("warmup.time", Durations.format(length))
-        .set("generator-warmup", Durations.format(length));
+    List<String> time = List.of(Durations.format(length));
+    return new Bench(
+        settings.withValue("warmup.time", time).withValue(BenchSettings.GENERATOR_WARMUP, time));
   }
 
   /**
@@ -244,7 +248,7 @@ public final class Bench {
    * docs/reference/profile-keys.md}.
    */
   public Bench set(String key, Object... values) {
-    return new Bench(settings.withValue(key, texts(values)));
+    return new Bench(settings.withStatedValue(key, texts(values)));
   }
 
   private static List<String> texts(Object... values) {

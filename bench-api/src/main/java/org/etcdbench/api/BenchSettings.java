@@ -1,7 +1,9 @@
 package org.etcdbench.api;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,8 @@ import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.RunGoal;
+import org.etcdbench.core.run.internal.scenario.CodeWarmup;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.text.BuiltInProfiles;
 
 /**
@@ -26,6 +30,8 @@ record BenchSettings(
     Optional<RunGoal> goal,
     boolean pprof,
     Launch.Check check) {
+
+  static final String GENERATOR_WARMUP = "generator-warmup";
 
   private static final ProfileSource ONE_TEST =
       source("library", "scenarios:\n  - operation: put\n");
@@ -49,6 +55,31 @@ record BenchSettings(
 
   BenchSettings withValue(String key, List<String> given) {
     return withValues(Bench.with(values, key, given));
+  }
+
+  /** Like {@link #withValue}, for a key that the user named. */
+  BenchSettings withStatedValue(String key, List<String> given) {
+    BenchSettings changed = withValue(key, given);
+    return key.equals(GENERATOR_WARMUP)
+        ? changed.withOwn(own.withWarmupLimit(duration(given)))
+        : changed;
+  }
+
+  /** Empty for {@code steady}, and for a wrong value, which the profile's reader reports. */
+  private static Optional<Duration> duration(List<String> given) {
+    try {
+      return given.stream().findFirst().map(text -> Durations.parse(text.strip()));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The custom tests of one launch. Their warm-up leaves half of a time limit to the runs. */
+  OwnTests ownFor(CodeFailures failures) {
+    Optional<Duration> ofGoal =
+        goal.map(asked -> Comparators.min(CodeWarmup.LONGEST, asked.maxTime().dividedBy(2)));
+    return own.withWarmupLimit(own.warmupLimit().or(() -> ofGoal))
+        .forRun(hasBuiltInTests(), failures);
   }
 
   BenchSettings withDefault(String key, String value) {

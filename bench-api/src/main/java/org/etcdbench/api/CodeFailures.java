@@ -1,11 +1,14 @@
 package org.etcdbench.api;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
@@ -25,6 +28,7 @@ final class CodeFailures {
 
   private final AtomicReference<@Nullable Throwable> ofSetUp = new AtomicReference<>();
   private final Set<List<Object>> logged = ConcurrentHashMap.newKeySet();
+  private final Map<List<Object>, List<Finding>> ofWarmup = new ConcurrentHashMap<>();
 
   /**
    * One exception of a call.
@@ -43,6 +47,23 @@ final class CodeFailures {
     if (isFirst(test, finding)) {
       log.warn("A call of {} failed", test.name(), thrown);
     }
+  }
+
+  /** Keeps the findings of a warm-up that belongs to no run. */
+  void keepOfWarmup(Scenario test, List<Finding> findings) {
+    ofWarmup.merge(
+        code(test),
+        findings,
+        (earlier, later) -> Stream.concat(earlier.stream(), later.stream()).toList());
+  }
+
+  /** Returns those findings to the first run of the same code. */
+  List<Finding> takeOfWarmup(Scenario test) {
+    return Objects.requireNonNullElse(ofWarmup.remove(code(test)), List.of());
+  }
+
+  private static List<Object> code(Scenario test) {
+    return List.of(test.name(), test.parameters());
   }
 
   /** Logs a finding once for each test. */

@@ -53,6 +53,11 @@ final class ExceptionCheck {
   }
 
   /** The messages of assertion libraries span several lines, and may quote large values. */
+  /** Adds a finding of the warm-up, unless the run has one of the same kind. */
+  void addEarlier(Finding finding) {
+    first.putIfAbsent(finding.code(), finding);
+  }
+
   private static String inOneLine(Throwable thrown) {
     return Ascii.truncate(
         CharMatcher.whitespace().trimAndCollapseFrom(thrown.toString(), ' '),

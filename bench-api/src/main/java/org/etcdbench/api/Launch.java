@@ -50,9 +50,7 @@ record Launch(
             settings.placement().site(),
             settings.placement().results(),
             settings.placement().worker(),
-            settings.hasCustomCode()
-                ? Optional.of(settings.own().forRun(settings.hasBuiltInTests(), failures))
-                : Optional.empty(),
+            settings.hasCustomCode() ? Optional.of(settings.ownFor(failures)) : Optional.empty(),
             List.of(),
             System.getenv(),
             Time.SYSTEM,
@@ -80,6 +78,7 @@ record Launch(
               return runner.run(listener);
             });
     outcomes.forEach(outcome -> BenchException.requireComplete(outcome, failures));
+    outcomes.forEach(outcome -> listener.warnOfCompilation(outcome.result()));
     return outcomes.stream()
         .map(outcome -> new Result(outcome.result(), outcome.directory(), failures))
         .toList();

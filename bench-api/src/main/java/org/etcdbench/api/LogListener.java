@@ -1,8 +1,12 @@
 package org.etcdbench.api;
 
+import java.time.Duration;
 import org.etcdbench.api.runner.RunnerListener;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Scenario;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,5 +39,30 @@ final class LogListener implements RunnerListener, RunListener {
   @Override
   public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
     progress("Replacing a run of " + scenario.id() + ": " + spoiled.reason().message());
+  }
+
+  @Override
+  public void codeWarmup(Duration limit) {
+    log.info(
+        "Warming up the custom code on temporary members, for at most {}", Durations.format(limit));
+  }
+
+  @Override
+  public void codeWarmupProgress(Scenario test, Duration elapsed, double compilationPct) {
+    log.info(
+        "Warming up {}: after {} s, the JIT compilers use {}% of a CPU",
+        test.name(), elapsed.toSeconds(), Math.round(compilationPct));
+  }
+
+  /** Warns once for each result, since a program may read figures without printing the summary. */
+  void warnOfCompilation(BenchResult result) {
+    result.scenarios().stream()
+        .flatMap(
+            row ->
+                row.verdict().findings().stream()
+                    .filter(finding -> finding.code() == Finding.Code.GENERATOR_COMPILING)
+                    .map(finding -> row.scenario().name() + ": " + finding.message()))
+        .findFirst()
+        .ifPresent(this::warning);
   }
 }

@@ -59,7 +59,13 @@ abstract class OwnDriver<S> implements CustomDriver {
   public final List<Finding> findings() {
     Optional<Finding> misuse = misuse();
     misuse.ifPresent(finding -> failures.warn(test, finding));
+    failures.takeOfWarmup(test).forEach(exceptions::addEarlier);
     return Stream.concat(exceptions.findings().stream(), misuse.stream()).toList();
+  }
+
+  @Override
+  public final void passOnFailures() {
+    failures.keepOfWarmup(test, exceptions.findings());
   }
 
   /** Records what the code threw. Call it before the call is reported, which may end the run. */

@@ -1,11 +1,13 @@
 package org.etcdbench.api;
 
 import com.google.common.collect.Lists;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
@@ -31,14 +33,17 @@ import org.etcdbench.core.scenario.Target;
  * @param parameters the values of each parameter, by name
  * @param withBuiltIn whether the plan's built-in tests also run
  * @param failures receives what the code throws
+ * @param warmupLimit the longest warm-up of the code; empty for the default
  */
 record OwnTests(
     Map<String, Code> operations,
     Map<String, List<String>> parameters,
     boolean withBuiltIn,
-    CodeFailures failures)
+    CodeFailures failures,
+    Optional<Duration> warmupLimit)
     implements RunOptions.OwnTests {
-  static final OwnTests NONE = new OwnTests(Map.of(), Map.of(), false, new CodeFailures());
+  static final OwnTests NONE =
+      new OwnTests(Map.of(), Map.of(), false, new CodeFailures(), Optional.empty());
 
   private static final Pattern VALUE =
       Pattern.compile("[^,\\p{C}\\s]([^,\\p{C}]{0,58}[^,\\p{C}\\s])?");
@@ -56,7 +61,8 @@ record OwnTests(
               + name
               + "'");
     }
-    return new OwnTests(Bench.with(operations, name, code), parameters, withBuiltIn, failures);
+    return new OwnTests(
+        Bench.with(operations, name, code), parameters, withBuiltIn, failures, warmupLimit);
   }
 
   OwnTests withParameter(String name, List<String> values) {
@@ -82,11 +88,15 @@ record OwnTests(
       throw new IllegalArgumentException(
           "the parameters have more than " + MAX_COMBINATIONS + " combinations; use fewer values");
     }
-    return new OwnTests(operations, all, withBuiltIn, failures);
+    return new OwnTests(operations, all, withBuiltIn, failures, warmupLimit);
   }
 
   OwnTests forRun(boolean builtIn, CodeFailures ofRun) {
-    return new OwnTests(operations, parameters, builtIn, ofRun);
+    return new OwnTests(operations, parameters, builtIn, ofRun, warmupLimit);
+  }
+
+  OwnTests withWarmupLimit(Optional<Duration> limit) {
+    return new OwnTests(operations, parameters, withBuiltIn, failures, limit);
   }
 
   /** Writes a target such as {@code increment.p99<20ms} in the form that profiles accept. */
@@ -112,7 +122,7 @@ record OwnTests(
             models.values().forEach(like -> tests.add(calls(name, code, values, like)));
           }
         });
-    return plan.with(tests);
+    return warmupLimit.map(plan::withCodeWarmupLimit).orElse(plan).with(tests);
   }
 
   @Override

@@ -3,12 +3,14 @@ package org.etcdbench.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -96,5 +98,34 @@ class OwnTestsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(CAS.clients(0)::run)
         .withMessageStartingWith("set(\"clients\", 0)");
+  }
+
+  private static Duration warmupLimit(Bench bench) throws Exception {
+    return CodeWarmup.limit(
+        bench.launch(RunMethod.RUN, new Experiment.Run()).prepare().preview().plan());
+  }
+
+  @Test
+  void theWarmupOfCodeTakesAtMostAMinuteOrThePlannedDuration() throws Exception {
+    Bench brief = CAS.warmup(Duration.ofMillis(100));
+
+    assertThat(warmupLimit(brief)).hasSeconds(60);
+    assertThat(warmupLimit(brief.time(Duration.ofMillis(200)).runs(1))).hasSeconds(6);
+    assertThat(warmupLimit(brief.maxTime(Duration.ofSeconds(40)))).hasSeconds(20);
+  }
+
+  @Test
+  void onlyAStatedGeneratorWarmupReplacesThatLimit() throws Exception {
+    assertThat(warmupLimit(CAS.set("generator-warmup", "3s").warmup(Duration.ofSeconds(1))))
+        .hasSeconds(3);
+    assertThat(warmupLimit(CAS.set("generator-warmup", "2m"))).hasSeconds(120);
+    assertThat(warmupLimit(CAS.set("generator-warmup", "steady"))).hasSeconds(60);
+    assertThat(warmupLimit(CAS.set("generator-warmup", "0s"))).isZero();
+  }
+
+  @Test
+  void aFixedNumberOfCallsGetsNoWarmupOfCode() throws Exception {
+    assertThat(warmupLimit(CAS.set("measurement.requests", 100))).isZero();
+    assertThat(warmupLimit(CAS.set("measurement.total", 100))).isZero();
   }
 }

@@ -1,7 +1,6 @@
 package org.etcdbench.cli;
 
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.etcdbench.cli.console.Confirmation;
@@ -11,7 +10,6 @@ import org.etcdbench.cli.console.PasswordPrompt;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.time.Time;
 
 /** The entry point of the command line. */
@@ -22,14 +20,12 @@ public final class Main {
    */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
-  private static final Set<String> LOADING_COMMANDS = Set.of("report", "compare");
-
   private Main() {}
 
   /** Runs a command and exits with its exit code. */
   public static void main(String[] args) {
     speedUpStartup();
-    prepareToLoadResults(args);
+    Preloading.start(args);
     // by default, Java does not send the credentials in https_proxy to the proxy
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     StandardStreams streams = StandardStreams.ofProcess(args);
@@ -64,14 +60,5 @@ public final class Main {
     System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     System.getProperties().putIfAbsent("picocli.disable.closures", "true");
     System.getProperties().putIfAbsent("picocli.converters.excludes", "java.sql.*");
-  }
-
-  /** Preparing the JSON mapping takes as long as parsing the command line, so both run at once. */
-  private static void prepareToLoadResults(String[] args) {
-    if (args.length > 1 && LOADING_COMMANDS.contains(args[0])) {
-      Thread thread = new Thread(ResultStore::prepareToLoad, "prepare-results");
-      thread.setDaemon(true);
-      thread.start();
-    }
   }
 }

@@ -47,6 +47,7 @@ final class Rehearsal {
       String url = own.endpoints().get(0).uri().toString();
       call("cluster status --endpoints", url);
       call("benchmark range key --target-leader --total=100 --endpoints", url, "--out", out);
+      call("benchmark put --conns=2 --clients=2 --total=100 --endpoints", url, "--out", out);
     }
     Main.main(new String[] {"--version"});
   }

@@ -228,9 +228,17 @@ class LauncherIT {
 
   /** The commands lack arguments, so they end before they connect to anything. */
   @ParameterizedTest
-  @CsvSource({"predict --endpoints, Parallel", "predict, Serial"})
+  @CsvSource({
+    "predict --endpoints, Parallel",
+    "predict, Serial",
+    "'benchmark --members=3,7', Parallel",
+    "'benchmark --members=11,15', Parallel",
+    "benchmark --members 3 --members 7, Parallel",
+    "'benchmark --members 3 --key-size 1,2', Serial"
+  })
   @QuickSystemTest
-  void startsPredictLikeRunOnlyIfItMeasures(String args, String collector) throws Exception {
+  void startsACommandLikeRunOnlyIfItMeasuresLikeRun(String args, String collector)
+      throws Exception {
     Started started =
         start(
             Map.of("ETCD_BENCH_ARCHIVE", "off", "ETCD_BENCH_JAVA_OPTS", "-Xlog:gc:stderr"),
@@ -240,5 +248,7 @@ class LauncherIT {
             home.resolve("etcd-bench").toString());
 
     assertThat(started.err()).contains("Using " + collector);
+    // the JVM reports an unknown compiler command on stdout
+    assertThat(started.out()).isEmpty();
   }
 }

@@ -239,6 +239,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
         // each trial depends on the previous ones, so a search stays in one process
         /* forked= */ false,
         profile.etcdEnv(),
-        null);
+        null,
+        profile.codeWarmupLimit());
   }
 }

@@ -52,6 +52,7 @@ record PprofRun(Plan plan, Session session, Path directory) {
         false,
         false,
         measured.etcdEnv(),
+        null,
         null);
   }
 

@@ -110,11 +110,15 @@ final class BenchmarkRun {
     BenchResult result = outcome.result();
     Screen screen = session.surroundings().screen();
     PrintWriter out = session.command().commandLine().getOut();
+    PrintWriter err = Verbosity.always(session.err());
+    Conclusion conclusion = new Conclusion(result, keep, screen.program());
     if (output == Output.COMPARISON) {
       Summary summary = Summary.of(result);
       SummaryOutput printer = new SummaryOutput(screen, out);
       printer.print(summary, List.of(result), outcome.directory().stream().toList());
       outcome.directory().ifPresent(saved -> printer.printPlaces(summary, saved));
+      out.flush();
+      conclusion.warnings(summary).forEach(text -> err.println("# " + text));
       return;
     }
     if (output == Output.JSON) {
@@ -123,10 +127,7 @@ final class BenchmarkRun {
       out.print(TestTable.of(result));
     }
     out.flush();
-    PrintWriter err = Verbosity.always(session.err());
-    new Conclusion(result, keep, screen.program())
-        .lines()
-        .forEach(text -> err.println("# " + text));
+    conclusion.lines().forEach(text -> err.println("# " + text));
     outcome.directory().ifPresent(saved -> err.println("# Result: " + saved));
     if (perfdash && !result.valid()) {
       err.println("# WARNING: No perfdash file was written, because the result is not valid");

@@ -1,20 +1,35 @@
 package org.etcdbench.core.cluster;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import javax.net.ssl.SSLException;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.Tls;
+import org.etcdbench.core.access.TlsMaterial;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.http2.CannedServer;
 
 /**
  * A fake cluster for warming up the load generator at full speed without affecting a real one. All
  * members share one in-process server that stores nothing.
  */
 public final class LoopbackCluster extends PlaceholderCluster implements Cluster, ControlPlane {
-  private final LoopbackServer server;
+  private static final Access UNVERIFIED =
+      new Access(
+          new TlsMaterial(new Tls(null, null, null, true, null), List.of(), List.of(), null), null);
 
-  private LoopbackCluster(LoopbackServer server, List<String> members) {
-    super(members.stream().map(name -> new Endpoint(name, server.uri())).toList());
-    this.server = server;
+  private final Consumer<byte[]> served;
+  private final Runnable stop;
+
+  private LoopbackCluster(List<String> members, URI uri, Consumer<byte[]> served, Runnable stop) {
+    super(members.stream().map(name -> new Endpoint(name, uri)).toList());
+    this.served = served;
+    this.stop = stop;
   }
 
   /**
@@ -25,22 +40,56 @@ public final class LoopbackCluster extends PlaceholderCluster implements Cluster
    */
   public static LoopbackCluster start(List<String> members) throws ClusterException {
     try {
-      return new LoopbackCluster(LoopbackServer.start(), members);
+      LoopbackServer server = LoopbackServer.start();
+      return new LoopbackCluster(members, uri("http", server.port()), server::serve, server::close);
     } catch (IOException e) {
-      throw new ClusterException(
-          "the load generator's warm-up needs a port on the loopback address: " + e.getMessage(),
-          e);
+      throw noPort(e);
     }
   }
 
-  /** Makes every read return the first value. */
+  /**
+   * Like {@link #start}, with a much lighter server. It serves only the lean driver's key-value
+   * requests, with one fixed response.
+   */
+  public static LoopbackCluster startCanned(List<String> members, boolean tls)
+      throws ClusterException {
+    try {
+      CannedServer server = new CannedServer(tls);
+      return new LoopbackCluster(
+          members, uri(tls ? "https" : "http", server.port()), value -> {}, server::close);
+    } catch (SSLException e) {
+      // a runtime in FIPS mode refuses keys in memory, and most of the code warms up without TLS
+      return startCanned(members, false);
+    } catch (IOException e) {
+      throw noPort(e);
+    }
+  }
+
+  private static ClusterException noPort(IOException cause) {
+    return new ClusterException(
+        "the load generator's warm-up needs a port on the loopback address: " + cause.getMessage(),
+        cause);
+  }
+
+  private static URI uri(String scheme, int port) {
+    return URI.create(
+        scheme + "://" + InetAddresses.toUriString(InetAddress.getLoopbackAddress()) + ":" + port);
+  }
+
+  /** The server is part of this process, so its certificate needs no check. */
+  @Override
+  public Access access() {
+    return endpoints().get(0).secured() ? UNVERIFIED : Access.OPEN;
+  }
+
+  /** Makes every read return the first value, unless the responses are fixed. */
   @Override
   public void prefill(long count, LongFunction<byte[]> keys, LongFunction<byte[]> values) {
-    server.serve(values.apply(0));
+    served.accept(values.apply(0));
   }
 
   @Override
   public void close() {
-    server.close();
+    stop.run();
   }
 }

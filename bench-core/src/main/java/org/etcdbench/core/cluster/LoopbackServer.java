@@ -19,8 +19,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Collections;
 
 /**
@@ -55,14 +53,8 @@ final class LoopbackServer implements AutoCloseable {
     return new LoopbackServer();
   }
 
-  URI uri() {
-    String host = InetAddress.getLoopbackAddress().getHostAddress();
-    try {
-      // adds the brackets that an IPv6 address needs
-      return new URI("http", null, host, server.getPort(), null, null, null);
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("cannot build a URL from the loopback address " + host, e);
-    }
+  int port() {
+    return server.getPort();
   }
 
   /** Sets the value that subsequent reads return. */

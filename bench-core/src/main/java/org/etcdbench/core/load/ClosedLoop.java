@@ -180,7 +180,8 @@ final class ClosedLoop implements WindowedLoop {
         ended,
         sampler.result().orElse(null),
         null,
-        clockNs == 0 ? null : new CompletionRate(completed * NS_PER_S / clockNs, clockNs));
+        clockNs == 0 ? null : new CompletionRate(completed * NS_PER_S / clockNs, clockNs),
+        cost.compilationNs());
   }
 
   private @Nullable StopReason awaitWindow(long startedNs) throws InterruptedException {

@@ -187,7 +187,14 @@ final class ExpiryLoop implements LoadLoop {
         Math.max(0, lastNs - openedNs),
         recorder.finish(),
         new GeneratorResult(
-            cost.elapsedNs(), cost.cpuNs(), cost.busiestThreadPct(), ended.get(), null, null, null),
+            cost.elapsedNs(),
+            cost.cpuNs(),
+            cost.busiestThreadPct(),
+            ended.get(),
+            null,
+            null,
+            null,
+            cost.compilationNs()),
         left,
         reason,
         written == null

@@ -159,6 +159,13 @@ public final class Loops {
         length instanceof IterationLength.Requests requests
             ? Duration.ofNanos(Math.round(requests.count() / perSec * NS_PER_S))
             : ((IterationLength.Time) length).duration();
+    return paced(connections, perSec, duration, index, limits);
+  }
+
+  /** Creates a warm-up with the scenario's open load at another rate. */
+  public LoadLoop paced(
+      List<Connection> connections, double perSec, Duration duration, int index, Limits limits) {
+    OpenLoad open = (OpenLoad) scenario.load();
     OpenLoad even =
         new OpenLoad(open.conns(), new Rate.Constant(perSec), open.arrival(), open.maxInFlight());
     return open(

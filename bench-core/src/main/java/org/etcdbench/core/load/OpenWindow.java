@@ -174,7 +174,7 @@ final class OpenWindow {
   }
 
   private GeneratorResult generator(IterationRecording recording, ScheduleResult schedule) {
-    GeneratorProbe.Stretch spent = cost == null ? new GeneratorProbe.Stretch(0, 0, 0) : cost;
+    GeneratorProbe.Stretch spent = cost == null ? new GeneratorProbe.Stretch(0, 0, 0, 0) : cost;
     return new GeneratorResult(
         spent.elapsedNs(),
         spent.cpuNs(),
@@ -182,7 +182,8 @@ final class OpenWindow {
         recording.requests(),
         sampler.result().orElse(null),
         schedule,
-        null);
+        null,
+        spent.compilationNs());
   }
 
   private ScheduleResult schedule(List<Lane> lanes, int kinds) {

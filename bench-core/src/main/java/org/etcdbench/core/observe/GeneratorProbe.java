@@ -29,6 +29,7 @@ public final class GeneratorProbe {
   private final Set<Long> relays = relays();
   private long atNs;
   private long cpuNs;
+  private long compilationNs = CompilerTime.OF_THIS_JVM.totalNs();
   private Map<Long, Long> threadCpuNs;
 
   private GeneratorProbe(Time time) {
@@ -48,13 +49,20 @@ public final class GeneratorProbe {
    * @param elapsedNs the interval's length; never negative
    * @param cpuNs the process's CPU time; never negative
    * @param busiestThreadPct the busiest thread's CPU utilization, in percent
+   * @param compilationNs the CPU time of the JIT compilers; never negative
    */
-  public record Stretch(long elapsedNs, long cpuNs, double busiestThreadPct) {}
+  public record Stretch(long elapsedNs, long cpuNs, double busiestThreadPct, long compilationNs) {
+    /** Creates an interval without compilation. */
+    public Stretch(long elapsedNs, long cpuNs, double busiestThreadPct) {
+      this(elapsedNs, cpuNs, busiestThreadPct, 0);
+    }
+  }
 
   /** Ends the current interval and starts the next. */
   public Stretch lap() {
     long nowNs = time.nanoTime();
     long nowCpuNs = processCpuNs();
+    long nowCompilationNs = CompilerTime.OF_THIS_JVM.totalNs();
     Map<Long, Long> nowThreads = threads();
     long busiestNs = 0;
     for (Map.Entry<Long, Long> thread : nowThreads.entrySet()) {
@@ -63,7 +71,13 @@ public final class GeneratorProbe {
     }
     long elapsedNs = Math.max(0, nowNs - atNs);
     double busiestPct = elapsedNs == 0 ? 0 : PERCENT * busiestNs / elapsedNs;
-    Stretch stretch = new Stretch(elapsedNs, Math.max(0, nowCpuNs - cpuNs), busiestPct);
+    Stretch stretch =
+        new Stretch(
+            elapsedNs,
+            Math.max(0, nowCpuNs - cpuNs),
+            busiestPct,
+            Math.max(0, nowCompilationNs - compilationNs));
+    compilationNs = nowCompilationNs;
     atNs = nowNs;
     cpuNs = nowCpuNs;
     threadCpuNs = nowThreads;

@@ -6,7 +6,7 @@ import org.etcdbench.core.access.Secrets;
 
 /** Filters JVM arguments for inclusion in results. */
 final class JvmArguments {
-  /** Launcher options for paths, JVM logging and the compilation of code outside the load path. */
+  /** Launcher options for paths, JVM logging and the units of compilation. */
   private static final List<String> LAUNCHER_OPTIONS =
       List.of(
           "-Detcdbench.",
@@ -14,8 +14,9 @@ final class JvmArguments {
           "-XX:AOTCache=",
           "-XX:-UsePerfData",
           "-XX:CompileCommand=quiet",
-          "-XX:CompileCommand=dontinline,sun.net.www.*::*",
-          "-XX:CompileCommand=dontinline,sun.nio.ch.NioSocketImpl::*",
+          "-XX:CompileCommand=MaxNodeLimit,",
+          "-XX:CompileCommand=dontinline,io.netty.",
+          "-XX:CompileCommand=dontinline,org.etcdbench.",
           "-Xlog:disable",
           "-Xlog:all=warning:stderr",
           "-Xlog:cds*=off",
@@ -28,8 +29,8 @@ final class JvmArguments {
   private JvmArguments() {}
 
   /**
-   * Drops the launcher's options, which do not affect measurements, and masks secret values with
-   * {@code ***}. Both name and value are checked, because agent options can embed secrets.
+   * Drops the launcher's options, which the version of etcd-bench implies, and masks secret values
+   * with {@code ***}. Both name and value are checked, because agent options can embed secrets.
    */
   static List<String> shown(List<String> arguments) {
     return arguments.stream()

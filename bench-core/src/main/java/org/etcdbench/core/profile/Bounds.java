@@ -161,6 +161,7 @@ final class Bounds {
         false,
         false,
         Map.of(),
+        null,
         null);
   }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
  * The length of the load generator's warm-up.
  *
  * @param longest the exact length, or the maximum if {@code untilSteady} is set
- * @param untilSteady whether to stop once the cost per request no longer falls
+ * @param untilSteady whether to stop once compilation has subsided
  */
 record GeneratorWarmupTime(Duration longest, boolean untilSteady) {
   static final GeneratorWarmupTime DEFAULT =

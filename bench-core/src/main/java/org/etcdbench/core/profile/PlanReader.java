@@ -115,7 +115,8 @@ final class PlanReader {
         warmup.untilSteady(),
         forks.given(),
         env,
-        sizeRuns.orElse(null));
+        sizeRuns.orElse(null),
+        null);
   }
 
   private Optional<SizeRuns> sizeRuns(int runs) {

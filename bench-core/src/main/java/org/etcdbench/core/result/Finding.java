@@ -174,7 +174,9 @@ public record Finding(Code code, String message) {
     /** Custom code ended without waiting for a response, so it may time only the submission. */
     CODE_DID_NOT_WAIT(Severity.NOTE),
     /** A member was serving a lagging watcher when slow probe reads stopped the load. */
-    LAGGING_WATCHER(Severity.NOTE);
+    LAGGING_WATCHER(Severity.NOTE),
+    /** The JVM was still compiling during the measurement, which can have worsened the figures. */
+    GENERATOR_COMPILING(Severity.NOTE);
 
     private final Severity severity;
 

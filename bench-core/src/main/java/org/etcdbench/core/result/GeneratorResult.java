@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param inFlight requests in flight during the window; null if not sampled
  * @param schedule open-load schedule statistics; null for a closed load
  * @param completions a check of a closed load's throughput; null if not counted
+ * @param compilationNs CPU time of the JIT compilers; with several workers, the highest; null if
+ *     not recorded
  */
 public record GeneratorResult(
     long elapsedNs,
@@ -25,7 +27,8 @@ public record GeneratorResult(
     long requests,
     @Nullable InFlight inFlight,
     @Nullable ScheduleResult schedule,
-    @Nullable CompletionRate completions) {
+    @Nullable CompletionRate completions,
+    @Nullable Long compilationNs) {
 
   public GeneratorResult {
     checkArgument(
@@ -35,6 +38,22 @@ public record GeneratorResult(
         cpuNs,
         requests);
     Require.nonNegative("busiestThreadPct", busiestThreadPct);
+    checkArgument(
+        compilationNs == null || compilationNs >= 0,
+        "compilationNs must be >= 0, got: %s",
+        compilationNs);
+  }
+
+  /** Creates statistics without a compilation time. */
+  public GeneratorResult(
+      long elapsedNs,
+      long cpuNs,
+      double busiestThreadPct,
+      long requests,
+      @Nullable InFlight inFlight,
+      @Nullable ScheduleResult schedule,
+      @Nullable CompletionRate completions) {
+    this(elapsedNs, cpuNs, busiestThreadPct, requests, inFlight, schedule, completions, null);
   }
 
   /** Creates statistics without a completion rate. */
@@ -45,7 +64,7 @@ public record GeneratorResult(
       long requests,
       @Nullable InFlight inFlight,
       @Nullable ScheduleResult schedule) {
-    this(elapsedNs, cpuNs, busiestThreadPct, requests, inFlight, schedule, null);
+    this(elapsedNs, cpuNs, busiestThreadPct, requests, inFlight, schedule, null, null);
   }
 
   /**
@@ -56,7 +75,8 @@ public record GeneratorResult(
    */
   public GeneratorResult part(long count, @Nullable ScheduleResult ofPart) {
     long ns = requests == 0 ? 0 : Math.round((double) cpuNs * count / requests);
-    return new GeneratorResult(elapsedNs, ns, busiestThreadPct, count, null, ofPart, null);
+    return new GeneratorResult(
+        elapsedNs, ns, busiestThreadPct, count, null, ofPart, null, compilationNs);
   }
 
   /** CPU time of the generator for each request, in microseconds; NaN without requests. */
@@ -67,6 +87,11 @@ public record GeneratorResult(
   /** Returns CPU utilization in percent of one CPU. */
   public double cpuPct() {
     return elapsedNs == 0 ? Double.NaN : 100.0 * cpuNs / elapsedNs;
+  }
+
+  /** Returns the JIT compilers' CPU utilization in percent of one CPU; NaN if not recorded. */
+  public double compilationPct() {
+    return compilationNs == null || elapsedNs == 0 ? Double.NaN : 100.0 * compilationNs / elapsedNs;
   }
 
   /** Returns the number of requests in flight, if it was sampled. */

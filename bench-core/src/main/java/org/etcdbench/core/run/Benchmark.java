@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,6 +31,7 @@ import org.etcdbench.core.run.internal.order.Replacements;
 import org.etcdbench.core.run.internal.order.RunOrder;
 import org.etcdbench.core.run.internal.order.RunTask;
 import org.etcdbench.core.run.internal.order.SimultaneousRuns;
+import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.run.internal.scenario.MeasuredRows;
@@ -47,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  * interruption or failure still returns everything measured so far.
  */
 public final class Benchmark {
+  /** Below this, starting or checking a cluster for the warm-up takes longer than the warm-up. */
+  private static final Duration BRIEF_WARMUP = Duration.ofMillis(500);
+
   private final Plan plan;
   private final Session session;
   private final ClusterProvider clusters;
@@ -415,7 +420,19 @@ public final class Benchmark {
       return;
     }
     listener.generatorWarmup(plan.generatorWarmup());
-    if (plan.warmUntilSteady() && plan.security().equals(EtcdSecurity.NONE)) {
+    warmGenerator(first);
+    // last, because other use of gRPC and Netty makes the JVM discard what it compiled for jetcd
+    CodeWarmup.run(plan, session);
+  }
+
+  private void warmGenerator(RunOrder.Entry first) throws ClusterException, InterruptedException {
+    boolean plain = plan.security().equals(EtcdSecurity.NONE);
+    if (plan.generatorWarmup().compareTo(BRIEF_WARMUP) < 0 && plain) {
+      GeneratorWarmup.alone(plan, time);
+      return;
+    }
+    // this keeps the first cluster open, which leaves no room for those of custom code
+    if (plan.warmUntilSteady() && plain && CodeWarmup.limit(plan).isZero()) {
       // the in-process server responds faster than real members, so warm-up is quicker
       GeneratorWarmup.onStandIn(plan, time, pool.prepare(first), first.scenario().members());
       if (first.oneCpu() || !takesCpusFromMembers()) {
@@ -427,12 +444,16 @@ public final class Benchmark {
     Cluster cluster = clusters.openUnlimited(smallest, "warmup");
     if (cluster.managed()) {
       try (HeldCluster held = HeldCluster.of(cluster, listener)) {
+        if (plan.security().tls()) {
+          // TLS doubles the code to compile, and real members answer too few requests for that
+          GeneratorWarmup.onStandIn(plan, time, cluster.endpoints(), smallest);
+        }
         new GeneratorWarmup(time, held.cluster()).run(plan, smallest);
       }
       return;
     }
     // the existing cluster passed its checks, but must not receive the warm-up load
-    List<String> members = cluster.endpoints().stream().map(Endpoint::member).toList();
+    List<Endpoint> members = cluster.endpoints();
     cluster.close();
     GeneratorWarmup.onStandIn(plan, time, members, smallest);
   }

@@ -32,6 +32,7 @@ import org.etcdbench.core.run.internal.capacity.BetweenTrials;
 import org.etcdbench.core.run.internal.capacity.RateTrials;
 import org.etcdbench.core.run.internal.capacity.RecoveryProbe;
 import org.etcdbench.core.run.internal.prefill.InitialData;
+import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.run.internal.scenario.Lockstep;
@@ -124,6 +125,11 @@ public final class CapacityBenchmark {
   private CapacityResult search(Scenario test, int search, Instant startedAt)
       throws ClusterException, InterruptedException {
     InitialData data = InitialData.of(List.of(test), List.of());
+    if (!warm) {
+      CodeWarmup.run(
+          plan.with(plan.scenarios().stream().map(RecoveryProbe::atFullSpeed).distinct().toList()),
+          session);
+    }
     if (!warm && GeneratorWarmup.apart(plan, session, data)) {
       warm = true;
     }

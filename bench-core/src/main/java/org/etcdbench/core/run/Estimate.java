@@ -9,11 +9,11 @@ import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.run.internal.prefill.DatabaseTimes;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.PrefillPace;
+import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
-import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -40,9 +40,6 @@ public final class Estimate {
   /** The time to start the stand-in for the warm-up, to load classes and to write the reports. */
   private static final Duration ONCE = Duration.ofMillis(1200);
 
-  /** How much longer the generator's warm-up takes for an open load. */
-  private static final Duration OPEN_WARMUP = Duration.ofSeconds(1);
-
   /** The sync time that the expected rates include. */
   private static final Duration FAST_SYNC = Duration.ofNanos(500_000);
 
@@ -55,6 +52,7 @@ public final class Estimate {
   public static Duration of(Plan plan) {
     return ofRuns(plan)
         .plus(ofGeneratorWarmup(plan).multipliedBy(plan.forked() ? plan.runs() : 1))
+        .plus(CodeWarmup.limit(plan))
         .plus(ofDatabases(plan));
   }
 
@@ -66,14 +64,7 @@ public final class Estimate {
             .reduce(Duration.ZERO, Duration::plus)
             .multipliedBy(plan.runs());
     Duration warmup = plan.warmUntilSteady() ? UNTIL_STEADY : plan.generatorWarmup();
-    long openLoads =
-        plan.scenarios().stream()
-            .filter(test -> test.load() instanceof OpenLoad && !warmup.isZero())
-            .map(test -> List.of(test.operation(), test.readConsistency()))
-            .distinct()
-            .count();
-    return ONCE.plus(runs)
-        .plus(warmup.plus(OPEN_WARMUP.multipliedBy(openLoads)).multipliedBy(plan.drivers().size()));
+    return ONCE.plus(runs).plus(warmup.multipliedBy(plan.drivers().size()));
   }
 
   /** Estimates the duration of one run on an existing cluster, without prefill and cleanup. */

@@ -35,11 +35,12 @@ import org.jspecify.annotations.Nullable;
  * @param stopRules when to stop a load to protect an existing cluster's other clients
  * @param machine the resources of each managed member
  * @param freshMembers how often managed members are replaced
- * @param warmUntilSteady whether the generator's warm-up ends early once the cost per request stops
- *     falling
+ * @param warmUntilSteady whether the generator's warm-up ends early once compilation has subsided
  * @param forked whether each repetition runs in a new process, with its own warm-up
  * @param etcdEnv extra environment variables of managed members
  * @param sizeRuns replaces {@code runs} if throughput tests compare cluster sizes; null if none
+ * @param codeWarmupLimit the longest warm-up of custom code; null to derive it from the planned
+ *     duration
  */
 public record Plan(
     ProfileSource source,
@@ -58,7 +59,8 @@ public record Plan(
     boolean warmUntilSteady,
     boolean forked,
     Map<String, String> etcdEnv,
-    @Nullable SizeRuns sizeRuns) {
+    @Nullable SizeRuns sizeRuns,
+    @Nullable Duration codeWarmupLimit) {
 
   /** The largest number of runs. */
   public static final int MAX_RUNS = 1000;
@@ -128,6 +130,46 @@ public record Plan(
     return iterations.length() instanceof IterationLength.Time time
         ? time.duration().multipliedBy(iterations.count())
         : Duration.ZERO;
+  }
+
+  /** Creates a plan with the default limit for the warm-up of custom code. */
+  public Plan(
+      ProfileSource source,
+      List<Scenario> scenarios,
+      int runs,
+      String etcdVersion,
+      List<String> etcdArgs,
+      double maxErrorPct,
+      Duration generatorWarmup,
+      Duration iterationLimit,
+      EtcdSecurity security,
+      ObserveSettings observe,
+      StopRules stopRules,
+      MemberMachine machine,
+      FreshMembers freshMembers,
+      boolean warmUntilSteady,
+      boolean forked,
+      Map<String, String> etcdEnv,
+      @Nullable SizeRuns sizeRuns) {
+    this(
+        source,
+        scenarios,
+        runs,
+        etcdVersion,
+        etcdArgs,
+        maxErrorPct,
+        generatorWarmup,
+        iterationLimit,
+        security,
+        observe,
+        stopRules,
+        machine,
+        freshMembers,
+        warmUntilSteady,
+        forked,
+        etcdEnv,
+        sizeRuns,
+        null);
   }
 
   /** Creates a plan with the same number of runs for every test. */
@@ -374,7 +416,31 @@ public record Plan(
         warmUntilSteady,
         forked,
         etcdEnv,
-        sizeRuns);
+        sizeRuns,
+        codeWarmupLimit);
+  }
+
+  /** Returns a copy that warms up custom code for at most this long. */
+  public Plan withCodeWarmupLimit(Duration limit) {
+    return new Plan(
+        source,
+        scenarios,
+        runs,
+        etcdVersion,
+        etcdArgs,
+        maxErrorPct,
+        generatorWarmup,
+        iterationLimit,
+        security,
+        observe,
+        stopRules,
+        machine,
+        freshMembers,
+        warmUntilSteady,
+        forked,
+        etcdEnv,
+        sizeRuns,
+        limit);
   }
 
   /** Returns a copy that gives every test this number of runs. */

@@ -24,6 +24,17 @@ public interface RunListener {
   /** Called when the load generator's warm-up starts. */
   default void generatorWarmup(Duration duration) {}
 
+  /** Called when the warm-up of custom code starts, with the limit for all tests together. */
+  default void codeWarmup(Duration limit) {}
+
+  /**
+   * Called every few seconds during the warm-up of a custom test, and at its end.
+   *
+   * @param elapsed the time since the warm-up of custom code started
+   * @param compilationPct the JIT compilers' recent share of one CPU
+   */
+  default void codeWarmupProgress(Scenario test, Duration elapsed, double compilationPct) {}
+
   /**
    * Never called.
    *

@@ -9,7 +9,11 @@ import java.util.List;
  * window. A rising cost also counts as settled.
  *
  * <p>This is faster than {@link SteadyGate}, which tests the cluster for drift. Not thread-safe.
+ *
+ * @deprecated The cost is also constant while the compiler is busy. Use {@code
+ *     GeneratorResult.compilationPct} instead.
  */
+@Deprecated(since = "0.1.0")
 public final class FallingCost {
   /** Samples to average, because a pause or compiler burst can distort a single one. */
   static final int WINDOW = 3;

@@ -3,7 +3,7 @@ package org.etcdbench.core.verdict;
 import org.etcdbench.core.scenario.Slo;
 
 /** The effect of the generator's delays on the latencies of a test. */
-sealed interface DelayEffect permits PauseEffect, StartDelayEffect {
+sealed interface DelayEffect permits LongestPauseEffect, PauseEffect, StartDelayEffect {
   /** Reports omit a percentile that has fewer requests above it. */
   int MIN_BEYOND = 10;
 

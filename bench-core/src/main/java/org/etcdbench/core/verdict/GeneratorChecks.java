@@ -126,15 +126,21 @@ public final class GeneratorChecks {
 
   /** The latencies that the generator's delays raised materially, in any phase. */
   static List<Slo.Figure> distorted(ScenarioResult row) {
+    List<DelayEffect> effects = effects(row);
+    return Stream.of(Slo.Figure.values())
+        .filter(figure -> effects.stream().anyMatch(effect -> effect.distorts(figure)))
+        .toList();
+  }
+
+  /** The measured effect of the generator's delays, or estimates where it was not measured. */
+  static List<DelayEffect> effects(ScenarioResult row) {
     GeneratorChecks checks = new GeneratorChecks(row);
     List<DelayEffect> effects = new ArrayList<>();
     checks.phases.forEach(phase -> effects.add(StartDelayEffect.of(phase, checks.floorNs)));
     if (!checks.measured.stream().allMatch(StartDelayEffect::covers)) {
-      PauseChecks.effect(row).ifPresent(effects::add);
+      effects.addAll(PauseChecks.effects(row));
     }
-    return Stream.of(Slo.Figure.values())
-        .filter(figure -> effects.stream().anyMatch(effect -> effect.distorts(figure)))
-        .toList();
+    return effects;
   }
 
   private Optional<Finding> inAnyPhase(Function<List<IterationResult>, Optional<Finding>> check) {

@@ -1,12 +1,17 @@
 package org.etcdbench.core.verdict;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 
 /** How much the load generator, rather than the cluster, contributed to a run's latencies. */
 public final class GeneratorInfluence {
@@ -37,5 +42,27 @@ public final class GeneratorInfluence {
       }
     }
     return late == 0 ? 1 : (double) lateAnyway / late;
+  }
+
+  /** Whether the generator's delays raised a run's mean latency materially. */
+  public static boolean raisesMean(Scenario test, RunResult run) {
+    return effects(test, run).stream().anyMatch(effect -> effect.distorts(Slo.Figure.MEAN));
+  }
+
+  /** Those of the percentiles that its delays raised materially, however few requests they have. */
+  public static List<Double> raisedPercentiles(
+      Scenario test, RunResult run, List<Double> percentiles) {
+    List<DelayEffect> effects = effects(test, run);
+    return percentiles.stream()
+        .filter(
+            percentile ->
+                effects.stream()
+                    .anyMatch(effect -> effect.requests() > 0 && effect.raises(percentile)))
+        .toList();
+  }
+
+  private static List<DelayEffect> effects(Scenario test, RunResult run) {
+    return GeneratorChecks.effects(
+        new ScenarioResult(test, List.of(run), new Verdict(List.of()), null, null, null));
   }
 }

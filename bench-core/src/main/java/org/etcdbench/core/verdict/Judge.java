@@ -49,6 +49,7 @@ public final class Judge {
     }
     findings.addAll(GeneratorChecks.of(unjudged));
     PauseChecks.of(unjudged).ifPresent(findings::add);
+    CompilationChecks.of(unjudged).ifPresent(findings::add);
     // members that are saturated under a quota log its pauses as slow requests and syncs
     if (!(scenario.saturates() && unjudged.throttled())) {
       findings.addAll(LogFindings.of(unjudged));

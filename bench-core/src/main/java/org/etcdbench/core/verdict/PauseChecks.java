@@ -3,6 +3,7 @@ package org.etcdbench.core.verdict;
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -18,7 +19,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 /** Reports the generator's pauses, and invalidates a closed load whose throughput they reduced. */
 final class PauseChecks {
   /** Shorter pauses are normal on any machine. */
-  private static final long NOTABLE_NS = 10_000_000;
+  static final long NOTABLE_NS = 10_000_000;
 
   /** The shortest delay that the pause meter counts. */
   private static final long FLOOR_NS = 1_000_000;
@@ -37,18 +38,23 @@ final class PauseChecks {
   private PauseChecks() {}
 
   /** Empty if there are no members, because the figures then describe the generator anyway. */
-  static Optional<DelayEffect> effect(ScenarioResult row) {
+  static List<DelayEffect> effects(ScenarioResult row) {
     if (row.runs().stream()
         .flatMap(run -> run.findings().stream())
         .anyMatch(finding -> finding.code() == Code.NO_MEMBERS)) {
-      return Optional.empty();
+      return List.of();
     }
-    return Optional.of(new PauseEffect(row, floorNs(row)));
+    long floorNs = floorNs(row);
+    return List.of(new PauseEffect(row, floorNs), new LongestPauseEffect(row, floorNs));
   }
 
   private static long floorNs(ScenarioResult row) {
     if (row.runs().stream().noneMatch(RunResult::sharedGeneratorsHost)) {
       return FLOOR_NS;
+    }
+    if (row.scenario().load() instanceof OpenLoad) {
+      // whatever its cause, a pause delays all requests that are due, as a start delay does
+      return NOTABLE_NS;
     }
     // members cannot have caused pauses during which the CPUs were idle
     double lostShare = new PauseEffect(row, IDLE_HOST_FLOOR_NS).shareOfMean();
@@ -69,7 +75,7 @@ final class PauseChecks {
     double lostShare =
         row.scenario().load() instanceof OpenLoad
             ? 0
-            : effect(row).map(DelayEffect::shareOfMean).orElse(0.0);
+            : effects(row).stream().mapToDouble(DelayEffect::shareOfMean).max().orElse(0);
     if (lostShare > GeneratorChecks.MATERIAL_SHARE) {
       return Optional.of(
           new Finding(

@@ -2,6 +2,7 @@ package org.etcdbench.core.workers;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -101,7 +102,12 @@ final class ResultMerger {
         sum(all, GeneratorResult::requests),
         inFlight.size() < all.size() ? null : inFlight(inFlight),
         schedules.isEmpty() ? null : schedule(schedules),
-        rates.isEmpty() ? null : completions(rates));
+        rates.isEmpty() ? null : completions(rates),
+        all.stream()
+            .map(GeneratorResult::compilationNs)
+            .filter(Objects::nonNull)
+            .max(Long::compare)
+            .orElse(null));
   }
 
   /** Averages a worker's rates over a longer window, for the rest of which it sent nothing. */
@@ -124,7 +130,8 @@ final class ResultMerger {
                         seen.meanLateNs()))
             .orElse(null),
         own.schedule(),
-        rate == null ? null : new CompletionRate(rate.okPerSec() * share, rate.clockNs()));
+        rate == null ? null : new CompletionRate(rate.okPerSec() * share, rate.clockNs()),
+        own.compilationNs());
   }
 
   private static CompletionRate completions(List<CompletionRate> all) {

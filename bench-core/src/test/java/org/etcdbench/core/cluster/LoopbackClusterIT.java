@@ -21,6 +21,7 @@ import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LoopbackClusterIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
@@ -74,6 +75,26 @@ class LoopbackClusterIT {
           .containsOnly("127.0.0.1");
       assertThat(cluster.leadership().leader()).isEqualTo("a");
       assertThat(cluster.managed()).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theCannedServerAnswersRequestsOfAnySizeWithAndWithoutTls(boolean tls) throws Exception {
+    try (LoopbackCluster cluster = LoopbackCluster.startCanned(NAMES, tls);
+        Driver driver =
+            Drivers.open(
+                DriverKind.LEAN,
+                new DriverSettings(
+                    Duration.ofSeconds(30), cluster.access(), cluster.tokens(), "k"));
+        Connection connection = driver.connect(cluster.endpoints().get(0))) {
+      connection.ready().toCompletableFuture().get(30, TimeUnit.SECONDS);
+
+      assertThat(connection.endpoint().secured()).isEqualTo(tls);
+      for (int keyBytes : List.of(1, 1, 100_000, 1_000_000, 1)) {
+        assertThat(outcome(connection, Request.linearizableRange(new byte[keyBytes])))
+            .isEqualTo("ok");
+      }
     }
   }
 }

@@ -6,6 +6,7 @@ import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // the class is released, so it must keep working
 class FallingCostTest {
   private static final int NEVER = 1_000;
 

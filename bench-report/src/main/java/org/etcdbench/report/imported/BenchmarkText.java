@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.etcdbench.report.internal.benchmark.OriginalLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,6 +199,10 @@ final class BenchmarkText {
         || heading.matches()
         || SAMPLE.matcher(line).matches()
         || ELLIPSIS.matcher(line).matches()) {
+      return;
+    }
+    if (line.strip().startsWith(OriginalLayout.UPPER_BOUNDS)) {
+      notes.warn(place(number) + ": " + line.strip());
       return;
     }
     Optional<BenchmarkCall> called = BenchmarkCall.on(line);

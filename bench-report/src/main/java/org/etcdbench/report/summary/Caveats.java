@@ -127,6 +127,7 @@ final class Caveats {
       caveats.add("The machine was nearly saturated, so the clusters may have slowed each other.");
     }
     withheld().ifPresent(caveats::add);
+    compiling().ifPresent(caveats::add);
     idleClients(comparison).ifPresent(caveats::add);
     otherPrograms().ifPresent(caveats::add);
     replaced().ifPresent(caveats::add);
@@ -175,6 +176,20 @@ final class Caveats {
     return runs.isEmpty()
         ? Optional.empty()
         : Optional.of("Replaced " + Units.count(runs.size(), "run") + " in which " + reasons + ".");
+  }
+
+  /** The first affected test stands for all of them. */
+  private Optional<String> compiling() {
+    List<ScenarioResult> tests =
+        Results.rows(results).filter(row -> !row.scenario().partOfAnother()).toList();
+    List<Finding> found =
+        tests.stream()
+            .flatMap(row -> row.verdict().findings().stream())
+            .filter(finding -> finding.code() == Finding.Code.GENERATOR_COMPILING)
+            .toList();
+    String scope =
+        tests.size() == 1 ? "" : "in " + found.size() + " of " + tests.size() + " measurements, ";
+    return found.stream().findFirst().map(first -> RowWords.sentence(scope + first.message()));
   }
 
   private Optional<String> withheld() {

@@ -2,8 +2,11 @@ package org.etcdbench.cli.internal.benchmark;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.etcdbench.core.cluster.existing.RunPrefix;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -24,6 +27,18 @@ import org.etcdbench.report.summary.Summary;
  * @param program the program's name in a suggested command
  */
 public record Conclusion(BenchResult result, boolean keep, String program) {
+  /** The other notes that change a figure are among the summary's caveats. */
+  private static final Set<Finding.Code> AFFECT_FIGURES =
+      Set.of(
+          Finding.Code.SOME_ERRORS,
+          Finding.Code.SENT_LATE,
+          Finding.Code.GENERATOR_PAUSED,
+          Finding.Code.LATENCY_WITHHELD,
+          Finding.Code.WAITED_FOR_SLOTS,
+          Finding.Code.STREAM_LIMIT,
+          Finding.Code.CPU_THROTTLED,
+          Finding.Code.SLOW_APPLY,
+          Finding.Code.MEMBER_STALLED);
 
   /** Returns one line for each statement. */
   public List<String> lines() {
@@ -38,11 +53,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
       Optional.ofNullable(standing.suggestion())
           .ifPresent(command -> lines.add("Try: " + command.text(program)));
     }
-    result.scenarios().stream()
-        .flatMap(row -> row.verdict().findings().stream())
-        .filter(finding -> finding.code() == Finding.Code.LATENCY_WITHHELD)
-        .findFirst()
-        .ifPresent(finding -> lines.add("WARNING: " + finding.message()));
+    lines.addAll(warnings(summary));
     List<String> explanation = new ArrayList<>();
     if (!summary.bottleneck().isEmpty()) {
       explanation.add("Bottleneck: " + summary.bottleneck() + ".");
@@ -52,6 +63,27 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
       lines.add(String.join(" ", explanation));
     }
     return lines;
+  }
+
+  /** One line for each kind of finding that affects a figure, and that the summary leaves out. */
+  public List<String> warnings(Summary summary) {
+    String standing = summary.standing().reason();
+    Map<Finding.Code, String> first = new EnumMap<>(Finding.Code.class);
+    Results.rows(List.of(result))
+        .flatMap(Results::findings)
+        .filter(
+            finding ->
+                finding.invalidates() ? !isOfRun(finding) : AFFECT_FIGURES.contains(finding.code()))
+        .forEach(finding -> first.putIfAbsent(finding.code(), finding.message()));
+    return first.values().stream()
+        .filter(message -> !standing.contains(message))
+        .map("WARNING: "::concat)
+        .toList();
+  }
+
+  /** The progress output has reported what made a single run invalid. */
+  private boolean isOfRun(Finding finding) {
+    return Results.runs(result).anyMatch(run -> run.findings().contains(finding));
   }
 
   private String figures() {

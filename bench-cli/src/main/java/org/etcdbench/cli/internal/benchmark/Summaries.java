@@ -117,6 +117,7 @@ public final class Summaries implements RunListener {
                     .report(
                         iteration, samples.getOrDefault(scenario, Collections.emptyNavigableMap())))
         .findFirst()
+        .map(text -> text + OriginalLayout.upperBounds(scenario, run))
         .orElse("");
   }
 }

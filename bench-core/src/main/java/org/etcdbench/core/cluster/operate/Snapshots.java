@@ -1,12 +1,15 @@
 package org.etcdbench.core.cluster.operate;
 
 import java.net.URI;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
@@ -26,6 +29,12 @@ import org.etcdbench.core.time.Time;
  * Opens new connections each time. Thread-safe.
  */
 public final class Snapshots {
+  /** A quota changes only with a restart, and reading it costs the member a page of metrics. */
+  private static final Duration QUOTA_MAX_AGE = Duration.ofSeconds(10);
+
+  private record Quota(long bytes, long readAtNs) {}
+
+  private final Map<Endpoint, Quota> quotas = new ConcurrentHashMap<>();
   private final List<Endpoint> endpoints;
   private final Access access;
   private final Time time;
@@ -124,8 +133,13 @@ public final class Snapshots {
     if (!member.answered() || member.quota().isPresent()) {
       return member;
     }
+    Quota known = quotas.get(at);
+    if (known != null && time.nanoTime() - known.readAtNs() < QUOTA_MAX_AGE.toNanos()) {
+      return member.withQuota(known.bytes());
+    }
     OptionalLong quota =
         facts.of(at).map(MemberFacts.Facts::quotaBytes).orElse(OptionalLong.empty());
+    quota.ifPresent(bytes -> quotas.put(at, new Quota(bytes, time.nanoTime())));
     return quota.isPresent() ? member.withQuota(quota.getAsLong()) : member;
   }
 

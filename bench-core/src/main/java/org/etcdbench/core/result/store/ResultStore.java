@@ -124,6 +124,11 @@ public final class ResultStore implements Closeable {
     RunJson.prepare();
   }
 
+  /** Like {@link #prepareToLoad}, for the first result that is saved. */
+  public static void prepareToSave() {
+    RunJson.prepareToWrite();
+  }
+
   /**
    * Reads a result without its runs, using a fraction of the time and memory.
    *

@@ -134,6 +134,12 @@ final class RunJson {
     var unused = FAST.readerFor(BenchResult.class);
   }
 
+  /** Like {@link #prepare}, for writing a result and reading its summary back. */
+  static void prepareToWrite() {
+    var unusedWriter = MAPPER.writerFor(BenchResult.class);
+    var unusedReader = MAPPER.readerFor(ResultSummary.class);
+  }
+
   /** Reads a current-format file in one pass; empty if the file is different or malformed. */
   private static Optional<BenchResult> readCurrentFormat(RunJsonSource content) throws IOException {
     if (!FastRunJsonReader.supports(content.file())) {

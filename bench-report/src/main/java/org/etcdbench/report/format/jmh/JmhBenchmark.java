@@ -76,13 +76,13 @@ record JmhBenchmark(
               : measured;
       if (!metric.equals(Metrics.QPS) && hasValues(metric, samples)) {
         secondary.put(metric.name(), score(metric, samples));
+        if (metric.withheldBy(row.verdict())) {
+          secondary.put(metric.name() + ".withheld", flag(measured));
+        }
       }
     }
     if (row.throttled()) {
-      // a secondary metric, because a parameter would rename the series
-      List<List<Double>> ones =
-          measured.stream().map(run -> Collections.nCopies(run.size(), 1.0)).toList();
-      secondary.put("latency.throttled", new JmhScore(unit(Metric.Unit.COUNT), ones));
+      secondary.put("latency.throttled", flag(measured));
     }
     List<List<Double>> slices = slices(row);
     return new JmhBenchmark(
@@ -134,6 +134,13 @@ record JmhBenchmark(
   }
 
   /** False if the metric was not recorded or no request succeeded. */
+  /** A mark is a secondary metric, because a parameter would rename the series. */
+  private static JmhScore flag(List<List<Measured>> measured) {
+    return new JmhScore(
+        unit(Metric.Unit.COUNT),
+        measured.stream().map(run -> Collections.nCopies(run.size(), 1.0)).toList());
+  }
+
   private static boolean hasValues(Metric metric, List<List<Measured>> measured) {
     return measured.stream().flatMap(List::stream).anyMatch(m -> !Double.isNaN(metric.of(m)));
   }

@@ -1,5 +1,6 @@
 package org.etcdbench.report.internal.benchmark;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,9 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.verdict.GeneratorInfluence;
 
 /**
  * Formats measurements in the layout of etcd's {@code benchmark} ({@code pkg/report}).
@@ -21,6 +25,9 @@ import org.etcdbench.core.result.MemberStatus;
  * @param precise whether numbers have all their digits instead of four decimals
  */
 public record OriginalLayout(boolean precise) {
+  /** Begins the only line that the original does not have. */
+  public static final String UPPER_BOUNDS = "Too high because the load generator was delayed: ";
+
   private static final int BUCKETS = 10;
   private static final int BAR_WIDTH = 40;
   private static final List<Double> PERCENTILES =
@@ -44,6 +51,17 @@ public record OriginalLayout(boolean precise) {
       }
     }
     return text + errors(iteration.errorTexts());
+  }
+
+  /** A line that marks the figures that the generator's delays raised; empty if there are none. */
+  public static String upperBounds(Scenario test, RunResult run) {
+    List<String> figures = new ArrayList<>();
+    if (GeneratorInfluence.raisesMean(test, run)) {
+      figures.add("mean");
+    }
+    GeneratorInfluence.raisedPercentiles(test, run, printed(run.ok()))
+        .forEach(percent -> figures.add("p" + GoFormat.shortest(percent)));
+    return figures.isEmpty() ? "" : "\n" + UPPER_BOUNDS + String.join(", ", figures) + "\n";
   }
 
   private String number(double value) {
@@ -98,9 +116,15 @@ public record OriginalLayout(boolean precise) {
   }
 
   /** Like the original, omits a percentile that no request lies above. */
-  private String percentiles(Latency ok) {
+  private static List<Double> printed(Latency ok) {
     return PERCENTILES.stream()
-        .filter(percent -> (ok.count() - 1) * Units.PERCENT / ok.count() >= percent)
+        .filter(
+            percent -> ok.count() > 0 && (ok.count() - 1) * Units.PERCENT / ok.count() >= percent)
+        .toList();
+  }
+
+  private String percentiles(Latency ok) {
+    return printed(ok).stream()
         .map(
             percent ->
                 "  " + GoFormat.shortest(percent) + "% in " + seconds(ok.percentileNs(percent)))

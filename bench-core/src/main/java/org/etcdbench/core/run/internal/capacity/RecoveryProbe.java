@@ -23,6 +23,7 @@ import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
+import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -82,6 +83,13 @@ public final class RecoveryProbe {
   /** Measures the requests per second of 64 closed-loop clients. */
   public double closedPerSec(Duration length) throws ClusterException, InterruptedException {
     return with(lane -> fullSpeedPerSec(lane, length));
+  }
+
+  /** Gives a custom test the load of {@link #closedPerSec}, because its rate is only a limit. */
+  public static Scenario atFullSpeed(Scenario test) {
+    return test.custom()
+        ? test.with(new ClosedLoad(1, CLIENTS), test.warmup(), test.measurement())
+        : test;
   }
 
   /**

@@ -34,6 +34,7 @@ import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.KeySet;
+import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.run.internal.scenario.MetricsTargets;
@@ -149,6 +150,9 @@ public final class DisturbedRun {
     String failure = null;
     try {
       InitialData data = InitialData.of(plan.scenarios(), changes.keys());
+      if (turn.ordinal() == 1) {
+        CodeWarmup.run(plan, session);
+      }
       // later runs on large data find the generator warm, because their process is the same
       boolean warm =
           (data.large() && turn.ordinal() > 1) || GeneratorWarmup.apart(plan, session, data);

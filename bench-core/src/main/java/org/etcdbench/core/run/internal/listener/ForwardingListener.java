@@ -33,6 +33,16 @@ abstract class ForwardingListener implements RunListener {
   }
 
   @Override
+  public void codeWarmup(Duration limit) {
+    forward(to -> to.codeWarmup(limit));
+  }
+
+  @Override
+  public void codeWarmupProgress(Scenario test, Duration elapsed, double compilationPct) {
+    forward(to -> to.codeWarmupProgress(test, elapsed, compilationPct));
+  }
+
+  @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {
     forward(to -> to.runStarted(scenario, run, position, total));
   }

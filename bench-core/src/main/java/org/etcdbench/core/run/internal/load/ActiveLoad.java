@@ -187,6 +187,11 @@ public final class ActiveLoad implements AutoCloseable {
     connections = Connections.open(driver, share.of(ofAllWorkers));
   }
 
+  /** Replaces the connections with new ones to the same members. */
+  public void reconnect() throws ClusterException, InterruptedException {
+    connect(pinned);
+  }
+
   /** Closes the connections to these members, which fails the requests that wait for them. */
   public void disconnect(List<String> members) {
     connections.all().stream()
@@ -264,12 +269,24 @@ public final class ActiveLoad implements AutoCloseable {
     return run(loops.warmup(connections.all(), new IterationLength.Time(length), index, limits));
   }
 
+  /** Runs the scenario's open load at another rate. */
+  public LoopResult runAtRate(double perSec, Duration length) throws InterruptedException {
+    return run(loops.paced(connections.all(), perSec, length, 1, limits));
+  }
+
   private static LoopResult run(LoadLoop loop) throws InterruptedException {
     LoopResult result = loop.run().get(0);
     if (result.interrupted()) {
       throw new InterruptedException();
     }
     return result;
+  }
+
+  /** See {@link CustomDriver#passOnFailures}. */
+  public void passOnFailures() {
+    if (driver instanceof CustomDriver custom) {
+      custom.passOnFailures();
+    }
   }
 
   public boolean lostWatchers() {

@@ -17,6 +17,9 @@ public interface CustomDriver extends Driver {
   /** How the code distorted its own measurement so far. */
   List<Finding> findings();
 
+  /** Leaves what the code threw to the findings of this test's next run, as this load has none. */
+  void passOnFailures();
+
   /** The result of a set-up. */
   record SetUpState(@Nullable Object value) {}
 }

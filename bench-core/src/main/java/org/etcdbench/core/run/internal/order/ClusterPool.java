@@ -65,11 +65,12 @@ public final class ClusterPool {
   /**
    * Opens the first run's cluster early, to fail fast. An existing cluster is closed again.
    *
-   * @return the members' names
+   * @return the members' endpoints
    */
-  public List<String> prepare(RunOrder.Entry first) throws ClusterException, InterruptedException {
+  public List<Endpoint> prepare(RunOrder.Entry first)
+      throws ClusterException, InterruptedException {
     Loan loan = open(first);
-    List<String> members = loan.cluster().endpoints().stream().map(Endpoint::member).toList();
+    List<Endpoint> members = loan.cluster().endpoints();
     if (loan.cluster().managed()) {
       kept.put(first.cluster(), loan);
     } else {

@@ -17,14 +17,14 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
- * The order of a benchmark's runs. Repetitions follow each other, and within each of them sizes and
- * drivers go forwards and backwards in turn (A B B A), so that a slow drift of the machine affects
- * all of them equally. Where CPU quotas keep clusters apart, all sizes of a throughput test run at
- * the same time instead.
+ * The order of a benchmark's runs. Repetitions follow each other, and within each of them tests,
+ * sizes and drivers go forwards and backwards in turn (A B B A), so that a slow drift of the
+ * machine affects all of them equally. Where CPU quotas keep clusters apart, all sizes of a
+ * throughput test run at the same time instead.
  *
  * <p>With fresh members for each test, the order is row by row. If the tests of a repetition share
- * clusters, it is cluster by cluster, and every second repetition is reversed, so that no test
- * always inherits the data of the others.
+ * clusters, it is cluster by cluster, and the reversal also means that no test always inherits the
+ * data of the others.
  */
 public final class RunOrder {
 
@@ -103,9 +103,11 @@ public final class RunOrder {
   }
 
   private List<Turn> byRow(int run) {
-    return grouped(turns(run), turn -> row(turn.entries().get(0).scenario()))
-        .flatMap(row -> inDirection(row, run).stream())
-        .toList();
+    return inDirection(
+        grouped(turns(run), turn -> row(turn.entries().get(0).scenario()))
+            .flatMap(List::stream)
+            .toList(),
+        run);
   }
 
   private List<Turn> turns(int run) {

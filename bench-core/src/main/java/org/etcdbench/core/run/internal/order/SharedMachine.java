@@ -74,7 +74,8 @@ final class SharedMachine {
                         all.requests(),
                         all.inFlight(),
                         all.schedule(),
-                        all.completions()))
+                        all.completions(),
+                        all.compilationNs()))
             .orElse(null);
     return new IterationResult(
         iteration.kind(),

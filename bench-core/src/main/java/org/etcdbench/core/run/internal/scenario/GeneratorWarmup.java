@@ -1,5 +1,6 @@
 package org.etcdbench.core.run.internal.scenario;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,8 +12,10 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.LoopbackCluster;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.result.GeneratorResult;
@@ -27,13 +30,14 @@ import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.Prefill;
+import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.core.steady.FallingCost;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -45,23 +49,22 @@ public final class GeneratorWarmup {
   private static final Duration SHORTEST = IterationLength.Time.SHORTEST;
 
   private static final int MIN_CLIENTS = 64;
-  private static final Duration OPEN_LOOP = Duration.ofSeconds(1);
+  private static final double MAX_PER_SEC = 20_000;
   private static final Duration OBSERVER = Duration.ofSeconds(2);
   private static final Duration WATCH = Duration.ofSeconds(1);
   private static final int STATUS_POLLS = 300;
   private static final long SET_BYTES = 1 << 20;
 
-  /**
-   * One pass over all operations. Costs are compared over three rounds, because less than a second
-   * cannot show that compilation has finished.
-   */
-  private static final Duration ROUND = Duration.ofMillis(350);
+  /** One pass over all operations. They alternate so that the JIT does not specialize for one. */
+  private static final Duration ROUND = Duration.ofMillis(500);
 
-  /**
-   * The minimum time per operation, since Linux counts CPU time in 10 ms ticks. Operations
-   * alternate so that the JIT does not specialize the code for one of them.
-   */
-  private static final Duration SHORTEST_TURN = Duration.ofMillis(100);
+  /** HotSpot first compiles a method after about 256 calls. */
+  private static final int WARM_CONNECTIONS = 400;
+
+  private static final int MAX_RECONNECTS = 3;
+  private static final int MAX_TLS_CONNECTIONS = 8;
+
+  private static final Duration QUIET_SPAN = Duration.ofSeconds(1);
 
   private final Time time;
   private final Cluster cluster;
@@ -85,8 +88,7 @@ public final class GeneratorWarmup {
       return;
     }
     session.listener().generatorWarmup(plan.generatorWarmup());
-    List<String> names = cluster.endpoints().stream().map(Endpoint::member).toList();
-    onStandIn(plan, session.time(), names, members);
+    onStandIn(plan, session.time(), cluster.endpoints(), members);
     boolean sharesCpus = session.clusters().memberCpus().flatMap(MemberCpus::equalShare).isEmpty();
     if (cluster.managed() && sharesCpus && !plan.drivers().contains(DriverKind.LOOPBACK)) {
       // real members exercise other code paths; compiling those later would take their CPU time
@@ -115,15 +117,31 @@ public final class GeneratorWarmup {
   }
 
   /** A stand-in for these members. It has a leader and a follower, even for a single endpoint. */
-  public static LoopbackCluster standIn(List<String> members) throws ClusterException {
+  public static LoopbackCluster standIn(List<String> members, List<Scenario> tests, boolean tls)
+      throws ClusterException {
     String first = members.get(0);
-    return LoopbackCluster.start(members.size() > 1 ? members : List.of(first, first + "-peer"));
+    List<String> names = members.size() > 1 ? members : List.of(first, first + "-peer");
+    return tests.stream().anyMatch(GeneratorWarmup::usesGrpcLibrary)
+        ? LoopbackCluster.start(names)
+        : LoopbackCluster.startCanned(names, tls);
   }
 
-  /** Warms up on an in-process stand-in for the named members. */
-  public static void onStandIn(Plan plan, Time time, List<String> names, int size)
+  private static boolean usesGrpcLibrary(Scenario test) {
+    return test.driver() == DriverKind.JETCD
+        || test.apiServers().isPresent()
+        || test.operations().stream().anyMatch(one -> one.hasLeases() || one.sharesLease());
+  }
+
+  /** Warms up on an in-process stand-in for these members, with TLS if they use it. */
+  public static void onStandIn(Plan plan, Time time, List<Endpoint> members, int size)
       throws ClusterException, InterruptedException {
-    try (LoopbackCluster own = standIn(names)) {
+    List<String> names = members.stream().map(Endpoint::member).toList();
+    onStandIn(plan, time, names, size, members.stream().anyMatch(Endpoint::secured));
+  }
+
+  private static void onStandIn(Plan plan, Time time, List<String> names, int size, boolean tls)
+      throws ClusterException, InterruptedException {
+    try (LoopbackCluster own = standIn(names, plan.scenarios(), tls)) {
       new GeneratorWarmup(time, own).run(plan, size);
     }
   }
@@ -139,7 +157,7 @@ public final class GeneratorWarmup {
             .filter(Target.Named.class::isInstance)
             .map(Target::label);
     List<String> names = Stream.concat(Stream.of("m1", "m2"), named).distinct().toList();
-    onStandIn(plan, time, names, plan.sizes().get(0));
+    onStandIn(plan, time, names, plan.sizes().get(0), false);
   }
 
   public void run(Plan plan, int members) throws ClusterException, InterruptedException {
@@ -147,7 +165,8 @@ public final class GeneratorWarmup {
     warmWatch();
     try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start()) {
       for (DriverKind driver : plan.drivers()) {
-        List<Scenario> heaviest = heaviest(plan, members, driver);
+        List<Scenario> heaviest =
+            heaviest(plan, members, driver).stream().map(this::withFewHandshakes).toList();
         if (plan.warmUntilSteady()) {
           warmUntilSteady(plan, heaviest, monitor);
         } else {
@@ -169,13 +188,12 @@ public final class GeneratorWarmup {
     Duration share = plan.generatorWarmup().dividedBy(Math.max(1, heaviest.size()));
     for (Scenario scenario : heaviest) {
       try (ActiveLoad lane = connect(scenario, plan, monitor)) {
-        runAtFullSpeed(lane, share.compareTo(SHORTEST) < 0 ? SHORTEST : share);
-        runSchedule(lane);
+        runTurn(lane, share);
       }
     }
   }
 
-  /** Alternates the operations until the CPU cost per request stops falling. */
+  /** Alternates the operations until compilation has subsided. */
   private void warmUntilSteady(Plan plan, List<Scenario> heaviest, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
     List<ActiveLoad> lanes = new ArrayList<>();
@@ -183,30 +201,31 @@ public final class GeneratorWarmup {
       for (Scenario scenario : heaviest) {
         lanes.add(connect(scenario, plan, monitor));
       }
-      FallingCost cost = new FallingCost();
-      long endNs = time.nanoTime() + plan.generatorWarmup().toNanos();
-      boolean settled = lanes.isEmpty();
-      while (!settled && time.nanoTime() - endNs < 0) {
-        settled = cost.stopsWith(round(lanes));
+      if (!lanes.isEmpty() && cluster instanceof LoopbackCluster) {
+        warmConnecting(lanes.get(0));
       }
-      for (ActiveLoad lane : lanes) {
-        runSchedule(lane);
+      CompilerActivity compilers = new CompilerActivity(QUIET_SPAN);
+      GeneratorProbe probe = GeneratorProbe.start(time);
+      long endNs = time.nanoTime() + plan.generatorWarmup().toNanos();
+      while (!lanes.isEmpty() && !compilers.subsided() && time.nanoTime() - endNs < 0) {
+        for (ActiveLoad lane : lanes) {
+          runTurn(lane, ROUND.dividedBy(lanes.size()));
+        }
+        compilers.add(probe.lap());
       }
     } finally {
       lanes.forEach(ActiveLoad::close);
     }
   }
 
-  /** Runs each load once and returns the sum of their CPU microseconds per request. */
-  private static double round(List<ActiveLoad> lanes)
+  /** Each run opens new connections, whose first requests build and decode their headers. */
+  private static void warmConnecting(ActiveLoad lane)
       throws ClusterException, InterruptedException {
-    Duration share = ROUND.dividedBy(lanes.size());
-    Duration turn = share.compareTo(SHORTEST_TURN) < 0 ? SHORTEST_TURN : share;
-    double us = 0;
-    for (ActiveLoad lane : lanes) {
-      us += runAtFullSpeed(lane, turn).cpuUsPerRequest();
+    int conns = lane.pinned().size();
+    for (int round = 1; round <= MAX_RECONNECTS && round * conns < WARM_CONNECTIONS; round++) {
+      requireHealthy(lane.runCounted(conns, 2L * conns));
+      lane.reconnect();
     }
-    return us;
   }
 
   /** Warms up status polling, which is too infrequent during a run to be JIT-compiled. */
@@ -251,6 +270,19 @@ public final class GeneratorWarmup {
     return List.copyOf(heaviest.values());
   }
 
+  /** On the stand-in, this process computes both sides of each handshake, with uncompiled code. */
+  private Scenario withFewHandshakes(Scenario test) {
+    if (!(cluster instanceof LoopbackCluster && cluster.endpoints().get(0).secured())) {
+      return test;
+    }
+    int conns = Math.min(MAX_TLS_CONNECTIONS, test.load().conns());
+    Load load =
+        test.load() instanceof OpenLoad open
+            ? new OpenLoad(conns, open.rate(), open.arrival(), open.maxInFlight())
+            : new ClosedLoad(conns, test.clients().orElseThrow());
+    return test.with(load, test.warmup(), test.measurement());
+  }
+
   /** Shrinks a large key set, which JIT warm-up does not need. */
   private static Scenario small(Scenario scenario) {
     return InitialData.of(List.of(scenario), List.of()).large()
@@ -262,20 +294,24 @@ public final class GeneratorWarmup {
     return Math.max(MIN_CLIENTS, scenario.clients().orElse(0));
   }
 
-  private static GeneratorResult runAtFullSpeed(ActiveLoad lane, Duration length)
+  /** Runs the kinds of load that reach different code, for about this long in total. */
+  private static void runTurn(ActiveLoad lane, Duration length)
       throws ClusterException, InterruptedException {
-    int clients = clients(lane.scenario());
-    if (lane.scenario().measurement().length() instanceof IterationLength.Requests) {
-      // a window that counts requests is separate code, whose first use discards compiled code
+    Scenario test = lane.scenario();
+    boolean open = test.load() instanceof OpenLoad;
+    Duration part = Comparators.max(SHORTEST, length.dividedBy(open ? 3 : 2));
+    int clients = clients(test);
+    if (test.measurement().length() instanceof IterationLength.Requests) {
       requireHealthy(lane.runCounted(clients, 2L * clients));
     }
-    return requireHealthy(lane.runAtFullSpeed(clients, length));
-  }
-
-  /** An open load's schedule and slots are separate code, which also needs compiling. */
-  private static void runSchedule(ActiveLoad lane) throws ClusterException, InterruptedException {
-    if (lane.scenario().load() instanceof OpenLoad) {
-      requireHealthy(lane.runAtInitialRate(OPEN_LOOP, 1));
+    requireHealthy(lane.runAtFullSpeed(clients, part));
+    // with many clients, the event loop waits and wakes too rarely for that code to be compiled
+    GeneratorResult single = requireHealthy(lane.runAtFullSpeed(1, part));
+    if (open) {
+      // one client sustained twice the rate, so it builds no queue, whatever the limit of requests
+      // in flight
+      double perSec = single.requests() * Units.NS_PER_S / Math.max(1, single.elapsedNs());
+      requireHealthy(lane.runAtRate(Math.max(1, Math.min(MAX_PER_SEC, perSec / 2)), part));
     }
   }
 

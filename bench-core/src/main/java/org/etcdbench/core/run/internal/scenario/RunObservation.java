@@ -93,6 +93,7 @@ final class RunObservation implements AutoCloseable {
   void begin(long sent) {
     if (observer == null) {
       sentBefore = sent;
+      StartupGarbage.collect();
       observer =
           RunObserver.start(
               targets,

@@ -99,6 +99,7 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
         whole.requests(),
         null,
         whole.openSchedule().map(schedule -> schedule.without(cut)).orElse(null),
-        null);
+        null,
+        whole.compilationNs());
   }
 }

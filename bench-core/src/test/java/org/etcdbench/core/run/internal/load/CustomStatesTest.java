@@ -36,6 +36,9 @@ class CustomStatesTest {
     public void use(SetUpState state) {}
 
     @Override
+    public void passOnFailures() {}
+
+    @Override
     public List<Finding> findings() {
       return List.of();
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.FakeCluster;
+import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
@@ -234,7 +235,9 @@ class ClusterPoolTest {
   void opensTheFirstClusterBeforeItsTimeAndKeepsIt() throws Exception {
     ClusterPool sharing = sharing(FreshMembers.TEST);
 
-    assertThat(sharing.prepare(entry(3, 1, 1))).containsExactly("m1", "m2", "m3");
+    assertThat(sharing.prepare(entry(3, 1, 1)))
+        .extracting(Endpoint::member)
+        .containsExactly("m1", "m2", "m3");
     assertThat(sharing.take(entry(3, 1, 1)).cluster()).isSameAs(opened.get(0));
     assertThat(opened).hasSize(1);
   }

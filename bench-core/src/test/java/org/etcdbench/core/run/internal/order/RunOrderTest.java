@@ -68,7 +68,7 @@ class RunOrderTest {
   }
 
   @Test
-  void keepsTheRowsInOrder() {
+  void reversesTheRowsInEvenRepetitions() {
     assertThat(
             order(
                 2,
@@ -83,11 +83,11 @@ class RunOrderTest {
             "m7 c9 r1",
             "m3 c1 r1",
             "m5 c1 r1", //
+            "m5 c1 r2",
+            "m3 c1 r2",
             "m7 c9 r2",
             "m5 c9 r2",
-            "m3 c9 r2",
-            "m5 c1 r2",
-            "m3 c1 r2");
+            "m3 c9 r2");
   }
 
   @Test

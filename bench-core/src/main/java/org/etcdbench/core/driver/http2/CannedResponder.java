@@ -1,0 +1,135 @@
+package org.etcdbench.core.driver.http2;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * The server side of a connection that warms up the lean driver. It answers every call with one
+ * message, which {@link ResponseScanner} accepts for any method. It sends the same kinds of frames
+ * as etcd, so that the client runs the code that it will need. It is no general HTTP/2 server: it
+ * reads no headers, and its responses are too small to need flow control.
+ */
+// The client notices a failed write or close.
+@SuppressWarnings("FutureReturnValueIgnored")
+final class CannedResponder extends ByteToMessageDecoder {
+  /** {@code :status: 200}, and a content type that enters the dynamic table (RFC 7541 §6.2.1). */
+  private static final byte[] FIRST_HEADERS = bytes("\210\137\020application/grpc");
+
+  private static final byte[] FIRST_TRAILERS = bytes("\100\013grpc-status\0010");
+
+  /** The same fields by index: 8 and 63, and 62. */
+  private static final byte[] HEADERS = {(byte) 0x88, (byte) 0xbf};
+
+  private static final byte[] TRAILERS = {(byte) 0xbe};
+
+  /** A gRPC prefix and a {@code RangeResponse}: revision 1, the key "k", and a count of 300. */
+  private static final byte[] MESSAGE = {
+    0, 0, 0, 0, 12, 0x0a, 2, 0x18, 1, 0x12, 3, 0x0a, 1, 'k', 0x20, (byte) 0xac, 2
+  };
+
+  private static final int PREFACE_BYTES = 24;
+
+  /** An upper bound for the frames that answer one frame. */
+  private static final int ANSWER_BYTES = 128;
+
+  private final LoopBuffers buffers;
+  private boolean greeted;
+  private boolean answered;
+  private boolean pingAwaited;
+
+  CannedResponder(LoopBuffers buffers) {
+    this.buffers = buffers;
+  }
+
+  private static byte[] bytes(String octets) {
+    return octets.getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext ctx) {
+    ctx.channel().config().setRecvByteBufAllocator(buffers.receiver());
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> unused) {
+    if (!greeted && in.readableBytes() < PREFACE_BYTES) {
+      return;
+    }
+    ByteBuf out = buffers.toWrite(ctx.alloc(), ANSWER_BYTES);
+    if (!greeted) {
+      greeted = true;
+      in.skipBytes(PREFACE_BYTES);
+      FrameWriter.settings(out, Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, Integer.MAX_VALUE);
+    }
+    while (hasFrame(in) && out.maxWritableBytes() >= ANSWER_BYTES) {
+      answerFrame(in, out);
+    }
+    ctx.writeAndFlush(out, ctx.voidPromise());
+  }
+
+  private static boolean hasFrame(ByteBuf in) {
+    int payloadBytes = in.readableBytes() - FrameWriter.HEADER_BYTES;
+    return payloadBytes >= 0 && payloadBytes >= in.getUnsignedMedium(in.readerIndex());
+  }
+
+  private void answerFrame(ByteBuf in, ByteBuf out) {
+    int length = in.readUnsignedMedium();
+    byte type = in.readByte();
+    byte flags = in.readByte();
+    int streamId = in.readInt();
+    in.skipBytes(length);
+    if (type == Http2FrameTypes.SETTINGS && flags != Http2Flags.ACK) {
+      FrameWriter.settingsAck(out);
+    } else if (type == Http2FrameTypes.PING) {
+      pingAwaited = false;
+    } else if (type == Http2FrameTypes.DATA) {
+      acknowledge(out, length);
+      if ((flags & Http2Flags.END_STREAM) != 0) {
+        respond(out, streamId);
+      }
+    }
+  }
+
+  /** grpc-go follows data with a PING, to estimate the connection's bandwidth. */
+  private void acknowledge(ByteBuf out, int dataBytes) {
+    if (dataBytes > 0) {
+      FrameWriter.windowUpdate(out, 0, dataBytes);
+    }
+    if (!pingAwaited) {
+      pingAwaited = true;
+      FrameWriter.header(out, Long.BYTES, Http2FrameTypes.PING, 0, 0);
+      out.writeLong(0);
+    }
+  }
+
+  private void respond(ByteBuf out, int streamId) {
+    byte[] headers = answered ? HEADERS : FIRST_HEADERS;
+    byte[] trailers = answered ? TRAILERS : FIRST_TRAILERS;
+    answered = true;
+    frame(out, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, streamId, headers);
+    frame(out, Http2FrameTypes.DATA, 0, streamId, MESSAGE);
+    frame(
+        out,
+        Http2FrameTypes.HEADERS,
+        Http2Flags.END_HEADERS | Http2Flags.END_STREAM,
+        streamId,
+        trailers);
+  }
+
+  private static void frame(ByteBuf out, byte type, int flags, int streamId, byte[] payload) {
+    FrameWriter.header(out, payload.length, type, flags, streamId);
+    out.writeBytes(payload);
+  }
+
+  /** A client that closes with unread responses resets the connection, which needs no report. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    ctx.close();
+  }
+}

@@ -1,0 +1,94 @@
+package org.etcdbench.core.driver.http2;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+
+/**
+ * A server on loopback for warming up the lean driver. It has almost no code of its own, whereas a
+ * gRPC server would keep the JIT compilers busy for longer than the driver does.
+ */
+public final class CannedServer implements AutoCloseable {
+  private final EventLoopGroup loop;
+  private final int port;
+
+  /** Starts the server on a free port. With TLS, clients must not verify its certificate. */
+  public CannedServer(boolean tls) throws IOException {
+    Optional<SslContext> context = tls ? Optional.of(tlsContext()) : Optional.empty();
+    this.loop =
+        new MultiThreadIoEventLoopGroup(
+            1,
+            new DefaultThreadFactory("canned-server", true),
+            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    LoopBuffers buffers = new LoopBuffers();
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loop)
+            .channel(
+                Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+            .childHandler(
+                new ChannelInitializer<Channel>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    context.ifPresent(
+                        secure -> channel.pipeline().addLast(secure.newHandler(channel.alloc())));
+                    channel.pipeline().addLast(new CannedResponder(buffers));
+                  }
+                })
+            .bind(InetAddress.getLoopbackAddress(), 0)
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      close();
+      throw new IOException(bound.cause().getMessage(), bound.cause());
+    }
+    this.port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+  }
+
+  private static SslContext tlsContext() throws IOException {
+    try {
+      ThrowawayIdentity identity = ThrowawayIdentity.generate();
+      return SslContextBuilder.forServer(identity.key(), identity.certificate())
+          .sslProvider(SslProvider.JDK)
+          .applicationProtocolConfig(
+              new ApplicationProtocolConfig(
+                  ApplicationProtocolConfig.Protocol.ALPN,
+                  ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                  ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                  ApplicationProtocolNames.HTTP_2))
+          .build();
+    } catch (GeneralSecurityException e) {
+      throw new SSLException(e);
+    }
+  }
+
+  public int port() {
+    return port;
+  }
+
+  /** Returns when the port and all connections are closed. */
+  @Override
+  public void close() {
+    var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+  }
+}

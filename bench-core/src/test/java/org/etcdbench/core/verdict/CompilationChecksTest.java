@@ -1,0 +1,84 @@
+package org.etcdbench.core.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+import org.etcdbench.core.result.ClusterSnapshot;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.GeneratorResult;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MachineUse;
+import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.scenario.Outcome;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CompilationChecksTest {
+  private static final long S = 1_000_000_000;
+
+  @ParameterizedTest
+  @CsvSource({
+    "60 0 0 0 0, 100, 1, true",
+    "40 0 0 0 0, 100, 1, false",
+    "11, 100, 1, true",
+    "9, 100, 1, false",
+    // with idle CPUs, only a latency that includes much of the generator's work can have changed
+    "90, 10, 1, true",
+    "90, 10, 100, false",
+    "90, 100, 100, true"
+  })
+  void warnsIfCompilationCanHaveChangedTheFigures(
+      String percentByRun, double busyPct, long latencyMs, boolean warns) {
+    List<RunResult> runs = new ArrayList<>();
+    for (String pct : percentByRun.split(" ", -1)) {
+      runs.add(run(runs.size() + 1, Long.parseLong(pct) * S / 100, busyPct, latencyMs));
+    }
+
+    List<Finding> findings =
+        new Judge(0, false).judge(ResultSamples.put(3), runs).verdict().findings();
+
+    assertThat(findings)
+        .filteredOn(finding -> finding.code() == Finding.Code.GENERATOR_COMPILING)
+        .hasSize(warns ? 1 : 0)
+        .noneMatch(Finding::invalidates);
+  }
+
+  /** 1,000 requests in a second, each of which costs the generator 0.2 ms. */
+  private static RunResult run(int number, long compilationNs, double busyPct, long latencyMs) {
+    long ns = latencyMs * 1_000_000;
+    Histogram times = Latency.newHistogram();
+    times.recordValueWithCount(ns, 1000);
+    Latency latency = Latency.of(times, 1000 * ns, ns, ns);
+    IterationResult window =
+        new IterationResult(
+            IterationResult.Kind.MEASUREMENT,
+            1,
+            Instant.EPOCH,
+            S,
+            List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
+            Map.of(),
+            0,
+            new GeneratorResult(
+                S, S / 5 + compilationNs, 20, 1000, null, null, null, compilationNs));
+    return new RunResult(
+        number,
+        number,
+        Instant.EPOCH,
+        "",
+        List.of(),
+        ClusterSnapshot.NONE,
+        ClusterSnapshot.NONE,
+        List.of(window),
+        new Observations(
+            List.of(), List.of(), null, new MachineUse(2, busyPct, 0), null, List.of()),
+        List.of());
+  }
+}
