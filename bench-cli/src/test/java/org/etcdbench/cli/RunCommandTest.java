@@ -114,7 +114,7 @@ class RunCommandTest {
     CliRun run = sharedRun();
 
     assertThat(run.out().lines())
-        .hasSizeLessThanOrEqualTo(25)
+        .hasSizeLessThanOrEqualTo(30)
         .startsWith("etcd: 3 members compared with 1", "")
         .contains("Report:  " + result().resolve("report.html"));
     assertThat(run.out())

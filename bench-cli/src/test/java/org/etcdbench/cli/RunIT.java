@@ -286,7 +286,8 @@ class RunIT {
   @Test
   void passesOnWhatEtcdSaysAboutAWrongArgument() {
     CliRun run =
-        run("-p", "etcd.args=--bogus", "--work-dir", work.toString()).endsWith(ExitCode.FAILED);
+        run("-p", "etcd.args=--bogus", "-p", "generator-warmup=1s", "--work-dir", work.toString())
+            .endsWith(ExitCode.FAILED);
 
     assertThat(run.err()).contains("m1", "exit code", "bogus");
     assertThat(run.out()).isEmpty();

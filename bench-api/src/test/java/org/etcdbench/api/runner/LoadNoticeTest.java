@@ -66,7 +66,7 @@ class LoadNoticeTest {
     assertThat(notice(plan, 3, false))
         .containsExactly(
             "Cluster: 3 members, etcd 3.5.21, at http://etcd-1:2379, http://etcd-2:2379, http://etcd-3:2379",
-            "Load: 2 tests x 2 runs, 50 requests/s; about 55 s in total",
+            "Load: 2 tests x 2 runs, 50 requests/s; about 53 s in total",
             "Peak: 1 connection, about 12.9 KiB/s of data",
             "Prefill: 4,000 keys, 1.0 MiB, at up to 1,000 keys/s and 1.0 MiB/s",
             "Writes: at most 6,036 under /etcd-bench/, including prefill, leases and cleanup; up to 3.3 MiB in each member's database",

@@ -73,6 +73,7 @@ class BenchmarkIT {
           Code.DATA_IN_MEMORY,
           Code.CPU_THROTTLED,
           Code.GENERATOR_PAUSED,
+          Code.GENERATOR_COMPILING,
           Code.LATENCY_WITHHELD,
           Code.SILENT_ASIDE,
           Code.SOME_ERRORS,

@@ -303,7 +303,7 @@ class BenchmarkTest {
 
     Benchmark.End end =
         run(
-            Plans.warmed(Duration.ofMillis(40), scenario(7, SHORT), scenario(3, SHORT)),
+            Plans.warmed(Duration.ofMillis(500), scenario(7, SHORT), scenario(3, SHORT)),
             clusters,
             listening);
 
@@ -313,7 +313,7 @@ class BenchmarkTest {
             "3 warmup",
             "7 " + scenario(7, SHORT).id() + ".r1",
             "3 " + scenario(3, SHORT).id() + ".r1");
-    assertThat(listening.lines()).startsWith("generator warm-up 40ms", "run 1/2: m7 r1");
+    assertThat(listening.lines()).startsWith("generator warm-up 500ms", "run 1/2: m7 r1");
     assertThat(clusters.opened).allMatch(FakeCluster::closed);
     assertThat(end.result().environment().etcdVersion()).isEqualTo("3.5.16");
   }
@@ -341,8 +341,9 @@ class BenchmarkTest {
     Stream<Finding> findings = row.verdict().findings().stream();
     return findings
         .filter(finding -> !finding.invalidates())
-        // other processes can pause this test; PauseChecksTest covers that finding
+        // these depend on the host and the JVM, and have their own tests
         .filter(finding -> finding.code() != Code.GENERATOR_PAUSED)
+        .filter(finding -> finding.code() != Code.GENERATOR_COMPILING)
         .toList();
   }
 

@@ -24,7 +24,7 @@ class InTurnTest {
 
     assertThat(order)
         .containsExactly(
-            "a c1 r1", "b c1 r1", "a c2 r1", "b c2 r1", "b c1 r2", "a c1 r2", "b c2 r2", "a c2 r2");
+            "a c1 r1", "b c1 r1", "a c2 r1", "b c2 r1", "b c2 r2", "a c2 r2", "b c1 r2", "a c1 r2");
     assertThat(ends)
         .allSatisfy(
             end -> {

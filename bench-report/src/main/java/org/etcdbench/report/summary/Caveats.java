@@ -182,14 +182,17 @@ final class Caveats {
   private Optional<String> compiling() {
     List<ScenarioResult> tests =
         Results.rows(results).filter(row -> !row.scenario().partOfAnother()).toList();
-    List<Finding> found =
-        tests.stream()
-            .flatMap(row -> row.verdict().findings().stream())
-            .filter(finding -> finding.code() == Finding.Code.GENERATOR_COMPILING)
-            .toList();
-    String scope =
-        tests.size() == 1 ? "" : "in " + found.size() + " of " + tests.size() + " measurements, ";
-    return found.stream().findFirst().map(first -> RowWords.sentence(scope + first.message()));
+    RowWords words = RowWords.of(tests, Set.of());
+    List<String> affected = new ArrayList<>();
+    for (ScenarioResult row : tests) {
+      String name = tests.size() == 1 ? "" : words.of(row) + ": ";
+      row.verdict().findings().stream()
+          .filter(finding -> finding.code() == Finding.Code.GENERATOR_COMPILING)
+          .forEach(finding -> affected.add(RowWords.sentence(name + finding.message())));
+    }
+    String others =
+        affected.size() > 1 ? " The same applies to " + (affected.size() - 1) + " more." : "";
+    return affected.stream().findFirst().map(first -> first + others);
   }
 
   private Optional<String> withheld() {
