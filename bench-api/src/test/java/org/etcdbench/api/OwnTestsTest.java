@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.etcdbench.api.runner.Experiment;
-import org.etcdbench.core.run.internal.scenario.CodeWarmup;
+import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -101,7 +101,7 @@ class OwnTestsTest {
   }
 
   private static Duration warmupLimit(Bench bench) throws Exception {
-    return CodeWarmup.limit(
+    return Estimate.ofCodeWarmup(
         bench.launch(RunMethod.RUN, new Experiment.Run()).prepare().preview().plan());
   }
 

@@ -16,7 +16,6 @@ import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RepeatedBenchmark;
 import org.etcdbench.core.run.Session;
-import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.scenario.Durations;
 
 /** Plans a run that has a goal or continues a result. */
@@ -66,7 +65,7 @@ final class RepetitionPlanner {
     Duration later =
         existing
             ? LoadFootprint.of(withRuns(profile, 2)).duration().minus(first)
-            : first.minus(Estimate.ofGeneratorWarmup(once)).minus(CodeWarmup.limit(once));
+            : first.minus(Estimate.ofGeneratorWarmup(once)).minus(Estimate.ofCodeWarmup(once));
     return RunSchedule.estimate(goal, first, later);
   }
 

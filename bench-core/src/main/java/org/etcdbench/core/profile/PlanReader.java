@@ -60,9 +60,7 @@ final class PlanReader {
     Axis<Integer> forks = forks();
     int runs = forks.over(top.single("runs", Bounds.RUNS)).only(Defaults.RUNS);
     Optional<SizeRuns> sizeRuns = sizeRuns(runs);
-    FreshMembers fresh =
-        top.single("fresh-members", (key, value) -> FreshMembers.parse(value))
-            .only(FreshMembers.TEST);
+    FreshMembers fresh = freshMembers();
     long seed = top.single("seed", Values::whole).only(Defaults.SEED);
     double maxErrorPct =
         top.single("max-error-pct", Bounds.MAX_ERROR_PCT).only(Defaults.MAX_ERROR_PCT);
@@ -117,6 +115,11 @@ final class PlanReader {
         env,
         sizeRuns.orElse(null),
         null);
+  }
+
+  private FreshMembers freshMembers() {
+    return top.single("fresh-members", (key, value) -> FreshMembers.parse(value))
+        .only(FreshMembers.TEST);
   }
 
   private Optional<SizeRuns> sizeRuns(int runs) {

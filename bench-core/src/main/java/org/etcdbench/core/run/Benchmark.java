@@ -422,7 +422,7 @@ public final class Benchmark {
     listener.generatorWarmup(plan.generatorWarmup());
     warmGenerator(first);
     // last, because other use of gRPC and Netty makes the JVM discard what it compiled for jetcd
-    CodeWarmup.run(plan, session);
+    CodeWarmup.run(plan, session, Estimate.ofRuns(plan));
   }
 
   private void warmGenerator(RunOrder.Entry first) throws ClusterException, InterruptedException {
@@ -432,7 +432,7 @@ public final class Benchmark {
       return;
     }
     // this keeps the first cluster open, which leaves no room for those of custom code
-    if (plan.warmUntilSteady() && plain && CodeWarmup.limit(plan).isZero()) {
+    if (plan.warmUntilSteady() && plain && Estimate.ofCodeWarmup(plan).isZero()) {
       // the in-process server responds faster than real members, so warm-up is quicker
       GeneratorWarmup.onStandIn(plan, time, pool.prepare(first), first.scenario().members());
       if (first.oneCpu() || !takesCpusFromMembers()) {

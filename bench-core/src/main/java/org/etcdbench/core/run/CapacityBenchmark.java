@@ -128,7 +128,8 @@ public final class CapacityBenchmark {
     if (!warm) {
       CodeWarmup.run(
           plan.with(plan.scenarios().stream().map(RecoveryProbe::atFullSpeed).distinct().toList()),
-          session);
+          session,
+          CodeWarmup.LONGEST);
     }
     if (!warm && GeneratorWarmup.apart(plan, session, data)) {
       warm = true;

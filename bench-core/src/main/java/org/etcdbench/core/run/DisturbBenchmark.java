@@ -30,6 +30,7 @@ import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.run.internal.disturb.StepImpacts;
 import org.etcdbench.core.run.internal.disturb.StepRecord;
 import org.etcdbench.core.run.internal.prefill.KeySet;
+import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workers.Crew;
 
@@ -131,6 +132,11 @@ public final class DisturbBenchmark {
       } finally {
         alarm.ifPresent(Runnable::run);
       }
+    }
+
+    @Override
+    public void warmUpCode(Plan plan) throws ClusterException, InterruptedException {
+      CodeWarmup.run(plan, session, disturb.expected());
     }
 
     @Override

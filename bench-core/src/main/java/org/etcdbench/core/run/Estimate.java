@@ -52,7 +52,7 @@ public final class Estimate {
   public static Duration of(Plan plan) {
     return ofRuns(plan)
         .plus(ofGeneratorWarmup(plan).multipliedBy(plan.forked() ? plan.runs() : 1))
-        .plus(CodeWarmup.limit(plan))
+        .plus(ofCodeWarmup(plan))
         .plus(ofDatabases(plan));
   }
 
@@ -124,6 +124,11 @@ public final class Estimate {
     return plan.warmUntilSteady()
         ? UNTIL_STEADY.multipliedBy(plan.drivers().size())
         : plan.generatorWarmup().multipliedBy(plan.drivers().size()).plus(CLUSTER);
+  }
+
+  /** The longest warm-up of custom code on managed members. */
+  public static Duration ofCodeWarmup(Plan plan) {
+    return CodeWarmup.limit(plan, ofRuns(plan));
   }
 
   /** Estimates the total duration of a plan's runs. */

@@ -132,8 +132,8 @@ class BenchmarkIT {
               List.of(new SharedCluster(2, 1), new SharedCluster(3, 1)),
               List.of(new SharedCluster(1, 2), new SharedCluster(4, 1)));
       assertThat(result.environment().cluster()).endsWith(SharedCluster.TOLD);
-      // one extra cluster is opened for the generator's warm-up
-      assertThat(clusters.closed()).isEqualTo(1 + 4);
+      // the generator's brief warm-up needs no cluster
+      assertThat(clusters.closed()).isEqualTo(4);
       assertThat(listener.repetitions()).containsExactly(1, 2);
       assertThat(EtcdProcesses.all(workRoot)).isEmpty();
     }

@@ -34,7 +34,6 @@ import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.KeySet;
-import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.run.internal.scenario.MetricsTargets;
@@ -95,6 +94,8 @@ public final class DisturbedRun {
 
   /** The source of cluster changes: a script or an operator. */
   public interface Changes {
+    /** Warms up custom code on other members. An existing cluster has none. */
+    default void warmUpCode(Plan plan) throws ClusterException, InterruptedException {}
 
     /** Starts the loads, and returns when they are to end. */
     void await(Stage stage) throws ClusterException, InterruptedException;
@@ -151,7 +152,7 @@ public final class DisturbedRun {
     try {
       InitialData data = InitialData.of(plan.scenarios(), changes.keys());
       if (turn.ordinal() == 1) {
-        CodeWarmup.run(plan, session);
+        changes.warmUpCode(plan);
       }
       // later runs on large data find the generator warm, because their process is the same
       boolean warm =

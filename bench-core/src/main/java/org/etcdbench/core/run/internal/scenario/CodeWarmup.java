@@ -15,7 +15,6 @@ import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.result.ClusterKind;
-import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
@@ -55,28 +54,33 @@ public final class CodeWarmup {
   private final Duration limit;
   private Duration shortestTurn = STEP;
 
-  private CodeWarmup(Plan plan, Session session) {
+  private CodeWarmup(Plan plan, Session session, Duration limit) {
     this.plan = plan;
     this.session = session;
     this.time = session.time();
-    this.limit = limit(plan);
+    this.limit = limit;
     this.startNs = time.nanoTime();
   }
 
   /** The longest warm-up of all the plan's custom code on managed members; zero if it gets none. */
-  public static Duration limit(Plan plan) {
+  public static Duration limit(Plan plan, Duration planned) {
     if (plan.generatorWarmup().isZero() || tests(plan).isEmpty()) {
       return Duration.ZERO;
     }
     return Objects.requireNonNullElseGet(
-        plan.codeWarmupLimit(), () -> Comparators.min(LONGEST, Estimate.ofRuns(plan)));
+        plan.codeWarmupLimit(), () -> Comparators.min(LONGEST, planned));
   }
 
-  /** Warms up the plan's custom code, if there is any. No other cluster may be open. */
-  public static void run(Plan plan, Session session) throws ClusterException, InterruptedException {
-    if (!limit(plan).isZero()
-        && session.clusters().kind().filter(ClusterKind::managed).isPresent()) {
-      new CodeWarmup(plan, session).warmAll();
+  /**
+   * Warms up the plan's custom code, if there is any. No other cluster may be open.
+   *
+   * @param planned the expected duration of the measurements
+   */
+  public static void run(Plan plan, Session session, Duration planned)
+      throws ClusterException, InterruptedException {
+    Duration limit = limit(plan, planned);
+    if (!limit.isZero() && session.clusters().kind().filter(ClusterKind::managed).isPresent()) {
+      new CodeWarmup(plan, session, limit).warmAll();
     }
   }
 
@@ -84,7 +88,7 @@ public final class CodeWarmup {
    * One test for each operation and combination of parameters. Every operation comes before the
    * next combination, in case the time runs out. A fixed number of calls is never exceeded.
    */
-  static List<Scenario> tests(Plan plan) {
+  private static List<Scenario> tests(Plan plan) {
     Map<Map<String, String>, Map<String, Scenario>> byParameters = new LinkedHashMap<>();
     for (Scenario test : plan.scenarios()) {
       if (test.custom() && !(test.measurement().length() instanceof IterationLength.Requests)) {
