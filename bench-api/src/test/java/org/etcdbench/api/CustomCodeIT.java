@@ -331,6 +331,7 @@ class CustomCodeIT {
         EtcdBench.local(1)
             .measureBlocking("mine", test -> setUps.incrementAndGet(), (state, i) -> {})
             .warmup(Duration.ofMillis(200))
+            .set("generator-warmup", "0s")
             .capacity(CapacitySearch.meeting("p50<1s").quick().atLeast(4));
 
     assertThat(result.capacityPerSec()).hasValue(4);

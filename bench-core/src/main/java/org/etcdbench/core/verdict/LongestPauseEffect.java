@@ -17,7 +17,8 @@ import org.etcdbench.core.scenario.Scenario;
  *
  * <p>Under a closed load, a pause holds one request of each client. Under an open load, a pause of
  * P delays rate × (P - x) ÷ (1 - u) requests by more than x, where u is the utilization of the
- * slots that must work off the backlog.
+ * slots that must work off the backlog. At least the rate × P requests that were due count, because
+ * they arrive as a burst, which members serve more slowly.
  */
 final class LongestPauseEffect implements DelayEffect {
   /** Beyond this, the slots would have a queue without any pause. */
@@ -89,7 +90,8 @@ final class LongestPauseEffect implements DelayEffect {
             .mapToDouble(outcome -> outcome.service().sumNs())
             .sum();
     double utilization = Math.min(MAX_UTILIZATION, serviceNs / windowsNs / open.maxInFlight());
-    return pause.run().ok().count() / windowsNs * (pause.lengthNs() - byNs) / (1 - utilization);
+    double backlogNs = (pause.lengthNs() - byNs) / (1 - utilization);
+    return pause.run().ok().count() / windowsNs * Math.max(pause.lengthNs(), backlogNs);
   }
 
   @Override

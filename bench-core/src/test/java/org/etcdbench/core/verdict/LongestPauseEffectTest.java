@@ -51,4 +51,12 @@ class LongestPauseEffectTest {
   void keepsAClosedLoadsFiguresIfTheGeneratorMayHaveWaitedForLocalMembers() {
     assertThat(new OnePause(OnePause.Cause.SIGNAL, 60).closed().verdict().withheld()).isNull();
   }
+
+  @Test
+  void withholdsAP99AboveThePauseIfTheBurstAfterItIsSlow() {
+    ScenarioResult row = new OnePause(OnePause.Cause.SIGNAL, 60).open(25, 40);
+
+    assertThat(row.ok().percentileNs(99)).isGreaterThan(60e6);
+    assertThat(row.verdict().withheld()).contains(Slo.Figure.P99);
+  }
 }

@@ -52,13 +52,18 @@ public record OnePause(Cause cause, long lengthMs) {
 
   /** 500 requests per second, which take 1.5 ms each. */
   public ScenarioResult open(int slots) {
+    return open(slots, 0);
+  }
+
+  /** The same, but a request that is sent late takes this much longer. */
+  ScenarioResult open(int slots, long burstMs) {
     PriorityQueue<Long> freeNs = new PriorityQueue<>(Collections.nCopies(slots, 0L));
     List<Times> requests = new ArrayList<>();
     long waited = 0;
     for (long dueNs = 0; dueNs < WINDOW_NS; dueNs += 2 * MS) {
       long readyNs = cause == Cause.CLUSTER ? dueNs : resumed(dueNs);
       long sentNs = Math.max(readyNs, freeNs.remove());
-      long doneNs = resumed(sentNs + 3 * MS / 2);
+      long doneNs = resumed(sentNs + 3 * MS / 2 + (sentNs > dueNs ? burstMs * MS : 0));
       waited += sentNs > readyNs ? 1 : 0;
       freeNs.add(doneNs);
       requests.add(new Times(doneNs - dueNs, doneNs - sentNs));
