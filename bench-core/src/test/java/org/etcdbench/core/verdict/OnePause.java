@@ -55,7 +55,7 @@ public record OnePause(Cause cause, long lengthMs) {
     return open(slots, 0);
   }
 
-  /** The same, but a request that is sent late takes this much longer. */
+  /** Like {@link #open(int)}, but a request that is sent late takes this much longer. */
   ScenarioResult open(int slots, long burstMs) {
     PriorityQueue<Long> freeNs = new PriorityQueue<>(Collections.nCopies(slots, 0L));
     List<Times> requests = new ArrayList<>();

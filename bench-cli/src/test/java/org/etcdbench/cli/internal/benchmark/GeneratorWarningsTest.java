@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What each output of {@code benchmark} says about the generator's own influence. */
+/** Checks that each output of {@code benchmark} reports the generator's influence. */
 class GeneratorWarningsTest {
   private static final ScenarioResult PAUSED = new OnePause(OnePause.Cause.COLLECTION, 36).open(1);
 

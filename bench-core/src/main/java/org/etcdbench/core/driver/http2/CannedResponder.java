@@ -23,7 +23,7 @@ final class CannedResponder extends ByteToMessageDecoder {
 
   private static final byte[] FIRST_TRAILERS = bytes("\100\013grpc-status\0010");
 
-  /** The same fields by index: 8 and 63, and 62. */
+  /** Later responses use table indexes: 8 and 63 in the headers, and 62 in the trailers. */
   private static final byte[] HEADERS = {(byte) 0x88, (byte) 0xbf};
 
   private static final byte[] TRAILERS = {(byte) 0xbe};
