@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.verdict.GeneratorInfluence;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.OriginalLayout;
 import org.etcdbench.report.internal.benchmark.Subcommand;
@@ -117,7 +118,14 @@ public final class Summaries implements RunListener {
                     .report(
                         iteration, samples.getOrDefault(scenario, Collections.emptyNavigableMap())))
         .findFirst()
-        .map(text -> text + OriginalLayout.upperBounds(scenario, run))
+        .map(text -> text + upperBounds(scenario, run))
         .orElse("");
+  }
+
+  private static String upperBounds(Scenario scenario, RunResult run) {
+    List<Double> printed = OriginalLayout.printedPercentiles(run.ok());
+    return OriginalLayout.upperBounds(
+        GeneratorInfluence.raisesMean(scenario, run),
+        GeneratorInfluence.raisedPercentiles(scenario, run, printed));
   }
 }

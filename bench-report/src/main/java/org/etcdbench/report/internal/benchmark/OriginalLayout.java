@@ -15,9 +15,6 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.verdict.GeneratorInfluence;
 
 /**
  * Formats measurements in the layout of etcd's {@code benchmark} ({@code pkg/report}).
@@ -54,13 +51,12 @@ public record OriginalLayout(boolean precise) {
   }
 
   /** A line that marks the figures that the generator's delays raised; empty if there are none. */
-  public static String upperBounds(Scenario test, RunResult run) {
+  public static String upperBounds(boolean mean, List<Double> percentiles) {
     List<String> figures = new ArrayList<>();
-    if (GeneratorInfluence.raisesMean(test, run)) {
+    if (mean) {
       figures.add("mean");
     }
-    GeneratorInfluence.raisedPercentiles(test, run, printed(run.ok()))
-        .forEach(percent -> figures.add("p" + GoFormat.shortest(percent)));
+    percentiles.forEach(percent -> figures.add("p" + GoFormat.shortest(percent)));
     return figures.isEmpty() ? "" : "\n" + UPPER_BOUNDS + String.join(", ", figures) + "\n";
   }
 
@@ -116,7 +112,7 @@ public record OriginalLayout(boolean precise) {
   }
 
   /** Like the original, omits a percentile that no request lies above. */
-  private static List<Double> printed(Latency ok) {
+  public static List<Double> printedPercentiles(Latency ok) {
     return PERCENTILES.stream()
         .filter(
             percent -> ok.count() > 0 && (ok.count() - 1) * Units.PERCENT / ok.count() >= percent)
@@ -124,7 +120,7 @@ public record OriginalLayout(boolean precise) {
   }
 
   private String percentiles(Latency ok) {
-    return printed(ok).stream()
+    return printedPercentiles(ok).stream()
         .map(
             percent ->
                 "  " + GoFormat.shortest(percent) + "% in " + seconds(ok.percentileNs(percent)))
