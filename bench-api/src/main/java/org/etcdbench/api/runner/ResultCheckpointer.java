@@ -37,6 +37,11 @@ final class ResultCheckpointer implements RunListener {
   /** The checkpoint interval as a multiple of its duration, which caps the overhead at 5%. */
   private static final int INTERVAL_FACTOR = 20;
 
+  /** Lowers the overhead to 1%, as long as a killed process loses no more than {@link #BRIEF}. */
+  private static final int BRIEF_INTERVAL_FACTOR = 100;
+
+  private static final Duration BRIEF = Duration.ofSeconds(20);
+
   private static final int WARMUP_CHECKPOINTS = 10;
 
   private final Time time;
@@ -175,7 +180,8 @@ final class ResultCheckpointer implements RunListener {
       long tookNs = time.nanoTime() - beganNs;
       // the first checkpoints are slow because of class loading and JIT compilation
       if (++checkpoints > WARMUP_CHECKPOINTS && tookNs > SLOW_CHECKPOINT.toNanos()) {
-        nextNs = beganNs + INTERVAL_FACTOR * tookNs;
+        long briefNs = Math.min(BRIEF.toNanos(), BRIEF_INTERVAL_FACTOR * tookNs);
+        nextNs = beganNs + Math.max(briefNs, INTERVAL_FACTOR * tookNs);
       }
     } catch (IOException e) {
       failure = e;

@@ -47,6 +47,7 @@ public final class Loops {
   private volatile @Nullable Duration grantedTtl;
   private RequestListener listener = RequestListener.NONE;
   private Duration settling = Duration.ZERO;
+  private boolean wholeLoads;
   private @Nullable Consumer<String> phaseListener;
 
   /** Creates the factory for repetition {@code run}, which seeds the Poisson arrivals. */
@@ -87,6 +88,14 @@ public final class Loops {
   /** Adapts subsequent closed loops to throttled members, with an unmeasured lead-in. */
   public void expectThrottling(Duration leadIn) {
     settling = leadIn;
+  }
+
+  /**
+   * Omits the lead-in and lead-out of subsequent closed loops. That suits a measurement of CPU time
+   * per request, which covers the whole load in any case, but not one of latency.
+   */
+  public void measureWholeLoads() {
+    wholeLoads = true;
   }
 
   /** Makes subsequent loops record the events that these watchers receive. */
@@ -236,7 +245,9 @@ public final class Loops {
             numbers,
             marking(connections),
             clients,
-            new Window(clients, length, settling),
+            wholeLoads
+                ? Window.ofWholeLoad(clients, length)
+                : new Window(clients, length, settling),
             limits),
         limits,
         LoadWatch.NONE,

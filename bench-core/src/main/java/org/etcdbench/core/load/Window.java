@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * until the measured requests have ended, so that the last ones do not meet an idle cluster. {@link
  * WindowMargins} limits these three waits.
  *
- * <p>The window of an exact number of requests covers the whole load instead. Thread-safe.
+ * <p>The window of an exact number of requests covers the whole load instead, and so does {@link
+ * #ofWholeLoad}. Thread-safe.
  */
 final class Window {
   /** The consecutive stages of the load. A request belongs to the one in which it starts. */
@@ -31,6 +32,7 @@ final class Window {
 
   private final int clients;
   private final IterationLength length;
+  private final boolean wholeLoad;
 
   /** Zero for a counted window. */
   private final long durationNs;
@@ -55,13 +57,23 @@ final class Window {
    *     zero for other members
    */
   Window(int clients, IterationLength length, Duration settling) {
+    this(clients, length, settling, length.exact());
+  }
+
+  private Window(int clients, IterationLength length, Duration settling, boolean wholeLoad) {
     Duration duration =
         length instanceof IterationLength.Time timed ? timed.duration() : Duration.ZERO;
     this.clients = clients;
     this.length = length;
+    this.wholeLoad = wholeLoad;
     this.durationNs = duration.toNanos();
     this.marginNs = WindowMargins.time(duration).toNanos();
     this.rampUp = new RampUp(clients, duration.isZero() ? Duration.ZERO : settling);
+  }
+
+  /** A window that opens with the first request, and after which no request is sent. */
+  static Window ofWholeLoad(int clients, IterationLength length) {
+    return new Window(clients, length, Duration.ZERO, true);
   }
 
   /** One client's progress through the stages. Used by one thread at a time. */
@@ -97,7 +109,7 @@ final class Window {
   /** Call before any client starts. */
   void loadStarts(long atNs) {
     startedNs = atNs;
-    if (length.exact()) {
+    if (wholeLoad) {
       open(atNs);
     }
   }
@@ -120,7 +132,7 @@ final class Window {
       close(startNs);
     }
     ending.arrive(client);
-    if (ending.isOver(startNs - closedNs)) {
+    if (wholeLoad || ending.isOver(startNs - closedNs)) {
       end(startNs);
     }
     return stage;
@@ -144,6 +156,9 @@ final class Window {
     if (length instanceof IterationLength.Requests requests) {
       return admitted.incrementAndGet() > requests.count();
     }
+    if (wholeLoad) {
+      return startNs - openedNs >= durationNs;
+    }
     if (startNs - client.fromNs < durationNs) {
       return false;
     }
@@ -159,7 +174,7 @@ final class Window {
       }
       return true;
     }
-    if (rampUp.over()) {
+    if (wholeLoad || rampUp.over()) {
       return true;
     }
     if (!ended()) {

@@ -63,6 +63,15 @@ final class CpuWaits {
     return waits;
   }
 
+  /**
+   * Whether the kernel's times are known, and are those of etcd. It always has several threads,
+   * whereas a wrapper script has one.
+   */
+  boolean covers(String member) {
+    Map<String, SchedulerTimes> threads = before.getOrDefault(member, Map.of());
+    return threads.values().stream().filter(times -> times.ranNs() > 0).count() > 1;
+  }
+
   /** The member's scheduler times since the start; empty if unavailable. */
   Optional<SchedulerTimes> since(String member) {
     Map<String, SchedulerTimes> then = before.get(member);

@@ -60,6 +60,15 @@ final class ProcessUse {
         || !(ran > 0 && Math.abs(ran - reported) <= SLACK_SECONDS + SLACK_SHARE * ran)) {
       return member;
     }
+    return addUncheckedTo(member);
+  }
+
+  /** Adds the counters of a process that is known to be etcd itself. */
+  MemberMetrics addUncheckedTo(MemberMetrics member) {
+    Double ran = ranSeconds.get(member.member());
+    if (ran == null) {
+      return member;
+    }
     MemberMetrics withCpu = member.with(MemberMetrics.CPU_RAN, new Counter(ran));
     Long bytes = writtenBytes.get(member.member());
     return bytes == null ? withCpu : withCpu.with(MemberMetrics.DISK_WRITTEN, new Counter(bytes));

@@ -3,6 +3,7 @@ package org.etcdbench.core.observe;
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
+import com.google.common.collect.Comparators;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,23 +60,31 @@ public final class RunObserver implements AutoCloseable {
   private final Thread thread;
   private final long startedNs;
   private final boolean wholeAtStart;
+  private final boolean scrapes;
 
   private RunObserver(
       List<MetricsTarget> targets,
       SSLContext tls,
       Map<String, Path> logs,
       Map<String, Long> processes,
-      Time time) {
+      Time time,
+      boolean scrapes) {
     this.time = time;
+    this.scrapes = scrapes;
     this.scraper = new Scraper(time, targets, tls);
-    this.scrapePeriodNs = SamplingPeriod.of(targets, HostProbe.cpus()).toNanos();
-    this.wholeAtStart = scraper.scrape();
+    this.wholeAtStart = scrapes && scraper.scrape();
     this.logs = LogWatch.start(logs);
     this.gc = GcWatch.start();
     this.pauses = PauseMeter.start(time);
     this.probe = GeneratorProbe.start(time);
     this.machine = machineProbe();
     this.throttling = ThrottlingWatch.start(CpuQuotas.here(), processes);
+    this.scrapePeriodNs =
+        processes.keySet().stream()
+            .flatMap(member -> throttling.limitOf(member).stream())
+            .map(SamplingPeriod::underQuota)
+            .reduce(SamplingPeriod.of(targets, HostProbe.cpus()), Comparators::max)
+            .toNanos();
     this.waits = CpuWaits.start(PROCESSES, processes);
     this.use = new ProcessUse(PROCESSES, processes, waits);
     this.startedNs = time.nanoTime();
@@ -102,9 +111,27 @@ public final class RunObserver implements AutoCloseable {
       Map<String, Path> logs,
       Map<String, Long> processes,
       Time time) {
-    RunObserver observer = new RunObserver(targets, tls, logs, processes, time);
-    observer.thread.start();
-    return observer;
+    return new RunObserver(targets, tls, logs, processes, time, true).started();
+  }
+
+  /**
+   * Starts observing a run that needs only the members' CPU time. Their metrics are not scraped if
+   * the kernel reports that time, because a scrape would add to it.
+   */
+  public static RunObserver startForCpuTime(
+      List<MetricsTarget> targets,
+      SSLContext tls,
+      Map<String, Path> logs,
+      Map<String, Long> processes,
+      Time time) {
+    CpuWaits kernel = CpuWaits.start(PROCESSES, processes);
+    boolean scrapes = !targets.stream().map(MetricsTarget::member).allMatch(kernel::covers);
+    return new RunObserver(targets, tls, logs, processes, time, scrapes).started();
+  }
+
+  private RunObserver started() {
+    thread.start();
+    return this;
   }
 
   /**
@@ -158,7 +185,7 @@ public final class RunObserver implements AutoCloseable {
             member ->
                 waitedPct(member.member(), elapsedNs)
                     .ifPresent(pct -> waited.put(member.member(), pct)));
-    boolean wholeAtEnd = scraper.scrape();
+    boolean wholeAtEnd = scrapes && scraper.scrape();
     List<SeriesPoint> points = new ArrayList<>(scraper.points());
     points.addAll(generator);
     points.sort(Comparator.comparing(SeriesPoint::at));
@@ -166,7 +193,7 @@ public final class RunObserver implements AutoCloseable {
         scraper.metrics().stream()
             .map(member -> limited(member, throttled))
             .map(member -> waited(member, waited))
-            .map(use::addTo)
+            .map(scrapes ? use::addTo : use::addUncheckedTo)
             .toList(),
         logs.read(),
         new GeneratorPauses(elapsedNs, gc.collectors(), pauses.hiccups()),
@@ -240,7 +267,7 @@ public final class RunObserver implements AutoCloseable {
       while (true) {
         dueNs += PERIOD.toNanos();
         time.sleepUntil(dueNs);
-        if (dueNs >= scrapeDueNs) {
+        if (scrapes && dueNs >= scrapeDueNs) {
           scraper.collect();
           scrapeDueNs = dueNs + scrapePeriodNs;
         }

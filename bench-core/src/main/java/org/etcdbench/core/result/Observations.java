@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param machine CPU usage of the generator's machine; null if unknown
  * @param serverCount the members' request counts; null if unknown
  * @param membersHere names of members known to run on the generator's machine; null if not checked
- * @param roundTrips null for tests without writes, under a CPU quota, and in older results
- * @param calls the calls of custom code in that time, even outside the windows; null for other
- *     tests
+ * @param roundTrips null for tests without writes, under a CPU quota, on one CPU, and in older
+ *     results
+ * @param calls the calls in that time, even outside the windows, of custom code or of an extra run
+ *     on one CPU; otherwise null
  */
 public record Observations(
     List<MemberMetrics> members,

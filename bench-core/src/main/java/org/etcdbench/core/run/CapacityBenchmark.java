@@ -35,9 +35,9 @@ import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
-import org.etcdbench.core.run.internal.scenario.Lockstep;
 import org.etcdbench.core.run.internal.scenario.MeasuredRows;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
+import org.etcdbench.core.run.internal.scenario.RunContext;
 import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -310,7 +310,7 @@ public final class CapacityBenchmark {
       ClusterEdges edges = new ClusterEdges(cluster, time, cluster.snapshot(false), true);
       MeasuredRun measured =
           Sessions.execute(
-              session, plan, scenario, run, position, held, edges, watch, Lockstep.alone());
+              session, plan, scenario, run, position, held, RunContext.alone(edges), watch);
       place++;
       MeasuredRun result =
           cluster.managed() ? measured.on(new SharedCluster(number, place)) : measured;

@@ -38,6 +38,13 @@ public final class Judge {
   }
 
   public ScenarioResult judge(Scenario scenario, List<RunResult> runs) {
+    ScenarioResult judged = judgeWithoutCause(scenario, runs);
+    return new ScenarioResult(
+        scenario, runs, judged.verdict(), Causes.of(judged).orElse(null), null, null);
+  }
+
+  /** Like {@link #judge}, without looking for the bottleneck. */
+  public ScenarioResult judgeWithoutCause(Scenario scenario, List<RunResult> runs) {
     ScenarioResult unjudged =
         new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null, null);
     List<Finding> findings = new ArrayList<>();
@@ -59,8 +66,7 @@ public final class Judge {
       MemberCpuChecks.of(unjudged).ifPresent(findings::add);
     }
     Verdict verdict = verdict(unjudged, findings.stream().distinct().toList());
-    ScenarioResult judged = new ScenarioResult(scenario, runs, verdict, null, null, null);
-    return new ScenarioResult(scenario, runs, verdict, Causes.of(judged).orElse(null), null, null);
+    return new ScenarioResult(scenario, runs, verdict, null, null, null);
   }
 
   /**

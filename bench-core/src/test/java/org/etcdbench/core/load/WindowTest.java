@@ -139,4 +139,15 @@ class WindowTest {
     }
     return measured;
   }
+
+  @Test
+  void aWindowOfTheWholeLoadHasNoLeadInOrLeadOut() {
+    Window window = Window.ofWholeLoad(2, SimulatedLoad.millis(10));
+    window.loadStarts(START_NS);
+
+    assertThat(window.admit(clients.get(0), START_NS)).isEqualTo(OPEN);
+    assertThat(window.complete(START_NS + MS)).as("the first request is recorded").isTrue();
+    assertThat(stages(window, 6)).containsExactly(OPEN, OPEN, OPEN, OPEN, ENDED, ENDED);
+    assertThat(window.lengthNs()).isEqualTo(10 * MS);
+  }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,5 +38,20 @@ class CpuWaitsTest {
     thread(17, 17, "");
 
     assertThat(CpuWaits.start(processes, Map.of("m1", 17L)).since("m1")).isEmpty();
+  }
+
+  @Test
+  void coversNeitherAWrapperScriptNorAKernelThatCountsZero() throws IOException {
+    thread(17, 17, "1000 50 3");
+    thread(17, 18, "2000 70 4");
+    thread(20, 20, "1000 50 3");
+    thread(30, 30, "0 0 0");
+    thread(30, 31, "0 0 0");
+
+    CpuWaits waits = CpuWaits.start(processes, Map.of("etcd", 17L, "script", 20L, "zero", 30L));
+
+    assertThat(List.of("etcd", "script", "zero", "unknown"))
+        .filteredOn(waits::covers)
+        .containsExactly("etcd");
   }
 }

@@ -2,6 +2,7 @@ package org.etcdbench.core.observe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.access.TlsFiles;
@@ -150,5 +152,35 @@ class RunObserverIT {
     scraper.scrape();
     scraper.scrape();
     return scraper.metrics().get(0);
+  }
+
+  @Test
+  void cpuTimeNeedsScrapesOnlyIfTheKernelDoesNotReportIt() throws Exception {
+    assumeTrue(Files.exists(Path.of("/proc/self/schedstat")));
+    try (LocalClusters clusters =
+            LocalClusters.prepare(
+                EtcdForTests.syncing(
+                    EtcdForTests.version("3.5"), EtcdForTests.workRoot("observe-cpu")),
+                Time.SYSTEM);
+        Cluster cluster = clusters.open(1, "observed")) {
+      MemberMetrics known = observeCpuTime(cluster, cluster.processIds());
+      MemberMetrics unknown = observeCpuTime(cluster, Map.of());
+
+      assertThat(known.scrapes()).isZero();
+      assertThat(known.counter(MemberMetrics.CPU_RAN).orElseThrow().increase()).isPositive();
+      assertThat(unknown.cpuPct()).isPresent();
+    }
+  }
+
+  private static MemberMetrics observeCpuTime(Cluster cluster, Map<String, Long> processes)
+      throws Exception {
+    List<MetricsTarget> targets = new ArrayList<>();
+    cluster.metricsUrls().forEach((name, url) -> targets.add(new MetricsTarget(name, url)));
+    try (RunObserver observer =
+        RunObserver.startForCpuTime(
+            targets, Access.OPEN.tls().sslContext(), Map.of(), processes, Time.SYSTEM)) {
+      cluster.control().prefill(PUTS, i -> ("k" + i).getBytes(UTF_8), i -> new byte[256]);
+      return observer.end().members().get(0);
+    }
   }
 }

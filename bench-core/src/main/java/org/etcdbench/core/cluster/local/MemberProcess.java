@@ -16,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.connected.OwnMember;
 import org.etcdbench.core.driver.Endpoint;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,7 @@ final class MemberProcess implements OwnMember {
   private final Process process;
   private final Path logFile;
   private final Queue<ProcessHandle> killed = new ConcurrentLinkedQueue<>();
+  private volatile @Nullable ProcessHandle child;
 
   private MemberProcess(Endpoint endpoint, Process process, Path logFile) {
     this.endpoint = endpoint;
@@ -137,12 +139,18 @@ final class MemberProcess implements OwnMember {
 
   /** Returns the etcd process itself, because the guard's shells must not be signaled. */
   private ProcessHandle etcd() {
+    ProcessHandle known = child;
+    if (known == null || !known.isAlive()) {
+      // finding a child reads the status of every process on the machine
+      known = findChild().orElse(process.toHandle());
+      child = known;
+    }
+    return known;
+  }
+
+  private Optional<ProcessHandle> findChild() {
     Optional<String> shell = process.info().command();
-    return process
-        .children()
-        .filter(child -> !child.info().command().equals(shell))
-        .findFirst()
-        .orElse(process.toHandle());
+    return process.children().filter(one -> !one.info().command().equals(shell)).findFirst();
   }
 
   /** Kills the member: its data is thrown away, so there is nothing to end gracefully. */

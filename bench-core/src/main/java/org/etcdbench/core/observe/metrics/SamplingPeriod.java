@@ -7,7 +7,7 @@ import org.etcdbench.core.observe.metrics.internal.Loopback;
 
 /**
  * Chooses the scrape interval: one second, or longer if scraping local members would otherwise use
- * 1% of the machine's CPUs.
+ * 1% of the machine's CPUs, or of a member's quota.
  */
 public final class SamplingPeriod {
   /**
@@ -29,7 +29,19 @@ public final class SamplingPeriod {
   public static Duration of(List<MetricsTarget> targets, int cpus) {
     Require.atLeast("cpus", cpus, 1);
     long here = targets.stream().filter(target -> Loopback.is(target.url())).count();
-    double seconds = here * PAGE_CPU_MS / (MS_PER_S * LIMIT * cpus);
+    return forPages(here, cpus);
+  }
+
+  /**
+   * Returns the interval for a member with a quota of this many CPUs. It does not depend on the
+   * cluster's size, so scrapes take the same part of the quota at every size.
+   */
+  public static Duration underQuota(double cpus) {
+    return forPages(1, cpus);
+  }
+
+  private static Duration forPages(long pages, double cpus) {
+    double seconds = pages * PAGE_CPU_MS / (MS_PER_S * LIMIT * cpus);
     return Duration.ofSeconds(Math.max(1, (long) Math.ceil(seconds)));
   }
 }

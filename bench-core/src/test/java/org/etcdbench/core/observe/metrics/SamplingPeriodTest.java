@@ -46,4 +46,10 @@ class SamplingPeriodTest {
         .mapToObj(i -> new MetricsTarget("m" + i, URI.create(url)))
         .toList();
   }
+
+  @ParameterizedTest
+  @CsvSource({"0.12, 12", "0.5, 3", "2, 1"})
+  void scrapesTakeUnderOnePercentOfAQuota(double cpus, long seconds) {
+    assertThat(SamplingPeriod.underQuota(cpus)).isEqualTo(Duration.ofSeconds(seconds));
+  }
 }

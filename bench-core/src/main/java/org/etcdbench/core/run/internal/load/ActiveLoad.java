@@ -247,6 +247,11 @@ public final class ActiveLoad implements AutoCloseable {
     loops.expectThrottling(leadIn);
   }
 
+  /** See {@link Loops#measureWholeLoads}. */
+  public void measureWholeLoads() {
+    loops.measureWholeLoads();
+  }
+
   /** This worker's loop for one iteration, under the limits that all workers agree on. */
   public LoadLoop loop(Order order, Limits agreed) {
     return order.loop(loops, connections.all(), agreed);

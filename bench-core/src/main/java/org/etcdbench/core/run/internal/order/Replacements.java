@@ -49,7 +49,7 @@ public final class Replacements {
   public static Replacements of(Plan plan, ToIntFunction<Scenario> allowed) {
     Judge judge = new Judge(plan.maxErrorPct(), false);
     return new Replacements(
-        allowed, (test, run) -> findings(judge.judge(test, List.of(run)).verdict()));
+        allowed, (test, run) -> findings(judge.judgeWithoutCause(test, List.of(run)).verdict()));
   }
 
   /** A run whose mean is withheld is valid, but it can distort the mean of the whole test. */

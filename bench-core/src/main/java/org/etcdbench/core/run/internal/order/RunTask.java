@@ -11,6 +11,7 @@ import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.scenario.Lockstep;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
+import org.etcdbench.core.run.internal.scenario.RunContext;
 import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.jspecify.annotations.Nullable;
@@ -68,9 +69,8 @@ public final class RunTask {
               entry.run(),
               position,
               taken.held(),
-              edges,
-              LoadWatch.NONE,
-              lockstep);
+              new RunContext(edges, lockstep, entry.oneCpu()),
+              LoadWatch.NONE);
       SharedCluster place = taken.place();
       measured = place == null ? run : run.on(place);
     } catch (ClusterException | InterruptedException | RuntimeException e) {

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MachineUse;
+import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
@@ -142,7 +144,18 @@ final class SharedMachine {
   private static double membersPct(RunResult run) {
     return run.observations().stream()
         .flatMap(seen -> seen.members().stream())
-        .flatMapToDouble(member -> member.cpuPct().stream())
+        .mapToDouble(member -> member.cpuPct().orElseGet(() -> kernelPct(member, run)))
         .sum();
+  }
+
+  /** For a member that was not scraped; 0 if the kernel's figure is unknown too. */
+  private static double kernelPct(MemberMetrics member, RunResult run) {
+    double loadSeconds =
+        generator(run).mapToLong(GeneratorResult::elapsedNs).sum() / Units.NS_PER_S;
+    return member
+        .counter(MemberMetrics.CPU_RAN)
+        .filter(ran -> loadSeconds > 0)
+        .map(ran -> 100 * ran.increase() / loadSeconds)
+        .orElse(0.0);
   }
 }

@@ -23,11 +23,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Owns a cluster, and stops its members or deletes its keys even after an interrupt. */
 public record HeldCluster(
-    Cluster cluster, RunListener listener, Prefill prefill, CustomStates states)
+    Cluster cluster,
+    RunListener listener,
+    Prefill prefill,
+    CustomStates states,
+    RoundTripCache roundTrips)
     implements AutoCloseable {
   public static HeldCluster of(Cluster cluster, RunListener listener) {
     return new HeldCluster(
-        cluster, listener, new Prefill(cluster, listener::prefilling), new CustomStates());
+        cluster,
+        listener,
+        new Prefill(cluster, listener::prefilling),
+        new CustomStates(),
+        new RoundTripCache(cluster));
   }
 
   /**

@@ -71,8 +71,7 @@ public final class MeasuredRows {
     Optional.ofNullable(onOneCpuById.get(shortened.id())).ifPresent(row -> all.addAll(row.runs()));
     all.add(run);
     // the bottleneck is the CPU by design, and waiting for it would look like a slow disk
-    Verdict verdict = judge.judge(shortened, all).verdict();
-    onOneCpuById.put(shortened.id(), new ScenarioResult(shortened, all, verdict, null, null, null));
+    onOneCpuById.put(shortened.id(), judge.judgeWithoutCause(shortened, all));
   }
 
   public void replaceLast(Scenario scenario, MeasuredRun measured) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberHosts;
@@ -42,6 +43,7 @@ final class RunObservation implements AutoCloseable {
   private final List<MetricsTarget> targets;
   private final List<SeriesPoint> load = new ArrayList<>();
   private long sentBefore;
+  private boolean onlyCpuTime;
   private @Nullable RunObserver observer;
   private MemberHosts.@Nullable Watch hostWatch;
   private List<MemberHost> hosts = List.of();
@@ -57,11 +59,16 @@ final class RunObservation implements AutoCloseable {
     this.targets = MetricsTargets.of(settings, cluster, time);
   }
 
+  /** Leaves out what a run does not need if it serves only to measure the members' CPU time. */
+  void limitToCpuTime() {
+    onlyCpuTime = true;
+  }
+
   /** Measures the distance between members for a test that waits for them. No load runs yet. */
-  void measureRoundTrips(String leader) throws InterruptedException {
+  void measureRoundTrips(RoundTripCache cache, String leader) throws InterruptedException {
     boolean throttled = cluster.memberCpus().filter(MemberCpus::throttles).isPresent();
-    if (scenario.needsQuorum() && !targets.isEmpty() && !throttled) {
-      Optional<RoundTrips> measured = cluster.control().roundTrips(leader);
+    if (scenario.needsQuorum() && !targets.isEmpty() && !throttled && !onlyCpuTime) {
+      Optional<RoundTrips> measured = cache.toLeader(leader);
       roundTrips =
           measured.isEmpty() || cluster.managed() ? measured.orElse(null) : limited(measured.get());
     }
@@ -94,13 +101,12 @@ final class RunObservation implements AutoCloseable {
     if (observer == null) {
       sentBefore = sent;
       StartupGarbage.collect();
+      SSLContext tls = cluster.access().tls().sslContext();
       observer =
-          RunObserver.start(
-              targets,
-              cluster.access().tls().sslContext(),
-              cluster.logs(),
-              cluster.processIds(),
-              time);
+          onlyCpuTime
+              ? RunObserver.startForCpuTime(
+                  targets, tls, cluster.logs(), cluster.processIds(), time)
+              : RunObserver.start(targets, tls, cluster.logs(), cluster.processIds(), time);
       hostWatch = cluster.hosts().map(MemberHosts::watch).orElse(null);
     }
   }
@@ -134,7 +140,7 @@ final class RunObservation implements AutoCloseable {
             seen.whole() ? ServerCounts.of(scenario, sent - sentBefore, seen.members()) : null,
             cluster.sharedHost().map(SharedHost::membersHere).orElse(List.of()),
             roundTrips,
-            seen.whole() && scenario.custom() ? sent - sentBefore : null);
+            onlyCpuTime || (seen.whole() && scenario.custom()) ? sent - sentBefore : null);
   }
 
   /** What was observed; empty if nothing was measured. */

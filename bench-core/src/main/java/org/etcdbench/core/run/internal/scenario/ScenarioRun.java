@@ -31,7 +31,6 @@ import org.etcdbench.core.run.internal.load.ActiveLoad;
 import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.run.internal.load.Elections;
 import org.etcdbench.core.run.internal.load.Pinning;
-import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.run.internal.prefill.PrefillStoppedException;
 import org.etcdbench.core.run.internal.scenario.IterationSequence.Step;
 import org.etcdbench.core.scenario.DriverKind;
@@ -125,14 +124,12 @@ final class ScenarioRun {
    *
    * @param position its position among all runs, starting at 1
    * @param caveats findings about the cluster that apply to any measurement
-   * @param edges checks the cluster before and after the run
-   * @param lockstep synchronizes simultaneous runs
    */
-  MeasuredRun execute(
-      int position, List<Finding> caveats, ClusterEdges edges, Prefill prefill, Lockstep lockstep)
+  MeasuredRun execute(int position, List<Finding> caveats, HeldCluster held, RunContext context)
       throws ClusterException, InterruptedException {
     this.position = position;
-    this.lockstep = lockstep;
+    this.lockstep = context.lockstep();
+    ClusterEdges edges = context.edges();
     Instant startedAt = time.now();
     findings.addAll(caveats);
     ClusterSnapshot before = edges.before(findings);
@@ -141,8 +138,8 @@ final class ScenarioRun {
     EndpointChecks.leftOut(scenario.target(), before).ifPresent(findings::add);
     DatabaseChecks.size(scenario, before).ifPresent(findings::add);
     try {
-      prefill.prepare(scenario, workload, guards);
-      measure(guards);
+      held.prefill().prepare(scenario, workload, guards);
+      measure(guards, held.roundTrips(), context.onlyCpuTime());
     } catch (PrefillStoppedException e) {
       // a capacity search would blame the finding on its trial's rate
       findings.add(
@@ -195,14 +192,21 @@ final class ScenarioRun {
         .at(observation.hosts());
   }
 
-  private void measure(RunGuards guards) throws ClusterException, InterruptedException {
+  private void measure(RunGuards guards, RoundTripCache roundTrips, boolean onlyCpuTime)
+      throws ClusterException, InterruptedException {
     Leadership leadership = Elections.await(cluster.control(), time, () -> false);
-    observation.measureRoundTrips(leadership.leader());
+    if (onlyCpuTime) {
+      observation.limitToCpuTime();
+    }
+    observation.measureRoundTrips(roundTrips, leadership.leader());
     ActiveLoad.Spec spec =
         new ActiveLoad.Spec(scenario, workload, run, followed, iterationLimit, 0);
     try (GuardMonitor monitor = guards.start();
         RunObservation open = observation;
         ActiveLoad load = ActiveLoad.open(spec, driver.open(), monitor)) {
+      if (onlyCpuTime) {
+        load.measureWholeLoads();
+      }
       connect(load, leadership, guards);
       iterateAll(leadership, load, monitor);
       monitor.probeLatency().ifPresent(listener::otherClients);

@@ -15,7 +15,6 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.core.verdict.ClusterEdges;
 
 /** Operations on a {@link Session} that all kinds of benchmark share. */
 public final class Sessions {
@@ -51,9 +50,7 @@ public final class Sessions {
    *
    * @param run the repetition number, starting at 1
    * @param position the position among all runs, starting at 1
-   * @param edges checks the cluster before and after the run
    * @param load observes the requests and may stop the load, or {@link LoadWatch#NONE}
-   * @param lockstep synchronizes simultaneous runs
    */
   public static MeasuredRun execute(
       Session session,
@@ -62,9 +59,8 @@ public final class Sessions {
       int run,
       int position,
       HeldCluster held,
-      ClusterEdges edges,
-      LoadWatch load,
-      Lockstep lockstep)
+      RunContext context,
+      LoadWatch load)
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     session.listener().clusterReady(cluster);
@@ -83,12 +79,7 @@ public final class Sessions {
                   plan.stopRules(),
                   load,
                   session.crew())
-              .execute(
-                  position,
-                  Caveats.of(session.clusters(), cluster, scenario),
-                  edges,
-                  held.prefill(),
-                  lockstep);
+              .execute(position, Caveats.of(session.clusters(), cluster, scenario), held, context);
       if (result.run().findings().stream().anyMatch(Finding::invalidates)) {
         session.listener().runWentWrong(scenario, run, cluster);
       }

@@ -11,7 +11,6 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.StopRules;
-import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.ClusterEdges;
@@ -48,8 +47,7 @@ public final class ScenarioRuns {
         .execute(
             position,
             caveats,
-            new ClusterEdges(cluster, time),
-            new Prefill(cluster),
-            Lockstep.alone());
+            HeldCluster.of(cluster, listener),
+            RunContext.alone(new ClusterEdges(cluster, time)));
   }
 }

@@ -1,0 +1,18 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import org.etcdbench.core.verdict.ClusterEdges;
+
+/**
+ * How a run relates to the other runs of its benchmark.
+ *
+ * @param edges checks the cluster before and after the run
+ * @param lockstep synchronizes simultaneous runs
+ * @param onlyCpuTime whether the run serves only to measure the members' CPU time per request
+ */
+public record RunContext(ClusterEdges edges, Lockstep lockstep, boolean onlyCpuTime) {
+
+  /** The context of an ordinary run, during which no other takes place. */
+  public static RunContext alone(ClusterEdges edges) {
+    return new RunContext(edges, Lockstep.alone(), false);
+  }
+}
