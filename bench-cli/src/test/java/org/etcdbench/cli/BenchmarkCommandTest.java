@@ -15,6 +15,7 @@ import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.SizeRuns;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.internal.benchmark.Flag;
@@ -275,5 +276,14 @@ class BenchmarkCommandTest {
     assertThat(
             CliRun.runBare("run", profile.toString(), "--dry-run").endsWith(ExitCode.USAGE).err())
         .contains("specify --endpoints");
+  }
+
+  @Test
+  void aComparisonOfSizesHasHeadlineRunsLikeQuickUnlessRunsAreGiven() throws ProfileException {
+    String words = "--members=3,7 --conns=100 --clients=100 put";
+
+    assertThat(plan(words).sizeRuns()).isEqualTo(new SizeRuns(5, 5));
+    assertThat(plan(words + " --runs=8").sizeRuns()).isNull();
+    assertThat(plan(words + " --runs=8").repetitions()).isEqualTo(8);
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.RunProfile;
@@ -29,7 +30,6 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
-import org.etcdbench.report.summary.internal.status.ReliableResult;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -207,8 +207,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
       throw new UsageException("--etcd, --etcd-version and --work-dir require --members");
     }
     sizes.forEach(size -> requireFromOne("--members", size, Scenario.MAX_MEMBERS));
-    int count = Objects.requireNonNullElse(runs, sizes.size() > 1 ? ReliableResult.MIN_RUNS : 1);
-    requireFromOne("--runs", count, Plan.MAX_RUNS);
+    OptionalInt count = runs == null ? OptionalInt.empty() : OptionalInt.of(runs);
+    count.ifPresent(given -> requireFromOne("--runs", given, Plan.MAX_RUNS));
     return new Setup(
         sizes, Math.max(1, existing.endpointCount()), existing.safety().stopIf(), count);
   }

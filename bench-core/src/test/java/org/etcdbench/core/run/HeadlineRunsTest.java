@@ -49,6 +49,10 @@ class HeadlineRunsTest {
 
   /** Has 3 runs for the headline and 1 for other tests, or else 2 for every test. */
   private static Plan plan(Scenario... tests) {
+    return plan(new SizeRuns(3, 1), tests);
+  }
+
+  private static Plan plan(SizeRuns sizeRuns, Scenario... tests) {
     Plan plan = Plans.of(2, tests);
     return new Plan(
         plan.source(),
@@ -67,7 +71,7 @@ class HeadlineRunsTest {
         false,
         false,
         plan.etcdEnv(),
-        new SizeRuns(3, 1));
+        sizeRuns);
   }
 
   private Session session(MemberCpus cpus, RunListener listener) {
@@ -102,7 +106,7 @@ class HeadlineRunsTest {
   }
 
   @Test
-  void aQuotaNeedsNoExtraRunsIfEveryTestHasTheSameRuns() {
+  void aQuotaNeedsNoExtraRunsWithoutSizeRuns() {
     assertThat(runs(run(PLAN.withoutSizeRuns(), QUOTA))).containsOnly(2);
     assertThat(onOneCpu).isEmpty();
   }
@@ -115,6 +119,14 @@ class HeadlineRunsTest {
     assertThat(runs(result)).containsExactly(1, 1, 1, 1);
     assertThat(oneCpuRuns(result)).containsExactly(0, 0, 3, 3);
     assertThat(onOneCpu).hasSize(6).allMatch(FakeCluster::closed);
+  }
+
+  @Test
+  void equalSizeRunsGiveBothMeasuredAndExtraRunsUnderAQuota() {
+    BenchResult result = run(plan(new SizeRuns(2, 2), test(3, 32), test(7, 32)), QUOTA);
+
+    assertThat(runs(result)).containsExactly(2, 2);
+    assertThat(oneCpuRuns(result)).containsExactly(2, 2);
   }
 
   @Test

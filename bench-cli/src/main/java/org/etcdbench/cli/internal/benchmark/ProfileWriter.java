@@ -24,7 +24,10 @@ final class ProfileWriter {
       text.append("members: ").append(setup.members()).append('\n');
     }
     text.append("generator-warmup: steady\n");
-    // a comparison uses the method of profiles/quick.yaml
+    // a comparison uses the method of profiles/quick.yaml, where --runs also replaces size-runs
+    if (setup.compares() && setup.askedRuns().isEmpty()) {
+      text.append("size-runs: { headline: " + setup.runs() + ", others: " + setup.runs() + " }\n");
+    }
     text.append(
         setup.compares()
             ? "fresh-members: repetition\nwarmup: { iterations: 1, time: 400ms }\n"

@@ -1,6 +1,8 @@
 package org.etcdbench.cli.internal.benchmark;
 
 import java.util.List;
+import java.util.OptionalInt;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 
 /**
  * Where and how often a command's tests run.
@@ -8,8 +10,10 @@ import java.util.List;
  * @param members the sizes of the clusters to start; empty for an existing cluster
  * @param endpoints the number of endpoints of an existing cluster
  * @param stopIf the latency limits on an existing cluster; empty for the default
+ * @param askedRuns the value of {@code --runs}; empty for the default
  */
-public record Setup(List<Integer> members, int endpoints, List<String> stopIf, int runs) {
+public record Setup(
+    List<Integer> members, int endpoints, List<String> stopIf, OptionalInt askedRuns) {
   /** Higher than the limit of {@code run}, because this command asks for full speed. */
   private static final String DEFAULT_STOP_IF = "p99>1s";
 
@@ -25,5 +29,9 @@ public record Setup(List<Integer> members, int endpoints, List<String> stopIf, i
 
   boolean existing() {
     return members.isEmpty();
+  }
+
+  int runs() {
+    return askedRuns.orElse(compares() ? ReliableResult.MIN_RUNS : 1);
   }
 }

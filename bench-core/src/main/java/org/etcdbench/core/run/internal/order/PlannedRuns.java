@@ -38,7 +38,7 @@ public record PlannedRuns(Plan plan, boolean oneCpu) {
     CpuDemand demand = plan.cpuDemand();
     // a quota leaves enough CPU for the built-in drivers, but a user's client may need far more
     boolean imprecise =
-        plan.fullRepetitions() < plan.repetitions()
+        plan.sizeRuns() != null
             || plan.scenarios().stream().anyMatch(test -> test.custom() && test.saturates());
     // CPU time does not show the effect of a simulated disk or network
     boolean useful =
