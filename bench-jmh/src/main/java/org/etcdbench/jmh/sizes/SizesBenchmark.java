@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -28,23 +29,42 @@ import org.etcdbench.jmh.Members;
 public final class SizesBenchmark {
 
   private static final String SAME = "same";
+  private static final String PLACEMENTS = "placements";
 
   private SizesBenchmark() {}
 
-  /** Arguments: a results directory, the number of results, and {@code same} or overrides. */
+  /**
+   * Arguments: a results directory, the number of results, {@code same} or {@code placements}, and
+   * overrides.
+   */
   public static void main(String[] args) throws Exception {
     if (args.length < 2 || !args[1].matches("[1-9]\\d{0,3}")) {
-      System.err.println("usage: sizes DIR STARTS [same] [key=value ...]");
+      System.err.println("usage: sizes DIR STARTS [same | placements] [key=value ...]");
       System.exit(2);
     }
     Path folder = Files.createDirectories(Path.of(args[0]));
     List<String> options = List.of(args).subList(2, args.length);
-    Plan plan = plan(options.stream().filter(option -> !option.equals(SAME)).toList());
+    Plan plan =
+        plan(
+            options.stream()
+                .filter(option -> !List.of(SAME, PLACEMENTS).contains(option))
+                .toList());
     for (int done = results(folder).size(); done < Integer.parseInt(args[1]); done++) {
-      measure(plan, options.contains(SAME), folder);
+      measure(plan, variation(options, done), folder);
     }
-    new SizesTable(results(folder)).write();
+    if (options.contains(PLACEMENTS)) {
+      new EstimateErrors(results(folder)).write();
+    } else {
+      new SizesTable(results(folder)).write();
+    }
     System.exit(0);
+  }
+
+  private static UnaryOperator<ClusterProvider> variation(List<String> options, int start) {
+    if (options.contains(PLACEMENTS) && start % 2 == 1) {
+      return clusters -> new LeadersApart(clusters, false);
+    }
+    return options.contains(SAME) ? EqualSizes::new : UnaryOperator.identity();
   }
 
   private static Plan plan(List<String> overrides) throws ProfileException {
@@ -57,10 +77,10 @@ public final class SizesBenchmark {
     return quick.with(quick.scenarios().stream().filter(Scenario::saturates).toList());
   }
 
-  private static void measure(Plan plan, boolean same, Path folder)
+  private static void measure(Plan plan, UnaryOperator<ClusterProvider> variation, Path folder)
       throws ClusterException, EtcdNotFoundException, IOException, InterruptedException {
     ClusterProvider local = Members.prepare(plan, Path.of(System.getProperty("java.io.tmpdir")));
-    try (ClusterProvider clusters = same ? new EqualSizes(local) : local;
+    try (ClusterProvider clusters = variation.apply(local);
         ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), plan.source().name())) {
       Benchmark.End end =
           new Benchmark(plan, store.id(), clusters, "benchmark", Time.SYSTEM, new RunListener() {})
