@@ -33,8 +33,15 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
    *
    * @param ratio above 0; NaN if unknown
    * @param interval the confidence interval; null if unknown
+   * @param verdict the words beside the call's marker
    */
-  public record Row(String label, double ratio, @Nullable Interval interval, Call call) {
+  public record Row(
+      String label, double ratio, @Nullable Interval interval, Call call, String verdict) {
+    /** Creates a row with the call's own word. */
+    public Row(String label, double ratio, @Nullable Interval interval, Call call) {
+      this(label, ratio, interval, call, call.word());
+    }
+
     public Row {
       boolean positive = ratio > 0 && Double.isFinite(ratio);
       if (!Double.isNaN(ratio) && !positive) {
@@ -53,7 +60,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     }
 
     private String sentence() {
-      return label + ": " + figures() + ", " + call.word();
+      return label + ": " + figures() + ", " + verdict;
     }
   }
 
@@ -75,7 +82,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   public String svg(String id) {
     double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
     double left = Math.min(labels, MAX_LABEL) + 16;
-    double words = Svg.WIDE - SIGN - widest(row -> row.call().word());
+    double words = Svg.WIDE - SIGN - widest(Row::verdict);
     double right = words - 3 * GAP - widest(Row::figures);
     boolean twoLines = labels > MAX_LABEL;
     double height = twoLines ? ROW_OF_TWO_LINES : ROW;
@@ -151,7 +158,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     }
     svg.label(frame.right() + GAP, y + 4, row.figures());
     row.call().drawSign(svg, words + SIGN / 2, y);
-    svg.label(words + SIGN, y + 4, row.call().word());
+    svg.label(words + SIGN, y + 4, row.verdict());
   }
 
   /** Draws an error bar, with an arrow at any end that exceeds the axis. */

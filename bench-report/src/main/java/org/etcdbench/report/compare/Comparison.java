@@ -10,6 +10,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.metric.Metric;
 
 /**
@@ -67,7 +68,10 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
 
     /** Estimates how a metric differs from the baseline row, across runs. */
     public Difference differenceTo(Row base, Metric metric) {
-      return Difference.of(metric, base.result, result, source == base.source);
+      double logError = InvocationSpread.logError(base, this, metric);
+      return logError > 0
+          ? Difference.withError(metric, base.result, result, logError)
+          : Difference.of(metric, base.result, result, source == base.source);
     }
   }
 

@@ -75,6 +75,48 @@ public record Difference(
     return estimated(metric, base, other, scored -> quotient(scored, base, other, sameResult));
   }
 
+  /**
+   * Like {@link #of} for separate results, with an error that their runs do not show.
+   *
+   * @param logError the standard deviation of that error's logarithm
+   */
+  static Difference withError(
+      Metric metric, ScenarioResult base, ScenarioResult other, double logError) {
+    return estimated(
+        metric,
+        base,
+        other,
+        scored -> {
+          RatioEstimate ofRuns = quotient(scored, base, other, false);
+          return LogEstimate.unpaired(scores(scored, base), scores(scored, other))
+              .map(runs -> runs.withError(logError))
+              .map(all -> withTest(ofRuns, all.interval95(ofRuns.ratio()), all.pBeyond(1)))
+              .orElse(ofRuns);
+        });
+  }
+
+  /**
+   * Takes the interval and significance from the difference in the reciprocal metric, so that both
+   * get one verdict. The ratio stays the quotient of its own figures.
+   */
+  Difference asReciprocalOf(Difference inverse) {
+    RatioEstimate decided = inverse.ratio();
+    Interval range = decided == null ? null : decided.interval();
+    if (ratio == null || decided == null || range == null) {
+      return this;
+    }
+    Interval inverted =
+        new Interval(
+            Math.min(ratio.ratio(), 1 / range.high()), Math.max(ratio.ratio(), 1 / range.low()));
+    return new Difference(
+        metric, base, other, withTest(ratio, inverted, decided.p()), "", inverse.adjustedP());
+  }
+
+  private static RatioEstimate withTest(RatioEstimate of, Interval interval, double p) {
+    return new RatioEstimate(
+        of.design(), of.baseSize(), of.size(), of.ratio(), interval, p, of.superiority());
+  }
+
   /** Like {@link #of}, with the Hodges-Lehmann ratio and rank test that {@code gate} uses. */
   public static Difference byRanks(
       Metric metric, ScenarioResult base, ScenarioResult other, boolean sameResult) {

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.BenjaminiHochberg;
@@ -29,13 +31,64 @@ public final class Differences {
           Metrics.LATENCY_P99,
           Metrics.LATENCY_P999);
 
+  /** Short windows stay within this. Beyond it, clients spent time on failures or pauses. */
+  private static final double MAX_IN_FLIGHT_CHANGE = 0.1;
+
   /** Keyed by identity, because {@code equals} would compare every run of a row. */
   private final IdentityHashMap<Comparison.Row, List<Difference>> byRow = new IdentityHashMap<>();
 
   private Differences() {}
 
   public static Differences of(Comparison comparison) {
-    return among(comparison, COMPARED);
+    Differences differences = among(comparison, COMPARED);
+    for (Comparison.Group group : comparison.groups()) {
+      ScenarioResult base = group.rows().get(0).result();
+      group.rows().stream()
+          .skip(1)
+          .filter(row -> areReciprocal(base, row.result()))
+          .forEach(differences::decideMeanByThroughput);
+    }
+    return differences;
+  }
+
+  /** Whether the ratios of throughput and of mean latency are reciprocal, by Little's law. */
+  private static boolean areReciprocal(ScenarioResult base, ScenarioResult other) {
+    if (!keepsClientsBusy(base)
+        || !keepsClientsBusy(other)
+        || !base.clients().equals(other.clients())) {
+      return false;
+    }
+    double inFlightRatio = inFlight(other) / inFlight(base);
+    return Math.abs(inFlightRatio - 1) <= MAX_IN_FLIGHT_CHANGE;
+  }
+
+  private static boolean keepsClientsBusy(ScenarioResult row) {
+    Scenario test = row.scenario();
+    return row.importedRow().isEmpty()
+        && row.measuredAnything()
+        && test.clients().isPresent()
+        && !test.partOfAnother()
+        && !test.measurement().length().exact()
+        && RowWords.times(test).isEmpty();
+  }
+
+  /** Proportional to the mean number of successful requests in flight. */
+  private static double inFlight(ScenarioResult row) {
+    Measured all = Measured.of(row);
+    return Metrics.QPS.of(all) * Metrics.LATENCY_MEAN.of(all);
+  }
+
+  private void decideMeanByThroughput(Comparison.Row row) {
+    Difference throughput = of(row, Metrics.QPS).orElseThrow();
+    byRow.put(
+        row,
+        of(row).stream()
+            .map(
+                one ->
+                    one.metric().equals(Metrics.LATENCY_MEAN)
+                        ? one.asReciprocalOf(throughput)
+                        : one)
+            .toList());
   }
 
   /**

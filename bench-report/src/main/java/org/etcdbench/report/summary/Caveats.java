@@ -23,6 +23,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StoredTexts;
 import org.etcdbench.report.internal.Texts;
@@ -130,6 +131,7 @@ final class Caveats {
     compiling().ifPresent(caveats::add);
     idleClients(comparison).ifPresent(caveats::add);
     otherPrograms().ifPresent(caveats::add);
+    InvocationSpread.stealWarning(results).ifPresent(caveats::add);
     replaced().ifPresent(caveats::add);
     caveats.addAll(workers());
     warnings.forEach(warning -> caveats.add(RowWords.sentence(warning)));

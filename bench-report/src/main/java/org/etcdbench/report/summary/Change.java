@@ -69,7 +69,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
     return new Change(kind, ratio, interval.low(), interval.high());
   }
 
-  private static boolean good(Metric metric, double ratio) {
+  static boolean good(Metric metric, double ratio) {
     return ratio > 1 == (metric.better() == Metric.Better.HIGHER);
   }
 

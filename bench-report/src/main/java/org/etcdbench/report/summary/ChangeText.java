@@ -1,11 +1,12 @@
 package org.etcdbench.report.summary;
 
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.metric.Metric;
 
 /** Formats a change and its interval for the headline. */
 final class ChangeText {
   /** At or above this ratio, a factor is easier to read than a percentage. */
-  private static final double MANY_TIMES = 2;
+  static final double MANY_TIMES = 2;
 
   private ChangeText() {}
 
@@ -14,7 +15,7 @@ final class ChangeText {
    *
    * @param what {@code throughput}, or the name of a latency
    */
-  static String of(Change change, String what) {
+  static String of(Change change, Metric metric, String what) {
     return switch (change.kind()) {
       case BETTER, WORSE -> withDirection(change, what);
       case SAME -> "no significant change (" + change.interval() + ")";
@@ -22,10 +23,21 @@ final class ChangeText {
       case UNCLEAR ->
           change.unconfirmed()
               ? "maybe " + withDirection(change, what)
-              : Units.change(change.ratio()) + ", not significant (" + change.interval() + ")";
+              : Units.change(change.ratio()) + ", may be noise; " + bound(change, metric);
       case PRELIMINARY, UNKNOWN ->
           what + " " + Units.change(change.ratio()) + " (one run; may be noise)";
     };
+  }
+
+  /** Such as {@code at most 7% worse}, for a change whose interval includes a loss. */
+  static String bound(Change change, Metric metric) {
+    double worst = worstRatio(change, metric);
+    return "at most " + (worst >= MANY_TIMES ? Units.multiple(worst) : percent(worst)) + " worse";
+  }
+
+  /** The less favorable end of the change's interval. */
+  static double worstRatio(Change change, Metric metric) {
+    return metric.better() == Metric.Better.HIGHER ? change.low() : change.high();
   }
 
   private static String withDirection(Change change, String what) {
@@ -50,7 +62,7 @@ final class ChangeText {
     return " (" + from + " to " + to + ")";
   }
 
-  private static String percent(double ratio) {
+  static String percent(double ratio) {
     double pct = 100 * Math.abs(ratio - 1);
     return Units.percent(pct, pct < 0.95 || ratio < 0.01 ? 1 : 0);
   }

@@ -5,29 +5,43 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.report.internal.Texts;
 
 /**
  * The answer of a comparison: one line for each {@link KeyFigure}.
  *
  * @param heading such as {@code 7 members compared with 3 (100 clients, equal CPU per member)}
  * @param lines empty if nothing is compared
- * @param remarks sentences that follow the lines, such as the fault tolerance
+ * @param remarks sentences that follow the lines
  * @param changes the values behind the lines, including those for which the lines had no room
+ * @param conclusion the answer in plain words, which reports show instead of the heading; empty if
+ *     the lines are the whole answer
  */
 public record Headline(
-    String heading, List<Line> lines, List<String> remarks, List<HeadlineChange> changes) {
-  static final Headline NONE = new Headline("", List.of(), List.of(), List.of());
+    String heading,
+    List<Line> lines,
+    List<String> remarks,
+    List<HeadlineChange> changes,
+    String conclusion) {
+  static final Headline NONE = new Headline("", List.of(), List.of(), List.of(), "");
 
   public Headline {
     Objects.requireNonNull(heading, "heading is null");
+    Objects.requireNonNull(conclusion, "conclusion is null");
     lines = List.copyOf(lines);
     remarks = List.copyOf(remarks);
     changes = List.copyOf(changes);
   }
 
+  /** Creates a headline without a conclusion. */
+  public Headline(
+      String heading, List<Line> lines, List<String> remarks, List<HeadlineChange> changes) {
+    this(heading, lines, remarks, changes, "");
+  }
+
   /** Creates a headline that has only its text. */
   public Headline(String heading, List<Line> lines, List<String> remarks) {
-    this(heading, lines, remarks, List.of());
+    this(heading, lines, remarks, List.of(), "");
   }
 
   /**
@@ -54,10 +68,14 @@ public record Headline(
     return lines.isEmpty();
   }
 
+  Headline withConclusion(String other) {
+    return new Headline(heading, lines, remarks, changes, other);
+  }
+
   /** The whole headline as one paragraph. */
   String text() {
     return Stream.of(
-            Stream.of(heading + "."),
+            Stream.of(Texts.join(" ", conclusion, heading + ".")),
             lines.stream().map(line -> line.label() + ": " + line.text() + "."),
             remarks.stream())
         .flatMap(Function.identity())

@@ -97,4 +97,23 @@ public record HeadlineChange(
         interval.map(Interval::low).orElse(Double.NaN),
         interval.map(Interval::high).orElse(Double.NaN));
   }
+
+  /**
+   * The decision for people, such as {@code worse}. An undecided change states what is known, such
+   * as {@code at most 7% worse}. Programs should use {@link #decision}.
+   */
+  public String verdict() {
+    return switch (decision) {
+      case BETTER -> "better";
+      case WORSE -> "worse";
+      case SAME -> "same";
+      // an interval can exclude zero by chance, because the headline has several
+      case UNCLEAR ->
+          change().unconfirmed()
+              ? "maybe " + (Change.good(metric, ratio) ? "better" : "worse")
+              : ChangeText.bound(change(), metric);
+      case PRELIMINARY -> "too few runs";
+      case UNKNOWN -> "unknown";
+    };
+  }
 }

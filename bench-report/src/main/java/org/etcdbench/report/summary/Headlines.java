@@ -1,7 +1,10 @@
 package org.etcdbench.report.summary;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -12,8 +15,11 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Builds the {@link Headline} of a comparison from its key figures. */
@@ -57,7 +63,8 @@ final class Headlines {
     if (figures.isEmpty()) {
       return Headline.NONE;
     }
-    List<HeadlineChange> changes = figures.stream().map(this::value).toList();
+    boolean loadsDiffer = common(TestRow::load).isEmpty();
+    List<HeadlineChange> changes = figures.stream().map(one -> value(one, loadsDiffer)).toList();
     List<Headline.Line> all =
         IntStream.range(0, figures.size())
             .mapToObj(i -> line(figures.get(i), changes.get(i)))
@@ -78,11 +85,38 @@ final class Headlines {
     int omitted = all.size() - shown.size();
     String rest =
         omitted == 0 ? "" : "The full report has " + Units.count(omitted, "more change") + ".";
-    return new Headline(
-        heading(),
-        shown,
-        Stream.concat(Stream.of(rest), more.stream()).filter(text -> !text.isEmpty()).toList(),
-        changes);
+    Optional<String> conclusion = conclusion();
+    List<String> remarks = new ArrayList<>(List.of(rest));
+    remarks.addAll(more);
+    if (effects.comparesSizes() && conclusion.isEmpty()) {
+      remarks.add(FaultTolerance.change(voters()));
+    }
+    remarks.removeIf(String::isEmpty);
+    return new Headline(heading(), shown, remarks, changes, conclusion.orElse(""));
+  }
+
+  /** Empty if a size has no usable figure for its writes, because the rest would flatter it. */
+  private Optional<String> conclusion() {
+    Set<String> sizesWithCost =
+        figures.stream()
+            .filter(this::isCostOfSize)
+            .map(one -> one.source().row().value())
+            .collect(Collectors.toSet());
+    boolean lacksWrites =
+        Results.rows(comparison).anyMatch(row -> row.result().scenario().writes())
+            && sizesWithCost.size() < comparison.values().size() - 1;
+    if (!effects.comparesSizes() || lacksWrites) {
+      return Optional.empty();
+    }
+    List<HeadlineChange> changes = figures.stream().map(one -> value(one, false)).toList();
+    return new SizeConclusion(changes, !cpus().isEmpty(), conditions())
+        .sentence()
+        .map(sentence -> sentence + " " + FaultTolerance.conclusion(voters()));
+  }
+
+  private List<String> voters() {
+    return FaultTolerance.voters(
+        comparison.values(), Results.rows(comparison).map(Comparison.Row::result).toList());
   }
 
   private boolean isCostOfSize(KeyFigure figure) {
@@ -104,16 +138,25 @@ final class Headlines {
     String text =
         Texts.join(
             "; ",
-            intervals ? "95% confidence intervals" : "",
+            intervals ? "95% confidence intervals" + allowance() : "",
             cpus(),
             allMembers ? "load on all members" : "");
     return text.isEmpty() ? "" : RowWords.sentence(text);
   }
 
+  private String allowance() {
+    return InvocationSpread.appliesTo(comparison)
+        ? ", which include the variation between invocations"
+        : "";
+  }
+
   private String heading() {
-    String context =
-        Texts.join(", ", allModeled() ? "estimate" : "", common(TestRow::load), valueSize());
+    String context = Texts.join(", ", allModeled() ? "estimate" : "", conditions());
     return Title.compared(comparison) + (context.isEmpty() ? "" : " (" + context + ")");
+  }
+
+  private String conditions() {
+    return Texts.join(", ", common(TestRow::load), valueSize());
   }
 
   /** Value size affects the cost of more members, because the leader sends each value to all. */
@@ -159,7 +202,7 @@ final class Headlines {
                     && !other.target().equals(own.target()));
   }
 
-  private HeadlineChange value(KeyFigure figure) {
+  private HeadlineChange value(KeyFigure figure, boolean namesLoad) {
     TestRow test = tests.apply(figure);
     // reads are on all members unless the line names another target
     boolean implied =
@@ -169,7 +212,7 @@ final class Headlines {
         Texts.join(
             ", ",
             hasOtherTargets(figure) && !implied ? test.name() : test.operation(),
-            common(TestRow::load).isEmpty() ? test.load() : "",
+            namesLoad ? test.load() : "",
             test.details());
     return values.of(figure, name, test.load());
   }
@@ -185,13 +228,13 @@ final class Headlines {
 
   private String text(KeyFigure figure, HeadlineChange value) {
     if (values.showsSlowMembers(figure) && !value.change().significant()) {
-      // the members' sync times prove the cause, so "not significant" would mislead
+      // the members' sync times prove the cause, so "may be noise" would mislead
       return Units.multiple(value.ratio()) + " the " + value.metric().title();
     }
     String change =
         value.decision() == Change.Kind.UNKNOWN
             ? measurements(value)
-            : ChangeText.of(value.change(), value.metric().title());
+            : ChangeText.of(value.change(), value.metric(), value.metric().title());
     return Texts.join(" ", change, label(figure, value.metric().equals(Metrics.QPS)));
   }
 

@@ -20,6 +20,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.RunPairs;
 import org.etcdbench.report.compare.internal.ImportMatching;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -237,7 +238,9 @@ final class KeyFigures {
             new KeyFigure.Source(name(row), group, row, base, metric, null),
             Math.min(base.result().runCount(), row.result().runCount()),
             metric.of(Measured.of(row.result())) / metric.of(Measured.of(base.result())),
-            RunPairs.ratio(base, before, row, after).orElse(null)));
+            RunPairs.ratio(base, before, row, after)
+                .map(runs -> runs.withError(InvocationSpread.logError(base, row, metric)))
+                .orElse(null)));
   }
 
   /**

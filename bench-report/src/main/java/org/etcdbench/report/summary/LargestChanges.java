@@ -33,6 +33,9 @@ record LargestChanges(
   /** Members' costs are precise enough that smaller changes are often significant, but harmless. */
   private static final double MIN_COST_FACTOR = 1.05;
 
+  /** Runs that cannot rule out a change by this factor are no evidence that nothing changed. */
+  private static final double UNDETECTED_FACTOR = 2;
+
   private record Found(Comparison.Group group, Comparison.Row row, Metric metric, Change change) {
     double factor() {
       return LargestChanges.factor(change);
@@ -72,7 +75,24 @@ record LargestChanges(
       changes.add(change);
       lines.add(line(change, found));
     }
-    return new Headline(headline.heading(), lines, headline.remarks(), changes);
+    return new Headline(
+        headline.heading(), lines, headline.remarks(), changes, headline.conclusion());
+  }
+
+  /**
+   * Whether every test was compared, and no change is significant or nearly so, or could be very
+   * large.
+   */
+  boolean findsNothing(Headline headline) {
+    Stream<Change> ofTests =
+        wholeTests().flatMap(group -> speeds(group).skip(1)).map(Found::change);
+    return !headline.isEmpty()
+        && Stream.concat(headline.changes().stream().map(HeadlineChange::change), ofTests)
+            .allMatch(
+                change ->
+                    change.interval95().filter(interval -> interval.contains(1)).isPresent()
+                        && change.low() > 1 / UNDETECTED_FACTOR
+                        && change.high() < UNDETECTED_FACTOR);
   }
 
   private static Optional<Found> largest(Stream<Found> all, double aboveFactor) {
@@ -124,7 +144,7 @@ record LargestChanges(
     return new Headline.Line(
         cost ? "Members" : "Largest change",
         comparison.values().size() > 2 ? change.other().value() : "",
-        Texts.join(" ", ChangeText.of(change.change(), what), test, marks),
+        Texts.join(" ", ChangeText.of(change.change(), change.metric(), what), test, marks),
         change.change(),
         change.basis());
   }

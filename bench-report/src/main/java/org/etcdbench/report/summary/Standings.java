@@ -1,5 +1,7 @@
 package org.etcdbench.report.summary;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,6 +36,42 @@ final class Standings {
    * @param headlineRuns the runs behind a headline that may have more of them than other tests
    */
   static Standing of(List<BenchResult> results, List<TestRow> tests, OptionalInt headlineRuns) {
+    Standing standing = ofAll(results, tests, headlineRuns);
+    boolean beforeAndAfter =
+        results.size() > 1
+            && results.stream().allMatch(result -> result.environment().existingCluster());
+    return beforeAndAfter && standing.badge() != Badge.RESULT
+        ? repeatingOnlyLatest(standing, results)
+        : standing;
+  }
+
+  /**
+   * A command measures an existing cluster as it is now, so it cannot improve an earlier result.
+   */
+  private static Standing repeatingOnlyLatest(Standing standing, List<BenchResult> results) {
+    List<BenchResult> earlier = new ArrayList<>(results);
+    earlier.sort(Comparator.comparing(BenchResult::startedAt));
+    BenchResult latest = earlier.remove(earlier.size() - 1);
+    if (!earlier.stream().allMatch(Standings::isReliable)) {
+      return Standing.of(
+          standing.badge(),
+          standing.reason()
+              + " The earlier result cannot be repeated once its cluster has changed.");
+    }
+    return Standing.of(
+        standing.badge(),
+        standing.reason(),
+        Optional.ofNullable(Summary.of(latest).standing().suggestion()));
+  }
+
+  private static boolean isReliable(BenchResult result) {
+    return result.status() == BenchResult.Status.COMPLETE
+        && result.valid()
+        && result.scenarios().stream().allMatch(row -> row.runCount() >= ReliableResult.MIN_RUNS);
+  }
+
+  private static Standing ofAll(
+      List<BenchResult> results, List<TestRow> tests, OptionalInt headlineRuns) {
     BenchResult last = results.get(results.size() - 1);
     List<Figures> measured =
         tests.stream()

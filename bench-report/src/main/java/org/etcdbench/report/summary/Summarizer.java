@@ -27,6 +27,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.ImportMatching;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.Texts;
@@ -93,13 +94,9 @@ final class Summarizer {
     String sufficient =
         results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
     String onlyMeasured = SeparateMachines.onlyMeasured(keyFigures, figures);
-    Headline key =
-        headlines.headline(
-            List.of(onlyMeasured, sufficient, uncompared(headlineTests), tolerance()));
-    Headline headline =
-        results.size() > 1
-            ? new LargestChanges(comparison, effects, words, latency, test).addTo(key)
-            : key;
+    Headline key = headlines.headline(List.of(onlyMeasured, sufficient, uncompared(headlineTests)));
+    Standing standing = Standings.of(results, wholes, headlineRuns());
+    Headline headline = results.size() > 1 ? acrossResults(key, test, standing) : key;
     RunSentences answer =
         new RunSentences(
             comparison.key(),
@@ -117,7 +114,7 @@ final class Summarizer {
     remarks.addAll(aboutMembers(Explanation.of(comparison)));
     return new Summary(
         Title.of(results, comparison),
-        Standings.of(results, wholes, headlineRuns()),
+        standing,
         text,
         headline.isEmpty() ? answer.certainty() : headlines.certainty(),
         comparison.key(),
@@ -133,10 +130,20 @@ final class Summarizer {
         remarks);
   }
 
-  private String tolerance() {
-    return effects.comparesSizes()
-        ? FaultTolerance.change(comparison.values(), rows().toList())
-        : "";
+  /** Adds the largest changes, and says so if an existing cluster has none. */
+  private Headline acrossResults(
+      Headline key, Function<Comparison.Group, TestRow> test, Standing standing) {
+    LargestChanges largest = new LargestChanges(comparison, effects, words, latency, test);
+    Headline headline = largest.addTo(key);
+    boolean unchanged =
+        standing.badge() == Standing.Badge.RESULT
+            && InvocationSpread.appliesTo(comparison)
+            && largest.findsNothing(headline);
+    if (!unchanged) {
+      return headline;
+    }
+    return headline.withConclusion(
+        Texts.join(" ", "No significant change was found.", headline.conclusion()));
   }
 
   /** The fewest runs behind the headline of a comparison of sizes; empty for other summaries. */

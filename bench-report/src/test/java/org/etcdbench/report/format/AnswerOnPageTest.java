@@ -41,7 +41,7 @@ class AnswerOnPageTest {
 
     assertThat(text(sheet))
         .startsWith("etcd 3.6.4: 7 members compared with 3")
-        .contains("RESULT", "lower throughput", "Tolerates 3 member failures instead of 1.");
+        .contains("RESULT", "lower throughput", "3 failures instead of 1.");
     assertThat(lines(sheet))
         .anyMatch(line -> line.matches("Writes to the leader \\| 3 \\| 62\\d \\|  \\| " + TIME))
         .anyMatch(line -> line.matches("7 \\| 31\\d \\| -(49|50|51)% \\| " + TIME));

@@ -78,7 +78,7 @@ class LearnersTest {
   @Test
   void countsNoLearnerTowardTheToleratedFailures() {
     assertThat(FaultTolerance.of(HALFWAY.scenarios())).contains("1 member failure");
-    assertThat(FaultTolerance.change(List.of("3", "5"), HALFWAY.scenarios()))
-        .isEqualTo(FaultTolerance.change(List.of("3", "3")));
+    assertThat(FaultTolerance.voters(List.of("3", "5"), HALFWAY.scenarios()))
+        .containsExactly("3", "3");
   }
 }

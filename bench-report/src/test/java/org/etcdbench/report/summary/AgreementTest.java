@@ -29,6 +29,7 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.HeadlineChange.Basis;
 import org.etcdbench.report.summary.HeadlineChange.Quantity;
 import org.junit.jupiter.api.Named;
@@ -53,7 +54,7 @@ class AgreementTest {
           "better", "better",
           "worse", "worse",
           "same", "same",
-          "unclear", "unclear",
+          "unclear", "at most",
           "preliminary", "too few runs");
   private static final Map<String, String> VERDICTS =
       Map.of("met", "PASS", "missed", "FAIL", "unknown", "UNKNOWN");
@@ -121,6 +122,8 @@ class AgreementTest {
     }
     if (Views.specialized(result).isEmpty()) {
       report.get("targets").forEach(target -> texts.forEach(text -> assertVerdict(target, text)));
+      String conclusion = Summary.of(result).headline().conclusion();
+      texts.forEach(text -> assertThat(text).contains(conclusion));
       assertOneMargin(texts.get(0), report);
       tables(SummaryView.of(Summary.of(result)).summary()).forEach(AgreementTest::assertAddsUp);
     }
@@ -209,7 +212,7 @@ class AgreementTest {
               Units.change(change.ratio()),
               change.interval(),
               change.unconfirmed() ? "maybe" : WORDS.get(json.get("decision").asText()));
-      return "([\\d.,]+ (members? )?){2}" + Pattern.quote(row.replace("  ", " "));
+      return "([(\\d.,)]+ ){2}" + Pattern.quote(row.replace("  ", " "));
     }
     boolean throughput = json.get("metric").asText().equals("qps");
     if (!throughput && !change.significant()) {
@@ -217,7 +220,11 @@ class AgreementTest {
     }
     return change.kind() == Change.Kind.UNKNOWN
         ? Pattern.quote(Units.number(json.get("base_figure").asDouble()) + "/s with ")
-        : Pattern.quote(ChangeText.of(change, throughput ? "throughput" : "mean latency"));
+        : Pattern.quote(
+            ChangeText.of(
+                change,
+                throughput ? Metrics.QPS : Metrics.LATENCY_MEAN,
+                throughput ? "throughput" : "mean latency"));
   }
 
   private static void assertVerdict(JsonNode target, String text) {
@@ -270,7 +277,7 @@ class AgreementTest {
         if (change.find()) {
           String other = line.cells().get(column - 1).text();
           double quotient = number(other) / number(line.cells().get(base).text());
-          boolean inverse = figures.startsWith("CPU") && !other.contains("member");
+          boolean inverse = figures.startsWith("CPU") && !other.contains("(");
           assertThat(Units.change(inverse ? 1 / quotient : quotient))
               .as("%s", line)
               .isEqualTo(change.group());
@@ -280,7 +287,7 @@ class AgreementTest {
   }
 
   private static double number(String cell) {
-    return Double.parseDouble(cell.replaceAll(",| members?", ""));
+    return Double.parseDouble(cell.replaceAll("[,()]", ""));
   }
 
   /** Removes markup and line breaks. */

@@ -240,7 +240,7 @@ class SizeAnswerTest {
         .hasSize(8)
         .startsWith("Writes to the leader (5)", "Writes to the leader (7)");
     assertThat(text)
-        .contains("Tolerates 2 member failures with 5 and 3 with 7, instead of 1.")
+        .contains("2 failures with 5 and 3 with 7, instead of 1.")
         .doesNotContain("more row");
     assertThat(text.lines()).allMatch(line -> line.length() <= 80);
   }

@@ -41,7 +41,7 @@ class SummaryTest {
     assertThat(summary.standing()).isEqualTo(new Standing(Badge.RESULT, "5 runs per test.", ""));
     assertThat(summary.answer())
         .matches(
-            "7 members compared with 3 \\(1 client, 256-byte values\\)\\. Writes: \\d\\d% lower throughput \\(4\\d% to 5\\d%\\)\\. Tolerates 3 member failures instead of 1\\.");
+            "With 7 .* 3 failures instead of 1\\. 7 members compared with 3 \\(1 client, 256-byte values\\)\\. Writes: \\d\\d% lower throughput \\(4\\d% to 5\\d%\\)\\.");
     assertThat(summary.certainty()).isEqualTo("95% confidence intervals.");
     assertThat(summary.faultTolerance())
         .isEqualTo("With 3 members the cluster tolerates 1 failure; with 7 it tolerates 3.");

@@ -49,9 +49,9 @@ class WordsAndIntervalsTest {
       for (String words :
           List.of(
               change.text(),
-              ChangeText.of(change, "throughput"),
+              ChangeText.of(change, Metrics.QPS, "throughput"),
               DifferenceText.cell(difference))) {
-        assertThat(words.matches("no .*|.*not significant.*|unclear|~"))
+        assertThat(words.matches("no .*|.*may be noise.*|unclear|~"))
             .as("%s: %s", words, change)
             .isEqualTo(containsOne);
         assertThat(words.startsWith("maybe "))

@@ -30,7 +30,7 @@ public final class ComparisonView {
                     result -> FindingNotes.partial(result, several ? result.id() : "").stream())
                 .toList()));
     Summary summary = Summary.of(shown, results);
-    opening.addAll(AnswerView.ofEstimate(summary));
+    opening.addAll(AnswerView.ofComparison(summary));
     opening.addAll(Groups.map(SizeSentences.of(shown), SizeSentence::step, ComparisonView::step));
     if (shown.groups().isEmpty()) {
       opening.add(new Block.Prose("There is nothing to compare."));

@@ -15,9 +15,9 @@ import org.etcdbench.report.summary.Summary;
 public final class AnswerView {
   private AnswerView() {}
 
-  /** The answer, and why the measurements differ from it; empty unless it has an estimate. */
-  public static List<Block> ofEstimate(Summary summary) {
-    return EstimateTable.of(summary).isEmpty()
+  /** The opening of a full comparison; empty unless it has a conclusion or an estimate. */
+  public static List<Block> ofComparison(Summary summary) {
+    return EstimateTable.of(summary).isEmpty() && summary.headline().conclusion().isEmpty()
         ? List.of()
         : List.of(of(summary).withoutCommand(), contrast(summary));
   }
@@ -37,14 +37,19 @@ public final class AnswerView {
     if (!headline.isEmpty()) {
       evidence.add(new Block.Graphic(() -> HeadlineChart.of(summary), List.of()));
     }
-    estimates.ifPresent(table -> evidence.add(table.table(alone.isPresent() ? "" : table.title())));
+    String opening =
+        headline.conclusion().isEmpty()
+            ? alone
+                .map(EstimateTable::title)
+                .orElse(headline.isEmpty() ? summary.answer() : headline.heading())
+            : headline.conclusion();
+    estimates.ifPresent(
+        table -> evidence.add(table.table(table.title().equals(opening) ? "" : table.title())));
 
     return new Block.Answer(
         tone(summary.standing()),
         summary.standing().badge().name(),
-        alone
-            .map(EstimateTable::title)
-            .orElse(headline.isEmpty() ? summary.answer() : headline.heading()),
+        opening,
         lines,
         evidence,
         Stream.of(

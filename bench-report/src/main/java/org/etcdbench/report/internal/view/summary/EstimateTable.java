@@ -49,7 +49,7 @@ record EstimateTable(List<HeadlineChange> estimates) {
 
   Table table(String caption) {
     boolean cpuTime = first(Quantity.BUSIEST_MEMBER_CPU_US).isPresent();
-    String figures = cpuTime ? "CPU \u00b5s per request" : "serving";
+    String figures = cpuTime ? "CPU (\u00b5s)" : "members";
     List<Head> heads =
         List.of(
             Head.text(Texts.join(", ", load(), valueSize())),
@@ -70,10 +70,15 @@ record EstimateTable(List<HeadlineChange> estimates) {
   List<String> calculations() {
     List<String> sentences = new ArrayList<>();
     first(Quantity.BUSIEST_MEMBER_CPU_US)
-        .map(change -> "Throughput follows the busiest member's CPU time: " + quotient(change))
+        .map(
+            change ->
+                "Throughput follows the busiest member's CPU per request: " + quotient(change))
         .ifPresent(sentences::add);
     first(Quantity.SERVING_MEMBERS)
-        .map(change -> "Serializable reads scale with the serving members: " + quotient(change))
+        .map(
+            change ->
+                "Serializable reads follow the serving members, in parentheses: "
+                    + quotient(change))
         .ifPresent(sentences::add);
     return sentences;
   }
@@ -95,18 +100,12 @@ record EstimateTable(List<HeadlineChange> estimates) {
     cells.add(Cell.of(estimate.test()));
     for (String figure : figures(estimate)) {
       boolean members = estimate.quantity() == Quantity.SERVING_MEMBERS;
-      cells.add(Cell.of(members ? figure + (figure.equals("1") ? " member" : " members") : figure));
+      cells.add(Cell.of(members ? "(" + figure + ")" : figure));
     }
     cells.add(new Cell(Units.change(change.ratio()), "", Tone.of(change)));
     cells.add(Cell.of(change.interval()));
-    cells.add(new Cell(decision(change), "", Tone.of(change)));
+    cells.add(new Cell(estimate.verdict(), "", Tone.of(change)));
     return new Table.Line(false, cells);
-  }
-
-  /** An interval can exclude zero by chance, because the headline has several. */
-  private static String decision(Change change) {
-    boolean unconfirmed = change.kind() == Change.Kind.UNCLEAR && change.printedAsNumber();
-    return unconfirmed ? "maybe" : HeadlineChart.call(change).word();
   }
 
   /** The baseline's figure and the other one, with enough digits to reproduce the change. */

@@ -44,7 +44,8 @@ public final class HeadlineChart {
                                 : "",
                             metric.isEmpty() ? change.metric().title() : "",
                             change.basis() == Basis.ESTIMATED && !allEstimated ? "estimate" : ""),
-                        change.change()))
+                        change.change(),
+                        change.verdict()))
             .toList();
     String title =
         (allEstimated ? "Expected change" : "Change")
@@ -56,11 +57,15 @@ public final class HeadlineChart {
 
   /** A row for a change that has an interval. */
   public static IntervalChart.Row row(String label, Change change) {
-    return new IntervalChart.Row(
-        label, change.ratio(), new Interval(change.low(), change.high()), call(change));
+    return row(label, change, call(change).word());
   }
 
-  static Call call(Change change) {
+  private static IntervalChart.Row row(String label, Change change, String verdict) {
+    return new IntervalChart.Row(
+        label, change.ratio(), new Interval(change.low(), change.high()), call(change), verdict);
+  }
+
+  private static Call call(Change change) {
     return switch (change.kind()) {
       case BETTER -> Call.BETTER;
       case WORSE -> Call.WORSE;

@@ -103,6 +103,15 @@ public final class SummaryLabels {
 
   /** The title that tells measurements from an estimate; empty if there is no estimate. */
   static String measuredTitle(Summary summary) {
+    return title(summary, "Measured on this machine");
+  }
+
+  /** Like {@link #measuredTitle}, for a summary that has no room for a sentence on the contrast. */
+  static String contrastingTitle(Summary summary) {
+    return title(summary, "Measured on this machine, so changes differ");
+  }
+
+  private static String title(Summary summary, String subject) {
     if (EstimateTable.of(summary).isEmpty()) {
       return "";
     }
@@ -112,12 +121,13 @@ public final class SummaryLabels {
             .mapToInt(Figures::runs)
             .filter(count -> count > 0)
             .summaryStatistics();
-    return "Measured on this machine ("
+    return subject
+        + " ("
         + (runs.getMin() < runs.getMax() ? runs.getMin() + " to " : "")
         + Units.count(runs.getMax(), "run")
         + "; "
         + UNCERTAIN
-        + " marks a change that may be noise)";
+        + " marks possible noise)";
   }
 
   /** Explains {@link #UNCERTAIN}; empty if these changes lack it, or the title explains it. */

@@ -64,7 +64,7 @@ final class SummaryTable {
   }
 
   /** The table and its notes. */
-  List<Block> blocks() {
+  List<Block> blocks(String title) {
     // the tests that an estimate is about come directly after it
     String estimated = EstimateTable.of(summary).map(EstimateTable::load).orElse("");
     Map<String, List<Row>> groups =
@@ -79,7 +79,7 @@ final class SummaryTable {
     List<Table.Body> bodies = new ArrayList<>();
     groups.forEach((label, group) -> bodies.add(new Table.Body(label, lines(group))));
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Table(SummaryLabels.measuredTitle(summary), "", heads, bodies));
+    blocks.add(new Table(title, "", heads, bodies));
     blocks.add(new Block.Prose(String.join(" ", notes)));
     summary.marks().stream()
         .filter(mark -> any(test -> marks(test).contains(mark)))

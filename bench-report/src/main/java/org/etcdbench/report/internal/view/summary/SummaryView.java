@@ -88,14 +88,16 @@ public final class SummaryView {
         new Block.Graphic(
             new SummaryBars(summary)::blocks,
             EstimateTable.of(summary).isPresent()
-                ? new SummaryTable(summary, rows, 0).blocks()
+                ? new SummaryTable(summary, rows, 0).blocks(SummaryLabels.measuredTitle(summary))
                 : List.of());
     return summary.tests().isEmpty()
         ? bars
         : new Block.Fitted(
-            List.of(bars),
+            List.of(AnswerView.contrast(summary), bars),
             rows.variants(),
-            variant -> new SummaryTable(summary, rows, variant).blocks());
+            variant ->
+                new SummaryTable(summary, rows, variant)
+                    .blocks(SummaryLabels.contrastingTitle(summary)));
   }
 
   private Document document(Block figures, boolean suggestNextStep) {
@@ -111,7 +113,6 @@ public final class SummaryView {
         List.of(
             AnswerView.of(summary),
             new Block.Notes(targets),
-            AnswerView.contrast(summary),
             figures,
             new Block.Graphic(() -> facts(suggestNextStep), remarks())));
   }

@@ -6,8 +6,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 
 /**
- * A way to estimate the ratio of throughputs on separate machines from CPU time. Its errors are
- * measured in docs/reference/validation.md.
+ * A way to estimate the ratio of throughputs on separate machines from CPU time. Its allowances for
+ * scatter and bias are compared with measured errors in docs/reference/validation.md.
  */
 public enum CpuTimeMethod {
   /** Extra runs with all sizes on one CPU at the same time. */
@@ -15,7 +15,7 @@ public enum CpuTimeMethod {
   /** The test's own runs, one size after the other, on shared CPUs. */
   IN_TURN(12, 35, 7);
 
-  // By how much ONE_CPU overstated the ratio of 7 to 3 members, against members under a quota.
+  // By how much ONE_CPU may overstate the ratio of 7 to 3 members.
   private static final double LEADER_WRITES_BIAS = 1.11;
   private static final double SPREAD_WRITES_BIAS = 1.05;
   private static final double LINEARIZABLE_BIAS = 1.22;
@@ -32,8 +32,8 @@ public enum CpuTimeMethod {
   }
 
   /**
-   * The root mean square error of an estimate's natural logarithm, which no run reduces. Custom
-   * code gets the largest error of the requests that it may mainly consist of.
+   * The allowance for scatter, as the standard deviation of an estimate's natural logarithm. No run
+   * reduces it. Custom code gets the largest error of the requests that it may mainly consist of.
    */
   public double logError(ScenarioResult row) {
     Scenario test = row.scenario();

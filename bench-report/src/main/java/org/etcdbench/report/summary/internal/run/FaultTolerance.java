@@ -44,36 +44,43 @@ public final class FaultTolerance {
         .collect(Collectors.joining("", first, "."));
   }
 
-  /** Like {@link #change(List)}, for the sizes of these rows, which may include learners. */
-  public static String change(List<String> sizes, List<ScenarioResult> rows) {
-    return change(
-        sizes.stream()
-            .map(
-                size ->
-                    rows.stream()
-                        .filter(row -> row.key(ScenarioKey.MEMBERS).equals(Optional.of(size)))
-                        .map(row -> Integer.toString(row.voters()))
-                        .findFirst()
-                        .orElse(size))
-            .toList());
+  /** The voting members at each size of these rows, which may include learners. */
+  public static List<String> voters(List<String> sizes, List<ScenarioResult> rows) {
+    return sizes.stream()
+        .map(
+            size ->
+                rows.stream()
+                    .filter(row -> row.key(ScenarioKey.MEMBERS).equals(Optional.of(size)))
+                    .map(row -> Integer.toString(row.voters()))
+                    .findFirst()
+                    .orElse(size))
+        .toList();
   }
 
   /** Such as {@code Tolerates 3 member failures instead of 1.}, for sizes with the base first. */
   public static String change(List<String> sizes) {
+    return "Tolerates " + compared(sizes, "member failure");
+  }
+
+  /** Like {@link #change}, to follow a sentence that is about the number of members. */
+  public static String conclusion(List<String> sizes) {
+    return "The cluster tolerates " + compared(sizes, "failure");
+  }
+
+  private static String compared(List<String> sizes, String noun) {
     int base = tolerated(Integer.parseInt(sizes.get(0)));
     List<Integer> others = sizes.stream().skip(1).map(Integer::valueOf).toList();
     int first = others.get(0);
     if (others.size() == 1) {
-      return "Tolerates "
-          + failures(first, "member failure")
+      return failures(first, noun)
           + (tolerated(first) == base ? ", as before." : " instead of " + base + ".");
     }
     List<String> parts =
         Stream.concat(
-                Stream.of(failures(first, "member failure") + " with " + first),
+                Stream.of(failures(first, noun) + " with " + first),
                 others.stream().skip(1).map(size -> tolerated(size) + " with " + size))
             .toList();
-    return "Tolerates " + Title.listed(parts) + ", instead of " + base + ".";
+    return Title.listed(parts) + ", instead of " + base + ".";
   }
 
   private static String failures(int members, String noun) {

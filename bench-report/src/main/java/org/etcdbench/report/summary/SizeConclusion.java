@@ -1,0 +1,156 @@
+package org.etcdbench.report.summary;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.metric.Metrics;
+
+/**
+ * Answers a comparison of cluster sizes in one sentence. It always names the writes, which bear the
+ * cost of more members. With two sizes, it adds the largest loss among the other requests, or else
+ * their largest gain.
+ *
+ * @param changes all changes of the headline
+ * @param equalCpus whether the measured members had the same CPU share at every size
+ * @param conditions such as {@code 100 clients}; may be empty
+ */
+record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String conditions) {
+  private static final String ESTIMATE = " (an estimate)";
+
+  private static final Comparator<HeadlineChange> IMPORTANCE =
+      Comparator.comparing((HeadlineChange one) -> isStated(one) && isLoss(one))
+          .thenComparing(SizeConclusion::isStated)
+          .thenComparingDouble(one -> isStated(one) ? Math.abs(Math.log(one.ratio())) : 0);
+
+  /** Empty if the main change mostly shows that members queued for this machine's CPUs. */
+  Optional<String> sentence() {
+    Collection<List<HeadlineChange>> sizes =
+        Groups.by(changes, one -> one.other().value()).values();
+    List<List<HeadlineChange>> chosen =
+        sizes.stream().map(ofSize -> choose(ofSize, sizes.size() == 1)).toList();
+    List<HeadlineChange> named = chosen.stream().flatMap(List::stream).toList();
+    if (named.stream().anyMatch(one -> one.decision() == Change.Kind.UNKNOWN)) {
+      return Optional.empty();
+    }
+    boolean allEstimated = named.stream().allMatch(SizeConclusion::isEstimate);
+    StringBuilder text = new StringBuilder();
+    boolean oneFigure =
+        named.stream().map(one -> List.of(one.test(), one.metric().name())).distinct().count() == 1;
+    for (List<HeadlineChange> ofSize : chosen) {
+      boolean repeated = oneFigure && !text.isEmpty();
+      text.append(
+          text.isEmpty() ? opening(named) : "; with " + ofSize.get(0).other().value() + ", ");
+      text.append(
+          ofSize.stream()
+              .map(
+                  one -> phrase(one, repeated) + (isEstimate(one) && !allEstimated ? ESTIMATE : ""))
+              .collect(Collectors.joining(isStated(ofSize.get(0)) ? " and " : ", and about ")));
+    }
+    if (allEstimated) {
+      text.append(ESTIMATE);
+    } else if (!conditions.isEmpty() && named.stream().noneMatch(SizeConclusion::isEstimate)) {
+      text.append(" (").append(conditions).append(')');
+    }
+    return Optional.of(text + ".");
+  }
+
+  private static List<HeadlineChange> choose(List<HeadlineChange> ofSize, boolean withOthers) {
+    List<HeadlineChange> writes = ofSize.stream().filter(one -> one.scenario().writes()).toList();
+    HeadlineChange main = mainOf(writes.isEmpty() ? ofSize : writes);
+    Optional<HeadlineChange> other =
+        ofSize.stream()
+            .filter(one -> withOthers && !one.equals(main) && !writes.contains(one))
+            .filter(SizeConclusion::isStated)
+            .max(IMPORTANCE);
+    return Stream.concat(Stream.of(main), other.stream()).toList();
+  }
+
+  /** The largest loss, or else the first change, so that a gain cannot hide a possible loss. */
+  private static HeadlineChange mainOf(List<HeadlineChange> candidates) {
+    return candidates.stream()
+        .filter(one -> isStated(one) && isLoss(one))
+        .max(IMPORTANCE)
+        .orElse(candidates.get(0));
+  }
+
+  private String opening(List<HeadlineChange> named) {
+    HeadlineChange first = named.get(0);
+    return "With "
+        + Units.count(Long.parseLong(first.other().value()), "member")
+        + " instead of "
+        + first.base().value()
+        + ", "
+        + verb(named)
+        + " ";
+  }
+
+  /** Only throughput with equal resources for each member says what to expect elsewhere. */
+  private String verb(List<HeadlineChange> named) {
+    if (named.stream().anyMatch(one -> one.decision() == Change.Kind.PRELIMINARY)) {
+      return "one run suggests";
+    }
+    if (named.stream().allMatch(one -> isEstimate(one) || (equalCpus && isThroughput(one)))) {
+      return isStated(named.get(0)) ? "expect about" : "expect";
+    }
+    return "the runs show";
+  }
+
+  /** A figure that is {@code repeated} for a further size need not be named again. */
+  private static String phrase(HeadlineChange change, boolean repeated) {
+    if (isStated(change)) {
+      return amount(change, change.ratio(), repeated);
+    }
+    double worst = ChangeText.worstRatio(change.change(), change.metric());
+    return Change.good(change.metric(), worst)
+        ? "no loss for " + name(change)
+        : "at worst " + amount(change, worst, repeated);
+  }
+
+  /** Such as {@code 16% fewer writes} or {@code 2.1 times the mean latency for writes}. */
+  private static String amount(HeadlineChange change, double ratio, boolean repeated) {
+    // other tests have names that cannot be counted, such as those of a mix or of custom code
+    boolean countable =
+        isThroughput(change)
+            && !change.scenario().custom()
+            && Set.of(Operation.PUT, Operation.RANGE).contains(change.scenario().operation());
+    String what = countable ? name(change) : change.metric().title() + " for " + name(change);
+    if (ratio >= ChangeText.MANY_TIMES) {
+      return Units.fixed(ratio, ratio < 9.95 ? 1 : 0) + " times the " + what;
+    }
+    String less = countable ? " fewer" : " lower";
+    String more = countable ? " more" : " higher";
+    return ChangeText.percent(ratio) + (ratio < 1 ? less : more) + (repeated ? "" : " " + what);
+  }
+
+  /** A name that the user chose keeps its capital letter. */
+  private static String name(HeadlineChange change) {
+    String test = change.test();
+    return change.scenario().custom()
+        ? test
+        : Character.toLowerCase(test.charAt(0)) + test.substring(1);
+  }
+
+  /** Whether the sentence gives the ratio itself, and not a bound. */
+  private static boolean isStated(HeadlineChange change) {
+    return change.change().significant() || change.decision() == Change.Kind.PRELIMINARY;
+  }
+
+  private static boolean isLoss(HeadlineChange change) {
+    return !Change.good(change.metric(), change.ratio());
+  }
+
+  private static boolean isThroughput(HeadlineChange change) {
+    return change.metric().equals(Metrics.QPS);
+  }
+
+  private static boolean isEstimate(HeadlineChange change) {
+    return change.basis() == HeadlineChange.Basis.ESTIMATED;
+  }
+}
