@@ -149,6 +149,7 @@ public final class ScaleOut {
     }
     if (!runner.existingVoters().isEmpty()) {
       plan.check(runner.existingVoters());
+      BenchException.unchecked(runner::busyMachineWarning).ifPresent(new LogListener()::warning);
     }
   }
 

@@ -141,6 +141,15 @@ public final class Runner {
         .toList();
   }
 
+  /**
+   * Watches this machine for half a second, and returns a warning if it is too busy for a
+   * prediction from an existing cluster.
+   */
+  public Optional<String> busyMachineWarning() throws InterruptedException {
+    Optional<ExistingMembers> members = clusters.existing();
+    return members.isEmpty() ? Optional.empty() : BusyMachine.warning(members.get());
+  }
+
   /** A provider of the first plan's clusters, for a caller that keeps its own members running. */
   public ClusterProvider openClusters(RunnerListener listener)
       throws ClusterException, IOException, InterruptedException {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.ResultFiles;
@@ -22,15 +23,20 @@ import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.benchmark.Translator;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Hands a command's options to the {@link Runner}, and prints its notices. */
 record RunSession(
     Surroundings surroundings, ClusterOptions cluster, CommandSpec command, Path results) {
+  /** The profiles with which people measure before and after a scale-out. */
+  private static final Set<String> BEFORE_AND_AFTER =
+      Set.of(WriteMeasurement.PROFILE, Translator.TABLE);
 
   /**
    * Plans an experiment.
@@ -109,6 +115,20 @@ record RunSession(
   void announce(Runner runner) {
     runner.preview().notice().forEach(line -> Verbosity.always(err()).println("# " + line));
     runner.preview().warnings().forEach(line -> say("WARNING: " + line));
+    Plan plan = runner.preview().plan();
+    boolean compared = Set.of("run", "benchmark", "predict").contains(command.name());
+    if (cluster.existing() && compared && BEFORE_AND_AFTER.contains(plan.source().name())) {
+      say(
+          "This measurement cannot be repeated after a change of membership. "
+              + adviceForComparison(plan));
+    }
+  }
+
+  private String adviceForComparison(Plan plan) {
+    String option = command.findOption("--runs") == null ? "-p runs=" : "--runs=";
+    return plan.runs() < ReliableResult.MIN_RUNS
+        ? "To compare with it then, use " + option + ReliableResult.MIN_RUNS + " now"
+        : "To compare with it then, keep its result";
   }
 
   /**

@@ -20,6 +20,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Spec;
 
 /** The options with which {@code predict} measures an existing cluster, and that measurement. */
 public final class WriteMeasurement {
-  private static final String PROFILE = "writes";
+  static final String PROFILE = "writes";
 
   @Mixin private ExistingOptions existing = new ExistingOptions();
   @Mixin private ProfileOptions options;
@@ -79,6 +80,7 @@ public final class WriteMeasurement {
             asRun());
     voters.accept(runner.existingVoters());
     session.announce(runner);
+    runner.busyMachineWarning().ifPresent(warning -> session.say("WARNING: " + warning));
     session.confirm(runner);
     Screen screen = Verbosity.quiet(command) ? Screen.NONE : surroundings.screen();
     ProgressLine line =
@@ -96,6 +98,8 @@ public final class WriteMeasurement {
         .ifPresent(saved -> Verbosity.always(session.err()).println("# Result: " + saved));
     int code = code(outcome.result());
     if (code == ExitCode.OK && outcome.directory().isPresent()) {
+      InvocationSpread.stealWarning(List.of(outcome.result()))
+          .ifPresent(warning -> session.say("WARNING: " + warning));
       code = then.with(outcome.result(), outcome.directory().get());
     } else if (outcome.measured()) {
       // the summary says why the measurement is unusable, and how to repeat it
