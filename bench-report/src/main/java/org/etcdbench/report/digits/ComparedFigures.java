@@ -1,6 +1,8 @@
 package org.etcdbench.report.digits;
 
+import com.google.common.collect.Lists;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
@@ -20,6 +22,28 @@ public final class ComparedFigures {
   /** Formats milliseconds without a unit, baseline first. NaN gives an empty string. */
   public static List<String> ms(double... ms) {
     return of(ms, Units::ms);
+  }
+
+  /**
+   * Formats two times like {@link #ms}. If they would need more than {@code maxLength} characters
+   * together, each gets only as many decimals as the change needs.
+   */
+  public static List<String> compactMs(double base, double other, int maxLength) {
+    List<String> both = ms(base, other);
+    if (String.join("", both).length() <= maxLength) {
+      return both;
+    }
+    return Lists.cartesianProduct(roundings(base), roundings(other)).stream()
+        .filter(texts -> reproduces(texts, new double[] {base, other}))
+        .min(Comparator.comparingInt(texts -> String.join("", texts).length()))
+        .orElse(both);
+  }
+
+  private static List<String> roundings(double ms) {
+    int usual = decimals(Units.ms(ms));
+    return IntStream.rangeClosed(usual, usual + MAX_EXTRA_DECIMALS)
+        .mapToObj(digits -> Units.grouped(ms, digits))
+        .toList();
   }
 
   private static List<String> of(double[] values, DoubleFunction<String> usual) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
@@ -63,8 +64,7 @@ final class Headlines {
     if (figures.isEmpty()) {
       return Headline.NONE;
     }
-    boolean loadsDiffer = common(TestRow::load).isEmpty();
-    List<HeadlineChange> changes = figures.stream().map(one -> value(one, loadsDiffer)).toList();
+    List<HeadlineChange> changes = figures.stream().map(this::value).toList();
     List<Headline.Line> all =
         IntStream.range(0, figures.size())
             .mapToObj(i -> line(figures.get(i), changes.get(i)))
@@ -108,7 +108,7 @@ final class Headlines {
     if (!effects.comparesSizes() || lacksWrites) {
       return Optional.empty();
     }
-    List<HeadlineChange> changes = figures.stream().map(one -> value(one, false)).toList();
+    List<HeadlineChange> changes = figures.stream().map(this::valueForSentence).toList();
     return new SizeConclusion(changes, !cpus().isEmpty(), conditions())
         .sentence()
         .map(sentence -> sentence + " " + FaultTolerance.conclusion(voters()));
@@ -202,19 +202,27 @@ final class Headlines {
                     && !other.target().equals(own.target()));
   }
 
-  private HeadlineChange value(KeyFigure figure, boolean namesLoad) {
+  private HeadlineChange value(KeyFigure figure) {
+    TestRow test = tests.apply(figure);
+    String load = common(TestRow::load).isEmpty() ? test.load() : "";
+    return values.of(figure, Texts.join(", ", requests(figure), load, test.details()), test.load());
+  }
+
+  /** A sentence omits the load, but names the leader even if no test has another target. */
+  private HeadlineChange valueForSentence(KeyFigure figure) {
+    TestRow test = tests.apply(figure);
+    String requests =
+        scenario(figure).target().equals(Target.LEADER) ? test.name() : requests(figure);
+    return values.of(figure, Texts.join(", ", requests, test.details()), test.load());
+  }
+
+  private String requests(KeyFigure figure) {
     TestRow test = tests.apply(figure);
     // reads are on all members unless the line names another target
     boolean implied =
         common(TestRow::target).equals("all")
             || (test.target().equals("all") && !scenario(figure).writes());
-    String name =
-        Texts.join(
-            ", ",
-            hasOtherTargets(figure) && !implied ? test.name() : test.operation(),
-            namesLoad ? test.load() : "",
-            test.details());
-    return values.of(figure, name, test.load());
+    return hasOtherTargets(figure) && !implied ? test.name() : test.operation();
   }
 
   private Headline.Line line(KeyFigure figure, HeadlineChange value) {

@@ -24,10 +24,10 @@ import org.etcdbench.report.metric.Metrics;
 record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String conditions) {
   private static final String ESTIMATE = " (an estimate)";
 
+  /** Any loss ranks above any gain, and then the larger change above the smaller. */
   private static final Comparator<HeadlineChange> IMPORTANCE =
-      Comparator.comparing((HeadlineChange one) -> isStated(one) && isLoss(one))
-          .thenComparing(SizeConclusion::isStated)
-          .thenComparingDouble(one -> isStated(one) ? Math.abs(Math.log(one.ratio())) : 0);
+      Comparator.comparing(SizeConclusion::isLoss)
+          .thenComparingDouble(one -> Math.abs(Math.log(one.ratio())));
 
   /** Empty if the main change mostly shows that members queued for this machine's CPUs. */
   Optional<String> sentence() {
@@ -99,7 +99,9 @@ record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String co
     if (named.stream().allMatch(one -> isEstimate(one) || (equalCpus && isThroughput(one)))) {
       return isStated(named.get(0)) ? "expect about" : "expect";
     }
-    return "the runs show";
+    return named.stream().anyMatch(SizeConclusion::isStated)
+        ? "the runs show"
+        : "the runs give only a bound:";
   }
 
   /** A figure that is {@code repeated} for a further size need not be named again. */

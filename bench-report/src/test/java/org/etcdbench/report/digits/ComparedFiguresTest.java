@@ -16,4 +16,10 @@ class ComparedFiguresTest {
     assertThat(ComparedFigures.rates(31.4, 11.6)).containsExactly("31.4", "11.6");
     assertThat(ComparedFigures.ms(1.04, 1.16)).containsExactly("1.04", "1.16");
   }
+
+  @Test
+  void compactFiguresDropDigitsThatTheChangeDoesNotNeed() {
+    assertThat(ComparedFigures.compactMs(18.314, 41.664, 12)).containsExactly("18.314", "41.664");
+    assertThat(ComparedFigures.compactMs(18.314, 41.664, 10)).containsExactly("18.314", "41.66");
+  }
 }

@@ -25,6 +25,8 @@ import org.etcdbench.report.summary.Summary;
  * @param estimates at least one
  */
 record EstimateTable(List<HeadlineChange> estimates) {
+  /** The room for both figures in 80 columns, beside the usual names and the longest verdict. */
+  private static final int MAX_FIGURES_LENGTH = 10;
 
   /** Empty if the headline has no estimate. */
   static Optional<EstimateTable> of(Summary summary) {
@@ -114,7 +116,7 @@ record EstimateTable(List<HeadlineChange> estimates) {
     double other = change.other().figure();
     return change.quantity() == Quantity.SERVING_MEMBERS
         ? ComparedFigures.rates(base, other)
-        : Lists.reverse(ComparedFigures.ms(other, base));
+        : Lists.reverse(ComparedFigures.compactMs(other, base, MAX_FIGURES_LENGTH));
   }
 
   private List<String> sizes() {
