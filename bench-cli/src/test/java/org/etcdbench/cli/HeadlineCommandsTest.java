@@ -13,8 +13,11 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.summary.Change;
+import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.HeadlineChange;
+import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -86,11 +89,28 @@ class HeadlineCommandsTest {
   }
 
   @Test
-  void theReadmeShowsTheWholeSummary() {
+  void throughputAndMeanLatencyOfEachTestGetOneVerdict() throws IOException {
+    List<Figures> larger =
+        Summary.of(ResultStore.load(QUICK)).tests().stream()
+            .flatMap(test -> test.of("7").stream())
+            .toList();
+
+    assertThat(larger)
+        .hasSize(7)
+        .allSatisfy(
+            figures -> {
+              assertThat(figures.latency().kind()).isEqualTo(figures.throughput().kind());
+              assertThat(figures.latency().high() * figures.throughput().low())
+                  .isCloseTo(1, within(1e-9));
+            });
+  }
+
+  @Test
+  void theReadmeShowsTheAnswerAndItsTable() {
     String printed = CliRun.runBare("report", QUICK.toString()).endsWith(ExitCode.OK).out();
 
     assertThat(DocLines.text(Repo.root().resolve("README.md")))
-        .contains(printed.substring(0, printed.indexOf("\nDetails: ")));
+        .contains(printed.substring(0, printed.indexOf("\nMeasured on ")));
   }
 
   @Test
