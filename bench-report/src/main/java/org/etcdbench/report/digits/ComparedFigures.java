@@ -28,13 +28,13 @@ public final class ComparedFigures {
    * Formats two times like {@link #ms}. If they would need more than {@code maxLength} characters
    * together, each gets only as many decimals as the change needs.
    */
-  public static List<String> compactMs(double base, double other, int maxLength) {
-    List<String> both = ms(base, other);
+  public static List<String> compactMs(double first, double second, int maxLength) {
+    List<String> both = ms(first, second);
     if (String.join("", both).length() <= maxLength) {
       return both;
     }
-    return Lists.cartesianProduct(roundings(base), roundings(other)).stream()
-        .filter(texts -> reproduces(texts, new double[] {base, other}))
+    return Lists.cartesianProduct(roundings(first), roundings(second)).stream()
+        .filter(texts -> reproduces(texts, new double[] {first, second}))
         .min(Comparator.comparingInt(texts -> String.join("", texts).length()))
         .orElse(both);
   }
