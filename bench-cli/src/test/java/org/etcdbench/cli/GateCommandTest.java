@@ -55,7 +55,7 @@ class GateCommandTest {
     Path after = keep(2, put(5, 1.66));
 
     assertThat(gate(before, after).endsWith(ExitCode.OK).out())
-        .startsWith("INCONCLUSIVE: 2 of 2 metrics may be worse");
+        .startsWith("INCONCLUSIVE: no regression found");
     gate(before, after, "--fail-on-inconclusive").endsWith(ExitCode.INCONCLUSIVE);
   }
 

@@ -9,8 +9,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -25,6 +31,7 @@ import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.metric.Metric;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +44,11 @@ class GateNightsTest {
   private static final double[] HEALTHY = {1.8, 1.77, 2.06, 2.15, 2.23, 1.94};
 
   private static final double SLOW = 13.1;
+
+  /** The whole first line, which is all that a job prints. */
+  private static final Pattern NORMAL =
+      Pattern.compile(
+          "^INCONCLUSIVE: no regression found; a slowdown of (\\d+)% would be detected\\.\n");
 
   @TempDir private Path results;
   private int nights;
@@ -119,6 +131,75 @@ class GateNightsTest {
     keep(1.0, 4.0, 1.5, 3.0, 2.0);
 
     assertThat(codes(6.0)).containsExactly(ExitCode.INCONCLUSIVE);
+  }
+
+  @Test
+  void theFastestNightReadsAsNormalAndPassesWithTheSuggestedTolerances() throws IOException {
+    keep(HEALTHY);
+    Path fastest = keep(1.75);
+
+    String out = gate(fastest).endsWith(ExitCode.OK).out();
+    String[] suggested =
+        Pattern.compile("--tolerance=\\S+%")
+            .matcher(out)
+            .results()
+            .map(MatchResult::group)
+            .toArray(String[]::new);
+
+    assertThat(out).containsPattern(NORMAL).contains("1.750 ms", "1.770 to 2.230 ms");
+    assertThat(suggested).hasSize(2);
+    assertThat(gate(fastest, suggested).out()).startsWith("PASS");
+    gate(keep(SLOW), suggested).endsWith(ExitCode.REGRESSION);
+  }
+
+  @Test
+  void aNightThatFailsTheJobNeverReadsAsNormal() throws IOException {
+    Path fifth = keep(1.8, 1.77, 2.06, 2.15, 2.0);
+    Path markdown = results.resolve("gate.md");
+
+    assertThat(gate(fifth).endsWith(ExitCode.INCONCLUSIVE).out()).doesNotContainPattern(NORMAL);
+    assertThat(
+            gate(keep(2.0), "--fail-on-inconclusive", "--markdown=" + markdown)
+                .endsWith(ExitCode.INCONCLUSIVE)
+                .out())
+        .doesNotContainPattern(NORMAL);
+    assertThat(markdown).content().doesNotContain("no regression");
+  }
+
+  @Test
+  void theFirstLineTheTableAndTheJsonAgreeOnEveryNight() throws IOException {
+    Random random = new Random(115);
+    Set<String> seen = new HashSet<>();
+    keep(HEALTHY);
+    for (int night = 0; night < 24; night++) {
+      Path tonight = keep((night % 8 == 7 ? SLOW : 2) * Math.exp(0.12 * random.nextGaussian()));
+      CliRun text = gate(tonight);
+      JsonNode decision = json(gate(tonight, "--json"));
+      JsonNode median = decision.at("/figures/1");
+      String verdict = decision.get("verdict").asText();
+      boolean unusual =
+          median.get("ratio").asDouble() > 1.05
+              && median.get("value").asDouble() > median.get("usual_max").asDouble();
+      Matcher normal = NORMAL.matcher(text.out());
+      boolean calm = normal.find();
+      seen.add(calm ? "normal" : verdict);
+
+      assertThat(text.out()).startsWithIgnoringCase(verdict);
+      assertThat(calm)
+          .as(text.out())
+          .isEqualTo("inconclusive".equals(verdict) && text.code() == ExitCode.OK && !unusual);
+      if (calm) {
+        assertThat(Long.parseLong(normal.group(1)))
+            .isEqualTo(Math.round(100 * median.get("visible_change").asDouble()));
+      }
+      if (!"pass".equals(verdict)) {
+        assertThat(text.out().lines().filter(line -> line.startsWith("  latency.p50")))
+            .singleElement()
+            .asString()
+            .contains(Metric.Unit.NS.format(median.get("value").asDouble()));
+      }
+    }
+    assertThat(seen).contains("normal", "inconclusive", "regression");
   }
 
   private List<Integer> codes(double... mediansMs) throws IOException {

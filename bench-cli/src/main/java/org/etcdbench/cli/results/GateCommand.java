@@ -25,6 +25,7 @@ import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.StartSpreads;
+import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.jspecify.annotations.Nullable;
@@ -164,8 +165,9 @@ public final class GateCommand implements Callable<Integer> {
   }
 
   private int decide(GateReport report, BenchResult result, SideFiles side) {
-    print(report);
-    files.write(report, result, side);
+    Document document = GateView.of(report, failOnInconclusive);
+    print(report, document);
+    files.write(report, document, result, side);
     return code(report, failOnInconclusive);
   }
 
@@ -184,12 +186,12 @@ public final class GateCommand implements Callable<Integer> {
     return one == ExitCode.REGRESSION || other == ExitCode.OK ? one : other;
   }
 
-  private void print(GateReport report) {
+  private void print(GateReport report, Document document) {
     if (json.asked()) {
       CommandOutput.print(spec, out -> GateJson.write(report, out));
     } else {
       DocumentPrinter.plain(detail.full(), TerminalWriter.USUAL_WIDTH)
-          .print(GateView.of(report), spec.commandLine().getOut());
+          .print(document, spec.commandLine().getOut());
     }
   }
 

@@ -56,11 +56,11 @@ final class GateFiles {
     SideFiles.checkDirectory(BENCHMARK_ACTION, benchmarkAction);
   }
 
-  void write(GateReport report, BenchResult result, SideFiles files) {
+  void write(GateReport report, Document document, BenchResult result, SideFiles files) {
     write(
         files,
         out -> GateJUnit.write(report, result.startedAt(), out),
-        GateView.of(report).titled(GateView.sectionTitle(report.profile())));
+        document.titled(GateView.sectionTitle(report.profile())));
     if (benchmarkAction != null) {
       for (ReportFormat format : ReportFormats.allByName("benchmark-action")) {
         files.replace(

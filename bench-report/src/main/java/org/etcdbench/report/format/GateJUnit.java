@@ -140,7 +140,8 @@ public final class GateJUnit {
       GateReport report, GatedFigure figure, List<String> cells) {
     Optional<String> explanation =
         report.explanations().stream()
-            .filter(one -> one.row().equals(figure.candidate().row()) && !one.changes().isEmpty())
+            .filter(
+                one -> one.row().equals(figure.candidate().row()) && ExplanationText.informs(one))
             .map(one -> "; " + ExplanationText.of(one))
             .findFirst();
     Optional<String> addition =

@@ -86,6 +86,8 @@ public final class GateJson {
     node.put("visible_change", figure.visible().orElse(null));
     node.put("latency_throttled", GateCells.throttled(figure));
     node.put("lower_bound", figure.lowerBound());
+    node.put("usual_min", figure.usual().map(Interval::low).orElse(null));
+    node.put("usual_max", figure.usual().map(Interval::high).orElse(null));
   }
 
   private static void put(ObjectNode node, GatedErrors errors, List<Metric> skippedMetrics) {
@@ -112,6 +114,10 @@ public final class GateJson {
           object.put("baseline", change.baseline());
           object.put("value", change.value());
         });
+    Optional<GateExplanation.Rise> rise = Optional.ofNullable(explanation.rise());
+    node.put("metric", rise.map(known -> known.latency().name()).orElse(null));
+    node.put("rise_ms", rise.map(GateExplanation.Rise::totalMs).orElse(null));
+    node.put("explained_ms", rise.map(GateExplanation.Rise::explainedMs).orElse(null));
   }
 
   private static void put(ObjectNode node, String name, OptionalDouble value) {

@@ -50,6 +50,7 @@ record CoarseTests(Set<GatedRow> rows) {
         GateVerdict.PASS,
         "no change found (coarse test)",
         null,
-        figure.visibleChange());
+        figure.visibleChange(),
+        null);
   }
 }

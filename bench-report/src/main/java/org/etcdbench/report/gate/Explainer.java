@@ -21,6 +21,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.gate.GateExplanation.Cause;
 import org.etcdbench.report.gate.GateExplanation.Change;
+import org.etcdbench.report.gate.GateExplanation.Rise;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
@@ -64,11 +65,22 @@ record Explainer(
   }
 
   private static final Signal SYNC = meanMs("WAL sync", "etcd_disk_wal_fsync_duration_seconds");
+  private static final Signal COMMIT =
+      meanMs("backend commit", "etcd_disk_backend_commit_duration_seconds");
+  private static final Signal APPLY = meanMs("apply time", "etcd_server_apply_duration_seconds");
+
+  private static final Signal MEAN_LATENCY =
+      Signal.ofRuns(
+          "mean latency", "ms", run -> Metrics.LATENCY_MEAN.of(Measured.of(run)) / Units.NS_PER_MS);
+
+  /** {@code defaultBatchInterval} in etcd's {@code backend.go}. */
+  private static final double COMMIT_INTERVAL_MS = 100;
+
   private static final List<Signal> SIGNALS =
       List.of(
           SYNC,
-          meanMs("backend commit", "etcd_disk_backend_commit_duration_seconds"),
-          meanMs("apply time", "etcd_server_apply_duration_seconds"),
+          COMMIT,
+          APPLY,
           Signal.ofRuns("GC cycles per 10,000 requests", "", Explainer::gcCycles));
 
   /**
@@ -129,16 +141,81 @@ record Explainer(
             .filter(one -> metric(one).cost().isEmpty())
             .mapToDouble(one -> one.candidate().degradation())
             .min();
+    Rise rise = rise(explained).orElse(null);
     double margin = machine.isPresent() ? MIN_SYNC_RATIO : 1;
     for (Change change : changes) {
       boolean sync = change.name().equals(SYNC.name()) && slowdown.isPresent();
       if (sync && ratio(change) >= Math.max(MIN_SYNC_RATIO, margin * slowdown.getAsDouble())) {
         changes.remove(change);
         changes.add(0, change);
-        return new GateExplanation(row, Cause.DISK, changes);
+        return new GateExplanation(row, Cause.DISK, changes, rise);
       }
     }
-    return new GateExplanation(row, machine.isPresent() ? Cause.MACHINE : Cause.OTHER, changes);
+    return new GateExplanation(
+        row, machine.isPresent() ? Cause.MACHINE : Cause.OTHER, changes, rise);
+  }
+
+  /**
+   * Sizes the explanation by the latency that rose least. A lower throughput is a higher mean
+   * latency.
+   */
+  private Optional<Rise> rise(List<GatedFigure> worse) {
+    if (Stream.of(SYNC, COMMIT, APPLY, cost(Metrics.CPU))
+        .allMatch(signal -> Double.isNaN(increase(signal)))) {
+      return Optional.empty();
+    }
+    return worse.stream()
+        .filter(figure -> !figure.lowerBound())
+        .map(figure -> figure.candidate().difference())
+        .filter(difference -> difference.metric().cost().isEmpty())
+        .map(
+            difference ->
+                difference.metric().unit() == Metric.Unit.NS
+                    ? rise(
+                        difference.metric(),
+                        (difference.other() - difference.base()) / Units.NS_PER_MS)
+                    : rise(Metrics.LATENCY_MEAN, increase(MEAN_LATENCY)))
+        .filter(rise -> rise.totalMs() > 0)
+        .min(Comparator.comparingDouble(Rise::totalMs));
+  }
+
+  /**
+   * With several clients, a request also waits for the sync in progress, and for the work of the
+   * other clients. Applying takes CPU time, so only the larger of the two counts.
+   */
+  private Rise rise(Metric latency, double totalMs) {
+    int clients = now.scenario().clients().orElse(1);
+    double cpuMs = added(cost(Metrics.CPU)) * Units.NS_PER_US / Units.NS_PER_MS;
+    double explainedMs =
+        Math.min(2, clients) * added(SYNC)
+            + commitMs(latency)
+            + clients * Math.max(added(APPLY), cpuMs);
+    return new Rise(latency, totalMs, Math.min(totalMs, explainedMs));
+  }
+
+  /** A commit delays only the requests that overlap it, which may be all of the slowest ones. */
+  private double commitMs(Metric latency) {
+    double addedMs = added(COMMIT);
+    if (addedMs == 0
+        || !(latency.equals(Metrics.LATENCY_MEAN) || latency.equals(Metrics.LATENCY_P50))) {
+      return addedMs;
+    }
+    return addedMs * Math.min(1, (current(COMMIT) + current(MEAN_LATENCY)) / COMMIT_INTERVAL_MS);
+  }
+
+  private double current(Signal signal) {
+    return StatUtils.mean(values(List.of(now), signal));
+  }
+
+  /** The increase; 0 if the figure fell or is unknown. */
+  private double added(Signal signal) {
+    double increase = increase(signal);
+    return increase > 0 ? increase : 0;
+  }
+
+  /** The difference of the means; NaN if either is unknown. */
+  private double increase(Signal signal) {
+    return current(signal) - StatUtils.mean(values(baselines, signal));
   }
 
   /** The largest change comes first. A metric that failed does not explain itself. */

@@ -45,7 +45,7 @@ public final class Family {
     return decision.verdict() == GateVerdict.INCONCLUSIVE
         ? inconclusive(candidate, p, decision.reason())
         : new GatedFigure(
-            candidate, p, decision.verdict(), decision.reason(), null, visible(candidate));
+            candidate, p, decision.verdict(), decision.reason(), null, visible(candidate), null);
   }
 
   /** The minimum detectable change; null if there are too few runs or their variance is unknown. */
@@ -73,7 +73,8 @@ public final class Family {
         GateVerdict.INCONCLUSIVE,
         reason,
         new RunsAdvice(runs, unknown),
-        visible(candidate));
+        visible(candidate),
+        null);
   }
 
   /** Advice for when a metric has too few runs to ever reach significance; otherwise empty. */

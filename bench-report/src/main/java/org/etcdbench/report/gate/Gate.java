@@ -254,6 +254,7 @@ public final class Gate {
                     GateVerdict.REGRESSION,
                     LargeChanges.WORSE,
                     null,
+                    null,
                     null));
   }
 

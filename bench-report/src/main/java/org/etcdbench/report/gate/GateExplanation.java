@@ -1,17 +1,35 @@
 package org.etcdbench.report.gate;
 
 import java.util.List;
+import org.etcdbench.report.metric.Metric;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What else changed in a test that has, or may have, a regression.
  *
  * @param changes the evidence for the cause first, then the others by size; may be empty
+ * @param rise null if only a cost got worse, or the members' times are unknown
  */
-public record GateExplanation(GatedRow row, Cause cause, List<Change> changes) {
+public record GateExplanation(
+    GatedRow row, Cause cause, List<Change> changes, @Nullable Rise rise) {
 
   public GateExplanation {
     changes = List.copyOf(changes);
   }
+
+  /** Creates an explanation of unknown size. */
+  public GateExplanation(GatedRow row, Cause cause, List<Change> changes) {
+    this(row, cause, changes, null);
+  }
+
+  /**
+   * How much a latency rose, and how much of that the members' disk, apply and CPU times can
+   * explain.
+   *
+   * @param totalMs above 0
+   * @param explainedMs from 0 to {@code totalMs}
+   */
+  public record Rise(Metric latency, double totalMs, double explainedMs) {}
 
   /** Where the changes point. */
   public enum Cause {

@@ -3,6 +3,7 @@ package org.etcdbench.report.gate;
 import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param advice the runs needed for a conclusive verdict; null if no more are needed
  * @param visibleChange the smallest change detectable with 80% power, where 0.07 is a factor of
  *     1.07; null if unknown
+ * @param usualRange the lowest and highest figure of the baseline's results; null if runs were
+ *     compared instead of results
  */
 public record GatedFigure(
     Candidate candidate,
@@ -21,12 +24,24 @@ public record GatedFigure(
     GateVerdict verdict,
     String reason,
     @Nullable RunsAdvice advice,
-    @Nullable Double visibleChange) {
+    @Nullable Double visibleChange,
+    @Nullable Interval usualRange) {
 
   public GatedFigure {
     Objects.requireNonNull(candidate, "candidate is null");
     Objects.requireNonNull(verdict, "verdict is null");
     Objects.requireNonNull(reason, "reason is null");
+  }
+
+  /** Creates a figure without a usual range. */
+  public GatedFigure(
+      Candidate candidate,
+      double adjustedP,
+      GateVerdict verdict,
+      String reason,
+      @Nullable RunsAdvice advice,
+      @Nullable Double visibleChange) {
+    this(candidate, adjustedP, verdict, reason, advice, visibleChange, null);
   }
 
   /** Creates a figure whose minimum detectable change is unknown. */
@@ -42,6 +57,11 @@ public record GatedFigure(
   /** The smallest change detectable with 80% power; empty if unknown. */
   public Optional<Double> visible() {
     return Optional.ofNullable(visibleChange);
+  }
+
+  /** The range of the baseline's results; empty if runs were compared instead of results. */
+  public Optional<Interval> usual() {
+    return Optional.ofNullable(usualRange);
   }
 
   /**

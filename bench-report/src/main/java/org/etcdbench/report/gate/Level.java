@@ -2,9 +2,11 @@ package org.etcdbench.report.gate;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.StartSpread;
 
 /**
@@ -55,6 +57,13 @@ record Level(List<Observation> results, List<Observation> outliers) {
   double value() {
     return Math.exp(
         results.stream().mapToDouble(one -> Math.log(one.value())).average().orElse(Double.NaN));
+  }
+
+  /** The lowest and highest of the results' figures. The level must not be empty. */
+  Interval range() {
+    DoubleSummaryStatistics values =
+        results.stream().mapToDouble(Observation::value).summaryStatistics();
+    return new Interval(values.getMin(), values.getMax());
   }
 
   List<String> ids() {

@@ -43,7 +43,7 @@ record PairedFamily(List<Candidate> candidates) {
     double visible =
         estimate(candidate.scores()).detectable(alpha, RunsNeeded.POWER, 1 + candidate.tolerance());
     return new GatedFigure(
-        candidate, p, decision.verdict(), decision.reason(), advice, visible - 1);
+        candidate, p, decision.verdict(), decision.reason(), advice, visible - 1, null);
   }
 
   private double adjustedP(double p) {

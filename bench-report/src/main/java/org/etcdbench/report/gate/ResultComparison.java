@@ -255,7 +255,8 @@ final class ResultComparison {
         decision.verdict(),
         decision.reason(),
         null,
-        visible.isPresent() ? visible.getAsDouble() : null);
+        visible.isPresent() ? visible.getAsDouble() : null,
+        level.range());
   }
 
   /** Advice if there are too few results to estimate the variation between restarts. */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,11 +18,14 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.format.TurnsText;
+import org.etcdbench.report.internal.view.gate.ExplanationText;
 import org.etcdbench.report.metric.CostSamples;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CostGateTest {
   private static final GateRules RULES =
@@ -82,6 +86,27 @@ class CostGateTest {
     assertThat(report.explanations())
         .extracting(one -> one.row().label(), GateExplanation::cause)
         .containsExactly(tuple("put leader 1/1", GateExplanation.Cause.DISK));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, false", "2, 0.3, false", "21, 6, true", "60, 11.2, true"})
+  void namesSlowerSyncsOnlyIfTheyAreLargeEnoughForTheSlowdown(
+      double syncFactor, double explainedMs, boolean named) {
+    GateExplanation explanation = judge(new CostSamples(1, 1, 8, syncFactor)).explanations().get(0);
+    GateExplanation.Rise rise = Objects.requireNonNull(explanation.rise());
+
+    assertThat(rise.totalMs()).isCloseTo(7 * 1.6, withinPercentage(5));
+    assertThat(rise.explainedMs()).isCloseTo(explainedMs, within(0.01 + 0.05 * explainedMs));
+    assertThat(ExplanationText.of(explanation).contains("WAL sync")).isEqualTo(named);
+  }
+
+  @Test
+  void unobservedMembersAreNotRuledOutAsTheCause() {
+    GateReport report =
+        new Gate(CostSamples.unobserved(), new CostSamples(1, 1, 8, 1).result(2), RULES, List.of())
+            .judge();
+
+    assertThat(report.explanations()).isNotEmpty().noneMatch(ExplanationText::informs);
   }
 
   @Test

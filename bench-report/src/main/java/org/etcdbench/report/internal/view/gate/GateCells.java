@@ -87,15 +87,24 @@ public final class GateCells {
     RatioEstimate estimate = figure.candidate().estimate();
     Metric metric = figure.candidate().difference().metric();
     return List.of(
-        metric.name() + (throttled(figure) ? "*" : ""),
+        name(figure),
         metric.unit().format(figure.candidate().difference().base()),
-        (figure.lowerBound() ? ">=" : "")
-            + metric.unit().format(figure.candidate().difference().other()),
+        value(figure),
         ratio(estimate.ratio()),
         estimate.interval95().map(ci -> digits(ci.low()) + "-" + digits(ci.high())).orElse(""),
         figure.candidate().effect().map(EffectSize::brief).orElse(""),
         p(figure.adjustedP(), figure.candidate().alpha()),
         verdict(figure));
+  }
+
+  static String name(GatedFigure figure) {
+    return figure.candidate().difference().metric().name() + (throttled(figure) ? "*" : "");
+  }
+
+  static String value(GatedFigure figure) {
+    Difference difference = figure.candidate().difference();
+    return (figure.lowerBound() ? ">=" : "")
+        + difference.metric().unit().format(difference.other());
   }
 
   public static List<String> errorRow(GatedErrors errors) {

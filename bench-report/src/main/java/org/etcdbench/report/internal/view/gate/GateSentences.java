@@ -76,7 +76,18 @@ public final class GateSentences {
       parts.add(Units.count(withheld, "metric") + " could not be checked");
     }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
-    if (figures > 0) {
+    boolean tooFewResults =
+        samplesAreResults(report)
+            && report.figures().stream()
+                .filter(figure -> figure.verdict() == GateVerdict.INCONCLUSIVE)
+                .allMatch(figure -> figure.candidate().estimate().interval95().isEmpty());
+    if (figures > 0 && tooFewResults) {
+      long worse = report.figures().stream().filter(UsualRanges::exceeded).count();
+      parts.add(
+          worse == 0
+              ? "too few earlier results to check " + figures + " of " + all
+              : worse + " of " + all + " may be worse; too few earlier results to tell");
+    } else if (figures > 0) {
       parts.add(figures + " of " + all + " may be worse than the tolerance allows");
     }
     return String.join("; ", parts);

@@ -1,7 +1,9 @@
 package org.etcdbench.report.internal.view.gate;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -10,6 +12,7 @@ import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
+import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.GatedRow;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
@@ -61,18 +64,52 @@ public final class GateView {
   private GateView() {}
 
   public static Document of(GateReport report) {
+    return of(report, false);
+  }
+
+  /** Builds the document. A result that fails the job is never described as normal. */
+  public static Document of(GateReport report, boolean failOnInconclusive) {
+    Optional<NormalResult> normal = NormalResult.of(report);
+    Optional<NormalResult> accepted = normal.filter(any -> !failOnInconclusive);
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Block.Facts(List.of(GateSentences.verdict(report))));
+    blocks.add(
+        new Block.Facts(
+            List.of(
+                accepted
+                    .map(NormalResult::verdict)
+                    .orElseGet(() -> GateSentences.verdict(report)))));
+    accepted
+        .map(NormalResult::limiting)
+        .or(() -> mostUnusual(report))
+        .map(UsualRanges::sentence)
+        .map(Block.Prose::new)
+        .ifPresent(blocks::add);
     blocks.add(new Block.Prose(GateSentences.compared(report)));
-    blocks.add(new Block.Prose(GateSentences.detectable(report)));
+    blocks.add(new Block.Prose(accepted.isPresent() ? "" : GateSentences.detectable(report)));
     blocks.add(
         new Block.Fitted(
             List.of(table(tests(report, check -> true), ALL_COLUMNS)),
             MAX_SUMMARY_TESTS,
-            variant -> problems(report, MAX_SUMMARY_TESTS - variant)));
+            variant ->
+                accepted
+                    .map(result -> result.table(MAX_SUMMARY_TESTS - variant))
+                    .orElseGet(() -> problems(report, MAX_SUMMARY_TESTS - variant))));
+    normal.map(NormalResult::tolerances).ifPresent(blocks::addAll);
     blocks.addAll(ExplanationText.summary(report, GatedRow::label));
     GateSentences.actions(report).forEach(action -> blocks.add(new Block.Prose(action)));
     return Document.of("", blocks).plus(() -> sections(report));
+  }
+
+  /** The figure that most keeps an inconclusive result from being normal. */
+  private static Optional<GatedFigure> mostUnusual(GateReport report) {
+    if (report.verdict() != GateVerdict.INCONCLUSIVE) {
+      return Optional.empty();
+    }
+    return report.figures().stream()
+        .filter(
+            figure -> figure.verdict() == GateVerdict.INCONCLUSIVE && figure.visible().isPresent())
+        .filter(UsualRanges::exceeded)
+        .max(Comparator.comparingDouble(UsualRanges::distance));
   }
 
   private static List<Section> sections(GateReport report) {
