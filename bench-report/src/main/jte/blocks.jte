@@ -36,7 +36,7 @@
 <div class="plots">
 @for(Figure figure : plots.figures())
 <figure>
-<figcaption>${figure.chart().title()}</figcaption>
+<figcaption>${figure.caption()}</figcaption>
 $unsafe{figure.chart().svg(figure.id())}
 </figure>
 @endfor

@@ -1,17 +1,15 @@
 package org.etcdbench.report.summary;
 
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,13 +22,12 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.summary.internal.trend.TrendFinding;
 import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
-import org.etcdbench.report.trend.TrendChange.Meaning;
 import org.etcdbench.report.trend.TrendEvent;
 import org.etcdbench.report.trend.TrendSeries;
-import org.etcdbench.report.trend.TrendSpike;
 
 /**
  * The summary of a trend: confirmed and possible changes, with their dates and sizes.
@@ -69,36 +66,11 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   /** A status and a short description of the change. */
   public record Remark(Badge badge, String text) {}
 
-  /** Groups changes that began with the same result and have the same status and direction. */
-  private record Step(Badge badge, Instant startedAt, Meaning meaning) {}
-
-  private record Part(TrendRow row, TrendSeries series, double changePct, int missing) {}
-
   public static TrendAnswer of(Trend trend) {
     List<TrendRow> rows = rows(trend);
-    List<TrendSeries> notRecovered = trend.notRecovered();
-    Map<Step, List<Part>> steps = new LinkedHashMap<>();
-    for (TrendRow row : rows) {
-      for (TrendSeries series : row.series()) {
-        series
-            .latestConfirmed()
-            .ifPresent(
-                change -> add(steps, confirmed(notRecovered, series, change), row, series, change));
-        series
-            .latestChange()
-            .filter(TrendChange::waits)
-            .ifPresent(change -> add(steps, Badge.WAIT, row, series, change));
-        series.spikes().stream()
-            .filter(TrendSpike::last)
-            .forEach(spike -> add(steps, row, series, spike));
-      }
-    }
     List<Remark> remarks =
-        steps.entrySet().stream()
-            .sorted(
-                Comparator.comparing((Map.Entry<Step, List<Part>> entry) -> entry.getKey().badge())
-                    .thenComparing(entry -> entry.getKey().startedAt(), Comparator.reverseOrder()))
-            .map(entry -> new Remark(entry.getKey().badge(), text(entry, rows)))
+        TrendFinding.grouped(trend, rows).stream()
+            .map(group -> new Remark(group.get(0).badge(), text(group, rows)))
             .collect(Collectors.toCollection(ArrayList::new));
     if (remarks.isEmpty()) {
       String tests = Units.count(rows.size(), "test");
@@ -117,54 +89,24 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
         .orElse(series.row());
   }
 
-  private static Badge confirmed(
-      List<TrendSeries> notRecovered, TrendSeries series, TrendChange change) {
-    if (change.meaning() == Meaning.WORSE) {
-      return Badge.WORSE;
-    }
-    return notRecovered.contains(series) ? Badge.NOT_RECOVERED : Badge.BETTER;
-  }
-
-  private static void add(
-      Map<Step, List<Part>> steps,
-      Badge badge,
-      TrendRow row,
-      TrendSeries series,
-      TrendChange change) {
-    Step step = new Step(badge, series.points().get(change.index()).startedAt(), change.meaning());
-    int missing = TrendChange.POINTS_TO_CONFIRM - change.pointsAfter();
-    steps
-        .computeIfAbsent(step, s -> new ArrayList<>())
-        .add(new Part(row, series, change.changePct(), missing));
-  }
-
-  private static void add(
-      Map<Step, List<Part>> steps, TrendRow row, TrendSeries series, TrendSpike spike) {
-    boolean higher = series.metric().better() == Metric.Better.HIGHER;
-    Meaning meaning = spike.changePct() > 0 == higher ? Meaning.BETTER : Meaning.WORSE;
-    Step step = new Step(Badge.WAIT, series.points().get(spike.index()).startedAt(), meaning);
-    steps
-        .computeIfAbsent(step, s -> new ArrayList<>())
-        .add(new Part(row, series, spike.changePct(), TrendChange.POINTS_TO_CONFIRM - 1));
-  }
-
-  private static String text(Map.Entry<Step, List<Part>> entry, List<TrendRow> all) {
-    Step step = entry.getKey();
-    List<Part> parts = entry.getValue();
+  private static String text(List<TrendFinding> parts, List<TrendRow> all) {
+    TrendFinding first = parts.get(0);
     Set<TrendRow> changed =
-        parts.stream().map(Part::row).collect(Collectors.toCollection(LinkedHashSet::new));
-    String since = "Since " + DAY.format(step.startedAt()) + ", ";
-    String how = step.meaning() == Meaning.WORSE ? "worse" : "better";
+        parts.stream().map(TrendFinding::row).collect(Collectors.toCollection(LinkedHashSet::new));
+    String since = "Since " + DAY.format(first.startedAt()) + ", ";
+    String how = first.worse() ? "worse" : "better";
     String what = since + subject(changed, all);
     String by = ": " + by(parts) + ".";
-    if (step.badge() == Badge.WAIT) {
-      int missing = parts.stream().mapToInt(Part::missing).max().orElse(1);
+    if (first.badge() == Badge.WAIT) {
+      int missing =
+          TrendChange.POINTS_TO_CONFIRM
+              - parts.stream().mapToInt(TrendFinding::pointsAfter).min().orElseThrow();
       String more = Units.count(missing, "more result");
       return what + " may be " + how + by + " " + more + " needed to confirm.";
     }
     String still =
-        step.badge() == Badge.NOT_RECOVERED ? ", but not back to their earlier best" : "";
-    return what + " are " + how + still + by + events(parts, step);
+        first.badge() == Badge.NOT_RECOVERED ? ", but not back to their earlier best" : "";
+    return what + " are " + how + still + by + events(parts);
   }
 
   /** Names the changed tests, such as {@code all writes} or {@code 2 of 7 tests}. */
@@ -189,19 +131,20 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   /** The size of the change in each metric, such as {@code requests/s -20 to -21%}. */
-  private static String by(List<Part> parts) {
+  private static String by(List<TrendFinding> parts) {
     return Groups.by(parts, part -> name(part.series().metric())).entrySet().stream()
         .map(metric -> metric.getKey() + " " + range(metric.getValue()))
         .collect(Collectors.joining(", "));
   }
 
-  private static String range(List<Part> parts) {
-    List<Double> pcts =
-        parts.stream().map(Part::changePct).sorted(Comparator.comparing(Math::abs)).toList();
-    double mostPct = pcts.get(pcts.size() - 1);
-    String least = Units.signed(pcts.get(0), 0);
-    String most = Units.signedPercent(mostPct, 0);
-    return least.equals(Units.signed(mostPct, 0)) ? most : least + " to " + most;
+  private static String range(List<TrendFinding> parts) {
+    Comparator<TrendFinding> bySize =
+        Comparator.comparingDouble(part -> Math.abs(part.changePct()));
+    TrendFinding smallest = Collections.min(parts, bySize);
+    TrendFinding largest = Collections.max(parts, bySize);
+    String least = Units.signed(smallest.changePct(), smallest.decimals());
+    String most = Units.signed(largest.changePct(), largest.decimals());
+    return (least.equals(most) ? most : least + " to " + most) + "%";
   }
 
   /** The display name of a metric, such as {@code p99}. */
@@ -212,7 +155,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     return isCapacity(metric) || metric.cost().isPresent() ? metric.name() : "requests/s";
   }
 
-  private static String events(List<Part> parts, Step step) {
+  private static String events(List<TrendFinding> parts) {
     String events =
         parts.stream()
             .flatMap(
@@ -222,9 +165,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
             .map(TrendEvent::text)
             .distinct()
             .collect(Collectors.joining("; "));
-    return events.isEmpty() || step.badge() == Badge.WAIT
-        ? ""
-        : " At about the same time: " + events + ".";
+    return events.isEmpty() ? "" : " At about the same time: " + events + ".";
   }
 
   private static List<TrendRow> rows(Trend trend) {

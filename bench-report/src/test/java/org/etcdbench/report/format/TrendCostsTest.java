@@ -30,7 +30,7 @@ class TrendCostsTest {
 
     assertThat(summary(trend()))
         .startsWith("WORSE")
-        .contains("cpu +20%, memory.resident +25%", "cpu 240 us +20%", "250 MiB +25%")
+        .contains("cpu +20%, memory.resident +25%", "cpu 200 us 240 us +20%", "250 MiB +25%")
         .doesNotContain("requests/s");
     assertThat(page).contains("240\u202f\u00b5s", "250\u202fMiB");
   }

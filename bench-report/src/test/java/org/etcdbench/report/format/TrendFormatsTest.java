@@ -75,7 +75,7 @@ class TrendFormatsTest {
             .parse(
                 new InputSource(new StringReader(page(sample()).replace("<!DOCTYPE html>", ""))));
 
-    assertThat(page.getElementsByTagName("svg").getLength()).isEqualTo(8);
+    assertThat(page.getElementsByTagName("svg").getLength()).isEqualTo(9);
     assertThat(page.getDocumentElement().getTextContent())
         .contains(
             "WORSE",

@@ -7,4 +7,9 @@ import org.etcdbench.report.chart.Chart;
  *
  * @param id must be unique on the page
  */
-public record Figure(Chart chart, String id) {}
+public record Figure(Chart chart, String id, String caption) {
+  /** A figure whose caption is the chart's title. */
+  public Figure(Chart chart, String id) {
+    this(chart, id, chart.title());
+  }
+}

@@ -11,6 +11,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.Call;
 import org.etcdbench.report.chart.TrendChart;
 import org.etcdbench.report.chart.Unit;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.format.terminal.Sparkline;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
@@ -20,6 +21,7 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.summary.TrendAnswer;
+import org.etcdbench.report.summary.internal.trend.TrendFinding;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
 import org.etcdbench.report.trend.TrendChange.Meaning;
@@ -81,7 +83,11 @@ final class TrendHistory {
   private static List<Block> chartsOfTest(Trend trend, List<TrendSeries> test) {
     List<Figure> figures =
         test.stream()
-            .map(one -> new Figure(chart(one), "trend-" + (trend.series().indexOf(one) + 1)))
+            .map(
+                one ->
+                    new Figure(
+                        chart(one.metric().name(), one, changes(one)),
+                        "trend-" + (trend.series().indexOf(one) + 1)))
             .toList();
     return List.of(
         new Block.Prose(test.get(0).bed().label() + "."),
@@ -109,7 +115,24 @@ final class TrendHistory {
     return LocalDate.ofInstant(time, ZoneOffset.UTC).toString();
   }
 
-  private static TrendChart chart(TrendSeries series) {
+  /** The chart of a finding's metric, which marks it even if only the latest result shows it. */
+  static Figure figure(TrendFinding finding, String test) {
+    TrendSeries series = finding.series();
+    List<TrendChart.Change> changes = new ArrayList<>(changes(series));
+    changes.removeIf(change -> change.at() == finding.index());
+    changes.add(
+        new TrendChart.Change(
+            finding.index(),
+            FindingTable.change(finding).text(),
+            finding.worse() ? Call.WORSE : Call.BETTER));
+    return new Figure(
+        chart(TrendAnswer.name(series.metric()), series, changes),
+        "trend-headline",
+        RowWords.capitalized(test));
+  }
+
+  private static TrendChart chart(
+      String title, TrendSeries series, List<TrendChart.Change> changes) {
     Metric metric = series.metric();
     Set<Integer> spikes =
         series.spikes().stream().map(TrendSpike::index).collect(Collectors.toSet());
@@ -119,7 +142,7 @@ final class TrendHistory {
       scores.add(
           new TrendChart.Score(day(point.startedAt()), scaled(metric, point.value()), spike));
     }
-    return new TrendChart(metric.name(), unit(metric), scores, segments(series), changes(series));
+    return new TrendChart(title, unit(metric), scores, segments(series), changes);
   }
 
   private static List<TrendChart.Segment> segments(TrendSeries series) {

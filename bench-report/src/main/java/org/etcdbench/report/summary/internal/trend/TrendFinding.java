@@ -1,0 +1,106 @@
+package org.etcdbench.report.summary.internal.trend;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.summary.TrendAnswer.Badge;
+import org.etcdbench.report.summary.TrendRow;
+import org.etcdbench.report.trend.Trend;
+import org.etcdbench.report.trend.TrendChange;
+import org.etcdbench.report.trend.TrendSeries;
+import org.etcdbench.report.trend.TrendSpike;
+
+/**
+ * A confirmed or possible change of one metric. The sentences, the table and the chart of a trend's
+ * summary are all made from these.
+ *
+ * @param index that of the first point after the change
+ * @param pointsAfter how many results show it
+ */
+public record TrendFinding(
+    Badge badge,
+    TrendRow row,
+    TrendSeries series,
+    int index,
+    double before,
+    double after,
+    int pointsAfter) {
+
+  /**
+   * Groups the findings that began with the same result and have the same status and direction. The
+   * most urgent group comes first, and then the latest.
+   */
+  public static List<List<TrendFinding>> grouped(Trend trend, List<TrendRow> rows) {
+    record Group(Badge badge, Instant startedAt, boolean worse) {}
+    List<TrendSeries> notRecovered = trend.notRecovered();
+    List<TrendFinding> all = new ArrayList<>();
+    for (TrendRow row : rows) {
+      for (TrendSeries series : row.series()) {
+        series
+            .latestConfirmed()
+            .map(change -> of(confirmed(notRecovered, series, change), row, series, change))
+            .ifPresent(all::add);
+        series
+            .latestChange()
+            .filter(TrendChange::waits)
+            .map(change -> of(Badge.WAIT, row, series, change))
+            .ifPresent(all::add);
+        series.spikes().stream()
+            .filter(TrendSpike::last)
+            .map(spike -> of(row, series, spike))
+            .forEach(all::add);
+      }
+    }
+    all.sort(
+        Comparator.comparing(TrendFinding::badge)
+            .thenComparing(TrendFinding::startedAt, Comparator.reverseOrder()));
+    return List.copyOf(
+        Groups.by(all, one -> new Group(one.badge(), one.startedAt(), one.worse())).values());
+  }
+
+  private static Badge confirmed(
+      List<TrendSeries> notRecovered, TrendSeries series, TrendChange change) {
+    if (change.meaning() == TrendChange.Meaning.WORSE) {
+      return Badge.WORSE;
+    }
+    return notRecovered.contains(series) ? Badge.NOT_RECOVERED : Badge.BETTER;
+  }
+
+  private static TrendFinding of(
+      Badge badge, TrendRow row, TrendSeries series, TrendChange change) {
+    return new TrendFinding(
+        badge, row, series, change.index(), change.before(), change.after(), change.pointsAfter());
+  }
+
+  private static TrendFinding of(TrendRow row, TrendSeries series, TrendSpike spike) {
+    return new TrendFinding(
+        Badge.WAIT,
+        row,
+        series,
+        spike.index(),
+        spike.usual(),
+        series.points().get(spike.index()).value(),
+        1);
+  }
+
+  public Instant startedAt() {
+    return series.points().get(index).startedAt();
+  }
+
+  public boolean worse() {
+    return (series.metric().better() == Metric.Better.HIGHER) != (after > before);
+  }
+
+  public double changePct() {
+    return Units.PERCENT * (after / before - 1);
+  }
+
+  /** The decimals of the change in percent: none, unless it would then be 0. */
+  public int decimals() {
+    return Math.abs(changePct()) < 0.95 ? 1 : 0;
+  }
+}

@@ -1,0 +1,5 @@
+/** Selects what the summary of a trend reports. */
+@NullMarked
+package org.etcdbench.report.summary.internal.trend;
+
+import org.jspecify.annotations.NullMarked;
