@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -86,7 +87,12 @@ record LargestChanges(
   boolean findsNothing(Headline headline) {
     Stream<Change> ofTests =
         wholeTests().flatMap(group -> speeds(group).skip(1)).map(Found::change);
+    Differences differences = Differences.of(comparison);
     return !headline.isEmpty()
+        && Results.rows(comparison)
+            .flatMap(row -> differences.of(row).stream())
+            .map(Change::of)
+            .noneMatch(Change::significant)
         && Stream.concat(headline.changes().stream().map(HeadlineChange::change), ofTests)
             .allMatch(
                 change ->

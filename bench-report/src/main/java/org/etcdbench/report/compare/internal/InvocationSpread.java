@@ -18,7 +18,7 @@ import org.etcdbench.report.metric.Metrics;
  * before a change.
  */
 public final class InvocationSpread {
-  /** The standard deviation of one invocation; see docs/reference/validation.md. */
+  /** The assumed standard deviation of one invocation's logarithm. */
   private static final double LOG_DEVIATION = 0.1;
 
   /** A point of steal time added 5% to 6% to the latency of writes, which two deviations cover. */
