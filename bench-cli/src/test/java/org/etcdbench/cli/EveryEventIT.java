@@ -77,7 +77,7 @@ class EveryEventIT {
             DisturbAnswer.of(ResultFiles.load(directory.resolve("results/latest")))
                 .orElseThrow()
                 .sentences())
-        .anyMatch(sentence -> sentence.startsWith("m4 caught up in "));
+        .anyMatch(sentence -> sentence.matches("The cluster .*: the joins? took .*"));
   }
 
   @Test

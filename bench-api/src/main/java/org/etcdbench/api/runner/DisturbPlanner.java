@@ -98,7 +98,11 @@ record DisturbPlanner(
       requireCutOff();
     }
     if (script.has(Action.STALL)) {
+      requireSyncs(plan);
       clusters.requireStalls(plan, site);
+    }
+    if (kind == ScriptKind.IMPACT) {
+      FewConnections.warning(plan, members).ifPresent(warnings);
     }
     String version = clusters.binary(etcd, plan, progress).version();
     boolean addsWhileDown = Release.of(version).addsWhileVoterIsDown();
@@ -116,6 +120,18 @@ record DisturbPlanner(
     check(
         script, members, allowQuorumLoss, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
     return kind.plan(plan, script, binaries);
+  }
+
+  /** A flag without a value is true, and the false values are those of Go's {@code ParseBool}. */
+  private static void requireSyncs(Plan plan) {
+    Optional<String> noSyncs =
+        new EtcdArgs(plan.etcdArgs())
+            .last("unsafe-no-fsync")
+            .or(() -> Optional.ofNullable(plan.etcdEnv().get("ETCD_UNSAFE_NO_FSYNC")));
+    if (noSyncs.filter(value -> !value.matches("(?i)0|f|false")).isPresent()) {
+      throw new RunRefusedException(
+          "a stall holds disk syncs, but members with --unsafe-no-fsync do not sync their writes; remove that setting from etcd.args, etcd.flags or etcd.env, or use pause instead of stall");
+    }
   }
 
   private boolean authenticates(Plan plan) {

@@ -292,7 +292,7 @@ record Planner(
         List.of(new Job(plan.source().name(), plan, all, options.site())),
         footprint.duration(),
         notice(all, footprint, notice -> notice.ofObservation(length)),
-        List.of(),
+        FewConnections.warning(plan, existing.get().urls().size()).stream().toList(),
         (sessions, listener) ->
             List.of(new ObserveBenchmark(plan, length, sessions.get(0), listener.events()).run()));
   }

@@ -59,6 +59,11 @@ record DisturbProgress(RunSession session, List<String> variants)
   }
 
   @Override
+  public void stallStarted(double atSeconds, String what) {
+    session.say(Units.minutesAndSeconds(atSeconds) + "  " + what);
+  }
+
+  @Override
   public void stepEnded(DisturbStep step) {
     session.say(
         Units.minutesAndSeconds(step.atSeconds())

@@ -1,6 +1,7 @@
 package org.etcdbench.cli.measure;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -89,7 +90,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
         outcomes.stream().filter(RunOutcome::measured).map(RunOutcome::result).toList());
     int code = ExitCode.OK;
     for (RunOutcome outcome : outcomes) {
-      outcome.directory().ifPresent(directory -> session.say("Result: " + directory));
+      outcome.directory().ifPresent(this::sayFiles);
       DisturbAnswer answer = DisturbAnswer.of(outcome.result()).orElseThrow();
       int own = code(outcome.result(), answer);
       if (outcome.measured() || outcome.failure().isPresent()) {
@@ -137,14 +138,13 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
       new SummaryOutput(session.surroundings().screen(), to).printDisturbed(result);
     }
     to.flush();
-    outcome
-        .directory()
-        .ifPresent(
-            directory -> {
-              session.say("Result: " + directory);
-              session.say("Report: " + directory.resolve(ResultFiles.PAGE));
-            });
+    outcome.directory().ifPresent(this::sayFiles);
     return session.end(outcome, code(result, answer));
+  }
+
+  private void sayFiles(Path directory) {
+    session.say("Result: " + directory);
+    session.say("Report: " + directory.resolve(ResultFiles.PAGE));
   }
 
   /** A lost write matters more than how the run ended. */

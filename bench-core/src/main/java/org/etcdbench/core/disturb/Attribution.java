@@ -133,8 +133,10 @@ public final class Attribution {
         || checks.stream().anyMatch(check -> check.value() > check.limit())) {
       return Conclusion.TOO_NOISY;
     }
-    boolean loadPaused = log.pausedNs(window.fromNs(), window.toNs()) > 0;
-    return loadPaused || window.lengthNs() < HANDOVER_NS
+    long missedNs =
+        log.pausedNs(window.fromNs(), window.toNs())
+            + log.unmeasuredNs(window.fromNs(), window.toNs());
+    return missedNs > 0 || window.lengthNs() < HANDOVER_NS
         ? Conclusion.TOO_SHORT
         : Conclusion.NO_EFFECT;
   }

@@ -95,6 +95,7 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
     long usualNs = recovering.usualNs(baseline, calmFromNs, atNs);
     long limitNs = Math.max(Math.round(TOLERANCE * usualNs), usualNs + NOISE_NS);
     long pausedNs = log.pausedNs(atNs, untilNs);
+    long unmeasuredNs = log.unmeasuredNs(atNs, untilNs);
     OptionalLong recoveredNs = recovering.recovered(limitNs, atNs, untilNs);
     boolean recoveryKnown =
         recoveredNs.isPresent() || (usualNs > 0 && recovering.endsSlow(limitNs, atNs, untilNs));
@@ -138,7 +139,8 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
         null,
         pausedNs == 0 ? null : pausedNs / NS_PER_S,
         recoveryKnown ? null : true,
-        test);
+        test,
+        unmeasuredNs == 0 ? null : unmeasuredNs / NS_PER_S);
   }
 
   private long usualNs(Span baseline, long calmFromNs, long atNs) {
@@ -220,12 +222,12 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
     long lastNs = fromNs;
     long[] ascending =
         LongStream.concat(
-                LongStream.concat(successes(member, fromNs, toNs), log.edges(fromNs, toNs)),
+                LongStream.concat(successes(member, fromNs, toNs), log.edges(member, fromNs, toNs)),
                 LongStream.of(toNs))
             .sorted()
             .toArray();
     for (long atNs : ascending) {
-      if (atNs - lastNs > longest.lengthNs() && !log.wasPaused(lastNs, atNs)) {
+      if (atNs - lastNs > longest.lengthNs() && !log.isExcluded(member, lastNs, atNs)) {
         longest = new Span(lastNs, atNs);
       }
       lastNs = atNs;
@@ -241,7 +243,7 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
   private boolean endsSlow(long limitNs, long atNs, long untilNs) {
     long fromNs = untilNs - STEADY_SECONDS * SECOND_NS;
     return fromNs >= atNs
-        && log.pausedNs(fromNs, untilNs) == 0
+        && log.pausedNs(fromNs, untilNs) + log.unmeasuredNs(fromNs, untilNs) == 0
         && Arrays.stream(mediansNs(fromNs, untilNs)).allMatch(ns -> ns > limitNs);
   }
 

@@ -4,12 +4,15 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Outcome;
 
 /**
@@ -32,7 +35,8 @@ public final class RequestLog {
   private final AtomicReferenceArray<long[]> chunks = new AtomicReferenceArray<>(MOST / CHUNK + 1);
   private final AtomicInteger size = new AtomicInteger();
   private final Map<String, Integer> members = new ConcurrentHashMap<>();
-  private final List<Pause> pauses = new CopyOnWriteArrayList<>();
+  private final List<Span> pauses = new CopyOnWriteArrayList<>();
+  private final List<Span> unmeasured = new CopyOnWriteArrayList<>();
 
   /**
    * Records a completed request, unless the log already has {@link #MOST}.
@@ -113,28 +117,56 @@ public final class RequestLog {
 
   /** Records a period in which the load was paused. */
   public void paused(long fromNs, long toNs) {
-    pauses.add(new Pause(fromNs, toNs));
+    pauses.add(new Span(fromNs, toNs));
   }
 
-  private record Pause(long fromNs, long toNs) {}
+  /**
+   * Excludes from the unavailability the periods in which a quorum served, but none of these
+   * requests went to it. Call it once, after the load.
+   *
+   * @param quorums the members of the quorum from each time on; none while there was no quorum
+   * @param audit writes to every member; may be empty
+   */
+  public void markUnmeasured(
+      NavigableMap<Long, Set<String>> quorums, RequestLog audit, long endNs) {
+    unmeasured.addAll(new UnmeasuredPeriods(this, quorums, audit).until(endNs));
+  }
 
-  /** Whether the load was paused all that time. */
-  boolean wasPaused(long fromNs, long toNs) {
-    return pauses.stream().anyMatch(pause -> pause.fromNs() <= fromNs && pause.toNs() >= toNs);
+  /** The periods that are no outage of a member, or of the cluster for an empty name. */
+  private Stream<Span> excluded(String member) {
+    return member.isEmpty() ? Stream.concat(pauses.stream(), unmeasured.stream()) : pauses.stream();
+  }
+
+  /** Whether all that time is excluded from the outages of a member, or of the cluster. */
+  boolean isExcluded(String member, long fromNs, long toNs) {
+    return excluded(member).anyMatch(span -> span.fromNs() <= fromNs && span.toNs() >= toNs);
   }
 
   /** How long the load was paused within a period. */
   long pausedNs(long fromNs, long toNs) {
-    return pauses.stream()
+    return overlapNs(pauses, fromNs, toNs);
+  }
+
+  /**
+   * How long within a period a quorum served without any of these clients. A request in flight can
+   * fail by the next step, so a very short time does not count.
+   */
+  long unmeasuredNs(long fromNs, long toNs) {
+    long totalNs = overlapNs(unmeasured, fromNs, toNs);
+    return totalNs < UnmeasuredPeriods.MARGIN_NS ? 0 : totalNs;
+  }
+
+  private static long overlapNs(List<Span> spans, long fromNs, long toNs) {
+    return spans.stream()
         .mapToLong(
-            pause -> Math.max(0, Math.min(toNs, pause.toNs()) - Math.max(fromNs, pause.fromNs())))
+            span -> Math.max(0, Math.min(toNs, span.toNs()) - Math.max(fromNs, span.fromNs())))
         .sum();
   }
 
-  /** Returns the times in a period at which the load paused or resumed. */
-  LongStream edges(long fromNs, long toNs) {
-    return pauses.stream()
-        .flatMapToLong(pause -> LongStream.of(pause.fromNs(), pause.toNs()))
+  /** Returns the times in a period at which an excluded period began or ended. */
+  LongStream edges(String member, long fromNs, long toNs) {
+    return excluded(member)
+        .flatMapToLong(span -> LongStream.of(span.fromNs(), span.toNs()))
         .filter(atNs -> atNs >= fromNs && atNs < toNs);
   }
 
@@ -208,15 +240,20 @@ public final class RequestLog {
   RequestLog only(String member) {
     RequestLog copy = new RequestLog();
     copy.pauses.addAll(pauses);
-    IntPredicate selected = numberOf(member);
-    read(
+    copy.addRequestsTo(member, this);
+    return copy;
+  }
+
+  /** Adds another log's requests to one member. */
+  public void addRequestsTo(String member, RequestLog other) {
+    IntPredicate selected = other.numberOf(member);
+    other.read(
         Long.MIN_VALUE,
         Long.MAX_VALUE,
         (who, dueNs, ok, responseNs) -> {
           if (selected.test(who)) {
-            copy.add(member, dueNs, ok ? Outcome.OK : Outcome.FAILED, responseNs);
+            add(member, dueNs, ok ? Outcome.OK : Outcome.FAILED, responseNs);
           }
         });
-    return copy;
   }
 }

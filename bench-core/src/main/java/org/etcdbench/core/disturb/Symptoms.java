@@ -28,7 +28,8 @@ final class Symptoms {
     this.log = log;
     this.marksNs =
         LongStream.concat(
-                LongStream.concat(Arrays.stream(log.successes("", 0, endNs)), log.edges(0, endNs)),
+                LongStream.concat(
+                    Arrays.stream(log.successes("", 0, endNs)), log.edges("", 0, endNs)),
                 LongStream.of(0, endNs))
             .sorted()
             .toArray();
@@ -41,7 +42,8 @@ final class Symptoms {
     return IntStream.range(first, marksNs.length - 1)
         .takeWhile(i -> marksNs[i] < period.toNs())
         .mapToObj(i -> new Span(marksNs[i], marksNs[i + 1]))
-        .filter(gap -> gap.toNs() > period.fromNs() && !log.wasPaused(gap.fromNs(), gap.toNs()));
+        .filter(
+            gap -> gap.toNs() > period.fromNs() && !log.isExcluded("", gap.fromNs(), gap.toNs()));
   }
 
   /**

@@ -2,6 +2,7 @@ package org.etcdbench.core.result;
 
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of checking for lost leases, which runs with a stalled disk do. One client for each
@@ -13,6 +14,11 @@ import java.util.Objects;
  * @param acknowledged renewals that a member confirmed
  * @param failed renewals that got an error or no response
  * @param expired the leases that ended although their client wanted to keep them
+ * @param leaderStallSeconds the longest stall of a leader that ran to its end; null in older
+ *     results
+ * @param failedListings how often a member did not list the leases; null in older results
+ * @param unlistedSeconds the longest time without a current listing from any member; null in older
+ *     results
  */
 public record LeaseAudit(
     long ttlSeconds,
@@ -20,9 +26,23 @@ public record LeaseAudit(
     long leases,
     long acknowledged,
     long failed,
-    List<Expiry> expired) {
+    List<Expiry> expired,
+    @Nullable Double leaderStallSeconds,
+    @Nullable Long failedListings,
+    @Nullable Double unlistedSeconds) {
   public LeaseAudit {
     expired = List.copyOf(expired);
+  }
+
+  /** Creates an audit without the stalls of leaders and the figures of listings. */
+  public LeaseAudit(
+      long ttlSeconds,
+      double longestStallSeconds,
+      long leases,
+      long acknowledged,
+      long failed,
+      List<Expiry> expired) {
+    this(ttlSeconds, longestStallSeconds, leases, acknowledged, failed, expired, null, null, null);
   }
 
   /**

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param recoveryUnknown true if there is neither a recovery time nor evidence that latency stayed
  *     high; otherwise null
  * @param test the name and parameters of a custom test; null for a built-in operation
+ * @param unmeasuredSeconds how long before the next step a quorum served, but none of these clients
+ *     was connected to it, which makes {@code gapMs} a lower bound; null if never, and in older
+ *     results
  */
 public record RequestImpact(
     Operation operation,
@@ -51,11 +54,52 @@ public record RequestImpact(
     @Nullable StepEffect effect,
     @Nullable Double loadPausedSeconds,
     @Nullable Boolean recoveryUnknown,
-    @Nullable String test) {
+    @Nullable String test,
+    @Nullable Double unmeasuredSeconds) {
   public RequestImpact {
     Objects.requireNonNull(operation, "operation is null");
     memberGapsMs = Collections.unmodifiableMap(new LinkedHashMap<>(memberGapsMs));
     failedWhereDown = Collections.unmodifiableMap(new LinkedHashMap<>(failedWhereDown));
+  }
+
+  /** An impact on clients that were connected to the quorum whenever there was one. */
+  public RequestImpact(
+      Operation operation,
+      double gapMs,
+      Map<String, Double> memberGapsMs,
+      long dueInGap,
+      long failed,
+      Map<String, Long> failedWhereDown,
+      long requests,
+      double longestMs,
+      @Nullable Double p50BeforeMs,
+      @Nullable Double p99BeforeMs,
+      @Nullable Double p99MeanwhileMs,
+      @Nullable Double p99AfterMs,
+      @Nullable Double recoverySeconds,
+      @Nullable StepEffect effect,
+      @Nullable Double loadPausedSeconds,
+      @Nullable Boolean recoveryUnknown,
+      @Nullable String test) {
+    this(
+        operation,
+        gapMs,
+        memberGapsMs,
+        dueInGap,
+        failed,
+        failedWhereDown,
+        requests,
+        longestMs,
+        p50BeforeMs,
+        p99BeforeMs,
+        p99MeanwhileMs,
+        p99AfterMs,
+        recoverySeconds,
+        effect,
+        loadPausedSeconds,
+        recoveryUnknown,
+        test,
+        null);
   }
 
   /** An impact on a built-in operation. */
@@ -186,7 +230,8 @@ public record RequestImpact(
         checked,
         loadPausedSeconds,
         recoveryUnknown,
-        test);
+        test,
+        unmeasuredSeconds);
   }
 
   /** Returns the effect attributed to the step, if it was analyzed. */

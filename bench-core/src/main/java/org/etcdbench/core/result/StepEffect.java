@@ -36,7 +36,9 @@ public record StepEffect(
     BEGAN_EARLIER,
     /** The undisturbed variation or a pause of the generator could hide an effect. */
     TOO_NOISY,
-    /** The next step followed too soon, or the load was paused. */
+    /**
+     * The next step followed too soon, the load was paused, or it had no connection to the quorum.
+     */
     TOO_SHORT,
     /** Every figure is within its limit. */
     NO_EFFECT

@@ -3,7 +3,6 @@ package org.etcdbench.core.run;
 import static org.etcdbench.core.internal.Units.BYTES_PER_MB;
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
-import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,11 +21,13 @@ import org.etcdbench.core.observe.logs.ReceivedSnapshot;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.DisturbStep.SeenChange.Kind;
+import org.etcdbench.core.run.internal.disturb.CompletedStall;
 import org.etcdbench.core.run.internal.disturb.DisturbedRun;
 import org.etcdbench.core.run.internal.disturb.DisturbedRuns;
 import org.etcdbench.core.run.internal.disturb.EventExecutor;
 import org.etcdbench.core.run.internal.disturb.MemberTimeline;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
+import org.etcdbench.core.run.internal.disturb.Stalls;
 import org.etcdbench.core.run.internal.disturb.StepImpacts;
 import org.etcdbench.core.run.internal.disturb.StepRecord;
 import org.etcdbench.core.run.internal.prefill.KeySet;
@@ -101,7 +102,7 @@ public final class DisturbBenchmark {
 
   private final class Scripted implements DisturbedRun.Changes {
     private final List<StepRecord> done = new ArrayList<>();
-    private Duration longestStall = Duration.ZERO;
+    private List<CompletedStall> completedStalls = List.of();
 
     @Override
     public void await(DisturbedRun.Stage stage) throws ClusterException, InterruptedException {
@@ -111,18 +112,25 @@ public final class DisturbBenchmark {
       }
       stage.loads().begin(stage.cluster().endpoints());
       listener.loadStarted();
+      Stalls stalls = new Stalls(time, stage.originNs(), listener);
       EventExecutor executor =
           new EventExecutor(
-              time, stage.cluster(), stage.timeline(), disturb.binaries(), stage.originNs());
+              time,
+              stage.cluster(),
+              stage.timeline(),
+              disturb.binaries(),
+              stalls,
+              stage.originNs());
       Optional<Runnable> alarm = session.crew().map(Crew::interruptWhenLost);
       try {
         for (DisturbEvent event : disturb.script().events()) {
           StepRecord step = executor.execute(event);
           done.add(step);
-          if (event.length() != null && step.failure() == null) {
-            longestStall = Comparators.max(longestStall, event.length());
-          }
+          completedStalls = stalls.completed();
           listener.stepEnded(step.with(List.of(), List.of()));
+          if (Thread.interrupted()) {
+            throw new InterruptedException();
+          }
           if (stage.loads().stopped()) {
             return;
           }
@@ -150,8 +158,8 @@ public final class DisturbBenchmark {
     }
 
     @Override
-    public Duration longestStall() {
-      return longestStall;
+    public List<CompletedStall> completedStalls() {
+      return completedStalls;
     }
 
     @Override

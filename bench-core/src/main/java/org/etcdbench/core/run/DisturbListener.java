@@ -22,6 +22,12 @@ public interface DisturbListener {
   default void loadStarted() {}
 
   /**
+   * Called when a stall holds its first sync, with the time since the load started and a
+   * description.
+   */
+  default void stallStarted(double atSeconds, String what) {}
+
+  /**
    * Called when a step finishes or fails.
    *
    * @param step the step, without its client impact, which is not known yet

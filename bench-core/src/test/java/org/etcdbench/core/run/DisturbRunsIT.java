@@ -100,14 +100,18 @@ class DisturbRunsIT {
   }
 
   @Test
-  void anInterruptedScriptAuditsLeasesOnlyForTheStallsThatEnded() throws Exception {
+  void anInterruptedStallIsAStepButNoTestOfLeases() throws Exception {
     Components.program("strace");
-    DisturbPlan disturb = twice("stall-m1=500ms@300ms", "stall-m1=11s");
+    DisturbPlan disturb = twice("stall-m1=500ms@300ms", "stall-m1=10m@+100ms");
     DisturbListener interrupts =
         new DisturbListener() {
+          private int stalls;
+
           @Override
-          public void stepEnded(DisturbStep step) {
-            Thread.currentThread().interrupt();
+          public void stallStarted(double atSeconds, String what) {
+            if (++stalls == 2) {
+              Thread.currentThread().interrupt();
+            }
           }
         };
     LocalSettings settings = EtcdForTests.syncing(EtcdForTests.any(), workRoot);
@@ -118,8 +122,35 @@ class DisturbRunsIT {
       BenchResult result = new DisturbBenchmark(disturb, session, interrupts).run().result();
 
       assertThat(result.status()).isEqualTo(BenchResult.Status.INTERRUPTED);
-      assertThat(result.disturbed().map(DisturbResult::leases).map(LeaseAudit::longestStallSeconds))
+      assertThat(result.disturbed().map(DisturbResult::leases).map(LeaseAudit::leaderStallSeconds))
           .hasValue(0.5);
+      assertThat(result.disturbed().orElseThrow().steps())
+          .hasSize(2)
+          .allMatch(step -> step.failed().isEmpty());
+    }
+  }
+
+  @Test
+  void killingTheOnlyConnectedMemberIsNotMeasuredAndTheAuditUsesEveryMember() throws Exception {
+    Plan plan =
+        Profiles.parse(
+            "one.yaml",
+            "{ members: 3, generator-warmup: 0s, scenarios: [{ operation: put, target: m2, conns: 1, rate: 100 }] }",
+            List.of(),
+            MemberNames.ours());
+    DisturbPlan disturb = new DisturbPlan(plan, Script.parse(List.of("kill-m2@2s")), Map.of());
+
+    try (LocalClusters clusters =
+        LocalClusters.prepare(EtcdForTests.settings(EtcdForTests.any(), workRoot), Time.SYSTEM)) {
+      Session session = new Session("it", clusters, "test", Time.SYSTEM, new RunListener() {});
+      BenchResult result =
+          new DisturbBenchmark(disturb, session, new DisturbListener() {}).run().result();
+
+      assertThat(
+              result.disturbed().orElseThrow().steps().get(0).impacts().get(0).unmeasuredSeconds())
+          .isPositive();
+      assertThat(result.scenarios().get(1).runs().get(0).pinned())
+          .containsExactly("m1=1", "m2=1", "m3=1");
     }
   }
 

@@ -22,6 +22,7 @@ import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.WatchLag;
 import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.report.internal.StoredTexts;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;
@@ -92,7 +93,10 @@ public final class DisturbJson {
     objectOrNull(
         object, "audit", result.disturbed().flatMap(DisturbResult::audited), DisturbJson::put);
     objectOrNull(
-        object, "lease_audit", result.disturbed().map(DisturbResult::leases), DisturbJson::put);
+        object,
+        "lease_audit",
+        result.disturbed().map(DisturbResult::leases),
+        (node, audit) -> put(node, audit, steps));
     return object;
   }
 
@@ -175,6 +179,7 @@ public final class DisturbJson {
     node.put("recovery_seconds", impact.recovery().orElse(null));
     node.put("recovery_unknown", Boolean.TRUE.equals(impact.recoveryUnknown()));
     node.put("load_paused_seconds", impact.loadPausedSeconds());
+    node.put("unmeasured_seconds", impact.unmeasuredSeconds());
     objectOrNull(node, "effect", impact.checked(), DisturbJson::put);
   }
 
@@ -192,9 +197,12 @@ public final class DisturbJson {
     }
   }
 
-  private static void put(ObjectNode node, LeaseAudit audit) {
+  private static void put(ObjectNode node, LeaseAudit audit, List<DisturbStep> steps) {
     node.put("ttl_seconds", audit.ttlSeconds());
     node.put("longest_stall_seconds", audit.longestStallSeconds());
+    node.put("leader_stall_seconds", StoredTexts.leaderStallSeconds(audit, steps));
+    node.put("failed_listings", audit.failedListings());
+    node.put("unlisted_seconds", audit.unlistedSeconds());
     node.put("leases", audit.leases());
     node.put("acknowledged", audit.acknowledged());
     node.put("failed", audit.failed());

@@ -1,11 +1,15 @@
 package org.etcdbench.report.internal;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.DisturbStep.SeenChange.Kind;
+import org.etcdbench.core.result.LeaseAudit;
 
 /**
  * Reads the facts that a stored result holds only as text. Reports take all other facts from codes
@@ -14,11 +18,19 @@ import org.etcdbench.core.result.DisturbStep.SeenChange.Kind;
 public final class StoredTexts {
   private static final Pattern STORED_JOIN = Pattern.compile("(\\S+) joined as a learner");
 
+  private static final Pattern STORED_LEADER_STALL =
+      Pattern.compile(", the leader, stalled for (\\d+(?:\\.\\d+)?) s$");
+
   private StoredTexts() {}
 
   /** The event without its time. A result stores both in one field, as in {@code kill@2m}. */
   public static String eventName(DisturbStep step) {
     return step.event().replaceFirst("@.*", "");
+  }
+
+  /** Whether the step's event has one of these actions, as a script writes them. */
+  public static boolean hasAction(DisturbStep step, String... actions) {
+    return Stream.of(actions).anyMatch(step.event()::startsWith);
   }
 
   /**
@@ -49,5 +61,18 @@ public final class StoredTexts {
           default -> null;
         };
     return new SeenChange(change.atSeconds(), change.what(), kind, words[0]);
+  }
+
+  /** Results that predate {@link LeaseAudit#leaderStallSeconds} have only this fixed text. */
+  public static double leaderStallSeconds(LeaseAudit audit, List<DisturbStep> steps) {
+    return Objects.requireNonNullElseGet(
+        audit.leaderStallSeconds(),
+        () ->
+            steps.stream()
+                .map(step -> STORED_LEADER_STALL.matcher(step.what()))
+                .filter(Matcher::find)
+                .mapToDouble(stored -> Double.parseDouble(stored.group(1)))
+                .max()
+                .orElse(0));
   }
 }

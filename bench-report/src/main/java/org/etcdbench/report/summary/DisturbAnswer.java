@@ -2,12 +2,9 @@ package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,7 +19,6 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -30,8 +26,10 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.Results;
-import org.etcdbench.report.summary.internal.disturb.JoinTimes;
+import org.etcdbench.report.summary.internal.disturb.AuditSentence;
+import org.etcdbench.report.summary.internal.disturb.GrowthSentence;
 import org.etcdbench.report.summary.internal.disturb.LeaseSentences;
 import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 
@@ -191,8 +189,7 @@ public record DisturbAnswer(
         perSec.entrySet().stream()
             .map(load -> Units.number(load.getValue()) + " " + load.getKey().perSecond())
             .collect(Collectors.joining(" and "));
-    int members =
-        result.scenarios().stream().mapToInt(row -> row.scenario().members()).max().orElse(0);
+    int members = members(result);
     String version = result.environment().etcdVersion();
     return "etcd"
         + (version.isEmpty() ? "" : " " + version)
@@ -273,32 +270,27 @@ public record DisturbAnswer(
     return List.copyOf(sentences.values());
   }
 
+  /**
+   * A loss comes first, then what limits the result, and then the answer to the script's question.
+   */
   private static List<String> sentences(BenchResult result, DisturbResult disturbed) {
-    List<String> sentences = new ArrayList<>();
-    disturbed.audited().ifPresent(audit -> sentences.add(sentence(audit)));
-    if (lacksAudit(result, disturbed)) {
-      sentences.add("The audit did not run, so it is unknown whether writes were lost.");
-    }
-    LeaseAudit leases = disturbed.leases();
-    if (leases != null) {
-      boolean first = lostLeases(disturbed) && !lostWrites(disturbed);
-      sentences.addAll(
-          first ? 0 : sentences.size(), LeaseSentences.of(leases, runs(disturbed.steps())));
-    }
-    sentences.addAll(findings(result));
-    for (DisturbedEvent event : DisturbedEvent.of(disturbed.steps())) {
-      String label = databaseOf(event.first(), disturbed.steps()).map(own -> own + ": ").orElse("");
-      WatchCosts.of(event.runs()).ifPresent(costs -> sentences.add(label + costs.sentence()));
-    }
-    boolean noisy = standing(result, disturbed) == Standing.NOISY;
-    sentences.addAll(noisy ? 0 : sentences.size(), effects(result, disturbed).sentences());
-    for (DisturbedEvent event : DisturbedEvent.of(disturbed.steps())) {
-      join(event, disturbed.steps()).ifPresent(sentences::add);
-    }
+    List<String> audits = audits(result, disturbed);
+    DisturbEffects effects = effects(result, disturbed);
+    Standing standing = standing(result, disturbed);
+    List<String> sentences = new ArrayList<>(standing == Standing.LOST ? audits : List.of());
+    interruption(result, disturbed).ifPresent(sentences::add);
     disturbed.steps().stream()
         .flatMap(step -> step.failed().stream().map(why -> step.event() + " failed: " + why))
         .distinct()
         .forEach(sentences::add);
+    sentences.addAll(result.valid() ? List.of() : findings(result));
+    sentences.addAll(growths(result));
+    sentences.addAll(watches(disturbed));
+    sentences.addAll(effects.outages());
+    sentences.addAll(effects.noise());
+    sentences.addAll(standing == Standing.LOST ? List.of() : audits);
+    sentences.addAll(result.valid() ? findings(result) : List.of());
+    sentences.addAll(effects.others());
     sentences.addAll(warnings(result));
     if (Results.verdictHas(result, Finding.Code.LEFT_BEHIND)) {
       sentences.add(
@@ -313,67 +305,67 @@ public record DisturbAnswer(
     return sentences;
   }
 
-  /** How long the member that an event added took to catch up, in the slowest run. */
-  private static Optional<String> join(DisturbedEvent event, List<DisturbStep> all) {
-    DisturbStep slowest =
-        Collections.max(
-            event.runs(), Comparator.comparingDouble(step -> caughtUpSeconds(step, all)));
-    return JoinTimes.sentence(slowest, sameRun(slowest, all))
-        .map(sentence -> runs(all) == 1 ? sentence : "In the slowest run, " + sentence)
-        .map(sentence -> databaseOf(slowest, all).map(label -> label + ": ").orElse("") + sentence);
+  /** The audits of writes and leases, a failed one first. */
+  private static List<String> audits(BenchResult result, DisturbResult disturbed) {
+    List<String> sentences = new ArrayList<>();
+    disturbed.audited().map(AuditSentence::of).ifPresent(sentences::add);
+    if (lacksAudit(result, disturbed)) {
+      sentences.add("The audit did not run, so it is unknown whether writes were lost.");
+    }
+    LeaseAudit leases = disturbed.leases();
+    if (leases != null) {
+      boolean first = lostLeases(disturbed) && !lostWrites(disturbed);
+      sentences.addAll(
+          first ? 0 : sentences.size(),
+          LeaseSentences.of(leases, disturbed.steps(), runs(disturbed.steps())));
+    }
+    return sentences;
   }
 
-  private static double caughtUpSeconds(DisturbStep added, List<DisturbStep> all) {
-    return sameRun(added, all).stream()
-        .flatMap(step -> step.seen().stream())
-        .filter(
-            seen ->
-                seen.kind() == DisturbStep.SeenChange.Kind.CAUGHT_UP
-                    && Objects.equals(seen.member(), added.joined()))
-        .mapToDouble(seen -> seen.atSeconds() - added.atSeconds())
-        .findFirst()
-        .orElse(0);
+  /** Says how far an interrupted script got. Ctrl-C is an ordinary way to end an observation. */
+  private static Optional<String> interruption(BenchResult result, DisturbResult disturbed) {
+    if (result.status() != Status.INTERRUPTED || observed(result)) {
+      return Optional.empty();
+    }
+    if (disturbed.steps().isEmpty()) {
+      return Optional.of("The run stopped before the first event.");
+    }
+    DisturbStep last = disturbed.steps().get(disturbed.steps().size() - 1);
+    return Optional.of(
+        "The run was interrupted. Its last event began at "
+            + clock(last.atSeconds())
+            + ": "
+            + last.what()
+            + ".");
   }
 
-  private static List<DisturbStep> sameRun(DisturbStep step, List<DisturbStep> all) {
-    return all.stream()
-        .filter(
-            other ->
-                other.runNumber() == step.runNumber()
-                    && Objects.equals(other.database(), step.database()))
+  /** One sentence for each database. */
+  private static List<String> growths(BenchResult result) {
+    return Groups.by(
+            result.disturbed().orElseThrow().steps(), step -> Optional.ofNullable(step.database()))
+        .values()
+        .stream()
+        .flatMap(steps -> GrowthSentence.of(members(result), steps).stream())
         .toList();
   }
 
-  /** A member that one run skipped may have been checked in another. */
-  private static String skipped(WriteAudit audit) {
-    boolean sometimes = audit.notChecked().stream().anyMatch(audit.asked()::contains);
-    return audit.notChecked().isEmpty()
-        ? ""
-        : "; not checked"
-            + (sometimes ? " in every run: " : ": ")
-            + String.join(", ", audit.notChecked());
+  private static int members(BenchResult result) {
+    return result.scenarios().stream().mapToInt(row -> row.scenario().members()).max().orElse(0);
   }
 
-  private static String sentence(WriteAudit audit) {
-    String audited =
-        String.format(
-            Locale.ROOT,
-            " (%,d checked on %s%s)",
-            audit.acknowledged(),
-            Units.count(audit.asked().size(), "member"),
-            skipped(audit));
-    if (audit.clean()) {
-      return "No acknowledged write was lost" + audited + ".";
+  private static List<String> watches(DisturbResult disturbed) {
+    List<String> sentences = new ArrayList<>();
+    for (DisturbedEvent event : DisturbedEvent.of(disturbed.steps())) {
+      String label = databaseOf(event.first(), disturbed.steps()).map(own -> own + ": ").orElse("");
+      WatchCosts.of(event.runs())
+          .ifPresent(costs -> costs.sentences().forEach(one -> sentences.add(label + one)));
     }
-    String lost =
-        audit.lost().entrySet().stream()
-            .map(at -> String.format(Locale.ROOT, "%,d on %s", at.getValue(), at.getKey()))
-            .collect(Collectors.joining(", "));
-    return "Acknowledged writes are missing: "
-        + lost
-        + audited
-        + (audit.examples().isEmpty() ? "" : ". Examples: " + String.join("; ", audit.examples()))
-        + ".";
+    return sentences;
+  }
+
+  /** What noise may have hidden. */
+  static List<String> noise(BenchResult result) {
+    return effects(result, result.disturbed().orElseThrow()).noise();
   }
 
   /** Formats the time since the load started, such as {@code 1:05}. */

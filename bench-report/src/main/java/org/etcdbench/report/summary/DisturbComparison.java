@@ -13,6 +13,7 @@ import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.report.summary.DisturbAnswer.Standing;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.summary.internal.disturb.ElectionTimeouts;
 import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 import org.etcdbench.report.summary.internal.disturb.WatchFigure;
 
@@ -131,7 +132,10 @@ public record DisturbComparison(List<Side> sides) {
   }
 
   private static boolean alwaysWorse(DisturbedEvent one, DisturbedEvent other) {
-    return one.caused(Figure.GAP_MS) && gapMs(one).min() > gapMs(other).max();
+    return !one.unmeasured()
+        && !other.unmeasured()
+        && one.caused(Figure.GAP_MS)
+        && gapMs(one).min() > gapMs(other).max();
   }
 
   private static Range gapMs(DisturbedEvent event) {
@@ -140,7 +144,13 @@ public record DisturbComparison(List<Side> sides) {
 
   /** The conclusion, followed by each side's problems and target outcomes. */
   public List<String> sentences() {
-    List<String> sentences = new ArrayList<>(conclusion());
+    List<String> sentences =
+        new ArrayList<>(complete() ? ElectionTimeouts.sentences(sides) : List.of());
+    if (unmeasured()) {
+      sentences.add(
+          "Unavailability is not compared where a quorum kept serving, but no client was connected to it.");
+    }
+    sentences.addAll(conclusion());
     costDifferences().forEach(one -> sentences.add(one.sentence(sides.get(0).name())));
     for (Side side : sides) {
       DisturbAnswer answer = side.answer();
@@ -171,11 +181,18 @@ public record DisturbComparison(List<Side> sides) {
     return sentences;
   }
 
+  private boolean unmeasured() {
+    return sides.stream()
+        .flatMap(side -> side.answer().events().stream())
+        .anyMatch(DisturbedEvent::unmeasured);
+  }
+
   private static Collection<String> reasons(Side side) {
     DisturbAnswer answer = side.answer();
     return switch (answer.standing()) {
       case INVALID -> DisturbAnswer.findings(side.result());
-      case LOST, NOISY -> answer.sentences().subList(0, 1);
+      case NOISY -> DisturbAnswer.noise(side.result());
+      case LOST -> answer.sentences().subList(0, 1);
       case PARTIAL, RESULT -> answer.sentences();
     };
   }
@@ -193,7 +210,7 @@ public record DisturbComparison(List<Side> sides) {
               + runsNeeded()
               + " or more.");
     }
-    if (differences().isEmpty() && costDifferences().isEmpty()) {
+    if (differences().isEmpty() && costDifferences().isEmpty() && !unmeasured()) {
       return List.of(
           "No difference in unavailability"
               + (watches(sides.get(0)).isEmpty() ? "" : " or in the cost of the watch")

@@ -16,6 +16,8 @@ import org.etcdbench.core.result.StepEffect.Check;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.internal.RequestKind;
+import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 
 /**
  * Describes which events had an effect.
@@ -27,23 +29,79 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
 
   /** Whether noise prevents a conclusion about some event, and no event had an effect. */
   boolean tooNoisy() {
-    return count(Conclusion.EFFECT) == 0 && count(Conclusion.TOO_NOISY) > 0;
+    return count(Conclusion.EFFECT) == 0
+        && count(Conclusion.TOO_NOISY) > 0
+        && events.stream().noneMatch(event -> WatchCosts.slowedWrites(event.runs()));
   }
 
-  List<String> sentences() {
+  /**
+   * The longest unavailability, and where it was not measured; empty if there is nothing to report.
+   */
+  List<String> outages() {
     List<String> sentences = new ArrayList<>(gaps());
-    if (sentences.isEmpty() && count(Conclusion.EFFECT) > 0) {
+    List<DisturbedEvent> unmeasured = events.stream().filter(DisturbedEvent::unmeasured).toList();
+    if (!unmeasured.isEmpty()) {
+      List<String> kinds =
+          impacts()
+              .filter(impact -> impact.unmeasuredSeconds() != null)
+              .map(impact -> RequestKind.of(impact).noun())
+              .distinct()
+              .toList();
       sentences.add(
-          capitalized(share(count(Conclusion.EFFECT))) + " caused errors or slower requests.");
+          "Unavailability was not measured for "
+              + SlowMembers.list(kinds)
+              + " while a quorum kept serving, because no client was connected to it ("
+              + (unmeasured.size() == 1
+                  ? step(unmeasured.get(0))
+                  : Units.count(unmeasured.size(), "event"))
+              + ").");
     }
-    if (count(Conclusion.TOO_NOISY) > 0) {
+    return sentences;
+  }
+
+  private static String step(DisturbedEvent event) {
+    return event.runs().size() == 1 ? event.first().what() : event.first().event();
+  }
+
+  /** What noise may have hidden. The latency during a lagging watch is reported regardless. */
+  List<String> noise() {
+    String tooNoisy =
+        (observed ? "The cluster or this machine" : "The machine")
+            + " was too noisy to tell whether ";
+    long others = countWithoutWatches(Conclusion.TOO_NOISY);
+    List<String> sentences = new ArrayList<>();
+    if (others > 0) {
+      sentences.add(tooNoisy + share(others) + " delayed requests.");
+    }
+    if (others < count(Conclusion.TOO_NOISY)) {
+      sentences.add(tooNoisy + "the watch made the cluster briefly unavailable.");
+    }
+    return sentences;
+  }
+
+  private long countWithoutWatches(Conclusion conclusion) {
+    return events.stream()
+        .filter(event -> event.mostly(conclusion) && WatchCosts.of(event.runs()).isEmpty())
+        .count();
+  }
+
+  /** The effects other than outages, and the limits of the comparison. */
+  List<String> others() {
+    List<String> sentences = new ArrayList<>();
+    if (outages().isEmpty() && countWithoutWatches(Conclusion.EFFECT) > 0) {
+      boolean errors = events.stream().anyMatch(event -> event.caused(Figure.ERRORS));
       sentences.add(
-          (observed ? "The cluster or this machine" : "The machine")
-              + " was too noisy to tell whether "
-              + share(count(Conclusion.TOO_NOISY))
-              + " had an effect.");
+          capitalized(share(count(Conclusion.EFFECT)))
+              + " caused "
+              + (errors ? "errors or " : "")
+              + "slower requests.");
     }
-    long none = count(Conclusion.NO_EFFECT);
+    long none =
+        events.stream()
+            .filter(
+                event ->
+                    event.mostly(Conclusion.NO_EFFECT) && !WatchCosts.slowedWrites(event.runs()))
+            .count();
     if (none > 0) {
       sentences.add(capitalized(share(none)) + " had no effect beyond the undisturbed variation.");
     }
@@ -57,7 +115,10 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
               + " exceeded the variation in only half of the runs or fewer.");
     }
     unattributedGap().ifPresent(sentences::add);
-    variation().ifPresent(sentences::add);
+    // the limit is for single requests, and would seem to contradict a watch's median
+    if (events.stream().anyMatch(event -> WatchCosts.of(event.runs()).isEmpty())) {
+      variation().ifPresent(sentences::add);
+    }
     if (impacts().anyMatch(impact -> impact.checked().isEmpty())) {
       sentences.add("Noise is not ruled out: there is no undisturbed period to compare.");
     }
@@ -100,7 +161,7 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
         .map(
             event ->
                 "The longest unavailability was "
-                    + (paused ? "at least " : "")
+                    + (paused || event.getKey().unmeasured() ? "at least " : "")
                     + String.join(" and ", event.getValue())
                     + " ("
                     + name(event.getKey())

@@ -15,6 +15,7 @@ import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Database;
+import org.etcdbench.report.summary.internal.disturb.MeasuredGaps;
 
 /**
  * One event of a script, over all runs that reached it.
@@ -111,15 +112,38 @@ public record DisturbedEvent(List<DisturbStep> runs) {
   }
 
   /**
-   * The range of a figure over the runs; empty if there were no requests. Errors are summed over
-   * operations, and times are those of the worst operation. If a run attributes the figure to the
-   * event for some operations, only those count.
+   * The range of a figure over the runs; empty if there were no requests, or the figure was not
+   * measured. Errors are summed over operations, and times are those of the worst operation. If a
+   * run attributes the figure to the event for some operations, only those count.
    */
   public Optional<Range> range(Figure figure) {
     return Range.of(
         runs.stream()
             .filter(step -> !step.impacts().isEmpty())
+            .filter(step -> figure != Figure.GAP_MS || hasGap(step))
             .mapToDouble(step -> value(step, figure)));
+  }
+
+  /**
+   * Whether in any run a quorum served while the clients of an operation were not connected to it.
+   * An unavailability is then a lower bound.
+   */
+  public boolean unmeasured() {
+    return runs.stream().anyMatch(DisturbedEvent::unmeasured);
+  }
+
+  private static boolean unmeasured(DisturbStep step) {
+    return step.impacts().stream().anyMatch(impact -> impact.unmeasuredSeconds() != null);
+  }
+
+  /** A lower bound within the usual variation says nothing. */
+  private static boolean hasGap(DisturbStep step) {
+    return !unmeasured(step)
+        || step.impacts().stream()
+            .anyMatch(
+                impact ->
+                    (impact.checked().isEmpty() && !MeasuredGaps.saysNothing(impact))
+                        || attributed(impact, Figure.GAP_MS));
   }
 
   private static double value(DisturbStep step, Figure figure) {

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.AuditRow;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
@@ -47,6 +48,8 @@ final class Objectives {
           Results.rows(comparison)
               .filter(row -> row.value().equals(value))
               .filter(row -> slo.appliesTo(row.result().scenario()))
+              // the audit also writes to members that the user's tests avoid
+              .filter(row -> !AuditRow.is(results.get(row.source()), row.result().scenario()))
               .toList();
       outcomes.add(withoutQuota(slo, value, rows, results, words));
     }

@@ -14,6 +14,7 @@ import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.report.summary.DisturbAnswer;
+import org.etcdbench.report.summary.internal.disturb.MeasuredGaps;
 
 /** The text of a disturbance's event table, shared by all formats. */
 public final class DisturbCells {
@@ -37,7 +38,7 @@ public final class DisturbCells {
 
   /** How the figures are measured, without a final period. */
   public static final String LEGEND =
-      "These figures cover the whole time until the next event, including noise. Unavailable is the longest time in which no request succeeded on any member."
+      "These figures cover the whole time until the next event, including noise. Unavailable is the longest time in which no request succeeded on any member; it omits times in which a quorum served without any client."
           + " Errors in parentheses come from clients connected only to a member that was down. Max latency includes failed requests."
           + " Recovery time runs from the start of the event until latency is back to its previous level."
           + " The p99 during an event covers the recovery time, but at least 10 s; the p99 after it covers the rest";
@@ -73,7 +74,7 @@ public final class DisturbCells {
     }
     return List.of(
         RequestKind.of(impact).noun(),
-        gap(impact.gapMs(), List.of(impact)),
+        MeasuredGaps.saysNothing(impact) ? NOT_MEASURED : gap(impact.gapMs(), List.of(impact)),
         failed(impact),
         Units.time(impact.longestMs()),
         time(impact.p99Before()),
@@ -107,13 +108,16 @@ public final class DisturbCells {
         : recovery(Optional.empty());
   }
 
-  /** An unavailability, which is a lower bound if the load was paused. */
+  /** An unavailability, which is a lower bound if it was not measured throughout. */
   static String gap(double gapMs, List<RequestImpact> impacts) {
-    return (paused(impacts) ? ">= " : "") + Units.time(gapMs);
+    return (partlyMeasured(impacts) ? ">= " : "") + Units.time(gapMs);
   }
 
-  static boolean paused(List<RequestImpact> impacts) {
-    return impacts.stream().anyMatch(impact -> impact.loadPausedSeconds() != null);
+  /** Whether the load was paused, or not connected to the quorum, for some of the time. */
+  static boolean partlyMeasured(List<RequestImpact> impacts) {
+    return impacts.stream()
+        .anyMatch(
+            impact -> impact.loadPausedSeconds() != null || impact.unmeasuredSeconds() != null);
   }
 
   private static String failed(RequestImpact impact) {

@@ -11,6 +11,7 @@ import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 
 /** The table of each event's effects, shared by all formats. */
 public final class DisturbRows {
@@ -70,13 +71,16 @@ public final class DisturbRows {
     List<RequestImpact> impacts = step.impacts();
     boolean noRequests =
         !impacts.isEmpty() && impacts.stream().allMatch(impact -> impact.requests() == 0);
-    boolean hiddenByPause = DisturbCells.paused(impacts) && event.mostly(Conclusion.TOO_SHORT);
-    if (hiddenByPause || (noRequests && !event.mostly(Conclusion.EFFECT))) {
+    boolean hiddenByPause =
+        DisturbCells.partlyMeasured(impacts) && event.mostly(Conclusion.TOO_SHORT);
+    boolean unseen = noRequests || (event.unmeasured() && event.checked());
+    if (hiddenByPause || (unseen && !event.mostly(Conclusion.EFFECT))) {
       return List.of(time, name, DisturbCells.NOT_MEASURED, "", "", "");
     }
     Optional<Conclusion> other =
         Stream.of(Conclusion.values())
             .filter(one -> one != Conclusion.EFFECT && event.mostly(one))
+            .filter(one -> one != Conclusion.NO_EFFECT || !WatchCosts.slowedWrites(event.runs()))
             .findFirst();
     if (other.isPresent()) {
       return List.of(time, name, words(other.get()), "", "", "");
@@ -90,12 +94,12 @@ public final class DisturbRows {
         impacts.isEmpty() ? NONE : DisturbCells.recovery(impacts));
   }
 
-  /** A dash would imply no outage, which is unknown if the load was paused. */
+  /** A dash would imply no outage, which is unknown if it was not measured throughout. */
   private static String gap(DisturbedEvent event) {
     List<RequestImpact> impacts = event.first().impacts();
     return attributed(event, Figure.GAP_MS)
         .map(ms -> DisturbCells.gap(ms, impacts))
-        .orElse(DisturbCells.paused(impacts) ? DisturbCells.NOT_MEASURED : NONE);
+        .orElse(DisturbCells.partlyMeasured(impacts) ? DisturbCells.NOT_MEASURED : NONE);
   }
 
   private static Optional<Double> attributed(DisturbedEvent event, Figure figure) {
@@ -114,16 +118,23 @@ public final class DisturbRows {
     medians.add(
         event.checked() ? event.count(Conclusion.EFFECT) + " of " + event.runs().size() : NONE);
     ranges.add(noisy == 0 ? "" : noisy + " noisy");
+    Optional<Range> gapMs = event.range(Figure.GAP_MS);
+    medians.add(
+        gapMs
+            .map(range -> (event.unmeasured() ? ">= " : "") + whole(range.median()))
+            .orElse(event.unmeasured() ? DisturbCells.NOT_MEASURED : NONE));
+    ranges.add(gapMs.map(DisturbRows::extremes).orElse(""));
     for (Optional<Range> figure :
         List.of(
-            event.range(Figure.GAP_MS),
-            event.range(Figure.ERRORS),
-            event.range(Figure.LONGEST_MS),
-            event.recoverySeconds())) {
+            event.range(Figure.ERRORS), event.range(Figure.LONGEST_MS), event.recoverySeconds())) {
       medians.add(figure.map(range -> whole(range.median())).orElse(NONE));
-      ranges.add(figure.map(range -> whole(range.min()) + "-" + whole(range.max())).orElse(""));
+      ranges.add(figure.map(DisturbRows::extremes).orElse(""));
     }
     return List.of(medians, ranges);
+  }
+
+  private static String extremes(Range range) {
+    return whole(range.min()) + "-" + whole(range.max());
   }
 
   /** Only a recovery time can be infinite. */

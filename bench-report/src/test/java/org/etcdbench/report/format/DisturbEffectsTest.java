@@ -129,7 +129,7 @@ class DisturbEffectsTest {
   @ValueSource(strings = {"summary", "text", "md", "html"})
   void noiseIsNotAResult(String format) throws IOException {
     assertThat(as(format, result(step("compact", Conclusion.TOO_NOISY, 80, 80))))
-        .contains("NOISY", "The machine was too noisy to tell whether the event had an effect.")
+        .contains("NOISY", "The machine was too noisy to tell whether the event delayed requests.")
         .doesNotContain("The longest unavailability");
   }
 

@@ -23,6 +23,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.view.disturb.DisturbComparisonView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.summary.DisturbComparison;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +76,10 @@ class WatchesAndLeasesTest {
         .build()
         .withDisturbance(
             new DisturbResult(
-                steps, CLEAN, null, new LeaseAudit(8, 11, 5, 280, 3, List.of(expired))));
+                steps,
+                CLEAN,
+                null,
+                new LeaseAudit(8, 11, 5, 280, 3, List.of(expired), 11.0, 4L, 2.0)));
   }
 
   private static JsonNode json(BenchResult result) throws IOException {
@@ -91,7 +95,7 @@ class WatchesAndLeasesTest {
     ReportFormats.byName(format).write(result(1, 139, 0, NOT_RENEWED, LOST), out);
 
     assertThat(out.toString().replaceAll("[\\s\\h]+", " "))
-        .contains("LOST", "139 ms", "379 MB", "64.0 s", "m2, at 0:31", "m1, at 0:30");
+        .contains("LOST", "139 ms", "379 MB", "64.0 s", "m2, at 0:31", "m1, at 0:30", "4 listings");
   }
 
   @Test
@@ -150,13 +154,39 @@ class WatchesAndLeasesTest {
                 shortTtl.disturbed().orElseThrow().steps(),
                 CLEAN,
                 null,
-                new LeaseAudit(15, 11, 3, 280, 3, List.of())));
+                new LeaseAudit(15, 11, 3, 280, 3, List.of(), 11.0, 0L, 0.5)));
     StringBuilder out = new StringBuilder();
 
     new TerminalWriter(80, false)
         .writeSummary(DisturbComparisonView.of(DisturbEffectsTest.compare(shortTtl, longTtl)), out);
 
     assertThat(out.toString()).containsPattern("renewed +0 +not tested");
+  }
+
+  /** Without the first value, the result is an older one, which has only the description. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "11 | stalled | true",
+        "3 | stalled | false",
+        "0 | stalled | false",
+        " | the disk of m1, the leader, stalled for 11 s | true",
+        " | the disk of m2 stalled for 11 s | false"
+      })
+  void onlyALongStallOfTheLeaderTestsLeases(
+      @Nullable Double leaderSeconds, String what, boolean tested) throws IOException {
+    DisturbStep stall = new DisturbStep("stall=11s", what, null, 20, 11, List.of(), List.of());
+    LeaseAudit audit = new LeaseAudit(8, 11, 3, 280, 0, List.of(), leaderSeconds, null, null);
+
+    JsonNode json =
+        json(
+            result(1, 139, 0)
+                .withDisturbance(new DisturbResult(List.of(stall), CLEAN, null, audit)));
+
+    assertThat(json.get("answer").toString().contains("No renewed lease was lost"))
+        .isEqualTo(tested);
+    assertThat(json.at("/lease_audit/leader_stall_seconds").asDouble() >= 8).isEqualTo(tested);
   }
 
   @Test

@@ -10,6 +10,7 @@ import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.WriteAudit;
+import org.etcdbench.report.summary.internal.disturb.JoinTimes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +50,7 @@ class DisturbAnswerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"17.0, in at most 7.0 s", "19.5, in 9.5 s"})
+  @CsvSource({"17.0, took at most 7.0 s", "19.5, took 9.5 s"})
   void aMemberThatIsCurrentAtItsFirstResponseHasOnlyAnUpperBound(
       double caughtUpSeconds, String time) {
     List<SeenChange> seen =
@@ -59,11 +60,8 @@ class DisturbAnswerTest {
             new SeenChange(caughtUpSeconds, "", SeenChange.Kind.CAUGHT_UP, "m4"));
     DisturbStep added = new DisturbStep("replace@10s", "", null, 10, 0.1, List.of(), seen, "m4");
 
-    assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences())
-        .contains(
-            "m4 caught up "
-                + time
-                + "; it received a snapshot after 1.2 s and first responded after 7.0 s.");
+    assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences().get(0)).contains(time);
+    assertThat(JoinTimes.of(List.of(added)).get(0).snapshotSeconds()).hasValue(11.2 - 10);
   }
 
   @Test
@@ -73,8 +71,8 @@ class DisturbAnswerTest {
     DisturbStep added =
         new DisturbStep("add-member@10s", "m4 joined as a learner", null, 10, 0.1, List.of(), seen);
 
-    assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences())
-        .contains("m4 caught up in at most 7.0 s; it first responded after 7.0 s.");
+    assertThat(answer(new DisturbResult(List.of(added), CLEAN)).sentences().get(0))
+        .contains("3 to 4", "at most 7.0 s");
   }
 
   @Test

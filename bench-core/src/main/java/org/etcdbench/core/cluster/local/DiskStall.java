@@ -52,12 +52,15 @@ final class DiskStall {
     this.guard = guard;
   }
 
-  /** Holds the syncs of a process for this long, counted from the next one. */
-  void hold(long pid, Duration length) throws IOException, InterruptedException {
-    hold(pid, SYNCS, length);
+  /**
+   * Holds the syncs of a process for this long, counted from the next one, at which it calls {@code
+   * began}.
+   */
+  void hold(long pid, Duration length, Runnable began) throws IOException, InterruptedException {
+    hold(pid, SYNCS, length, began);
   }
 
-  private void hold(long pid, String calls, Duration length)
+  private void hold(long pid, String calls, Duration length, Runnable began)
       throws IOException, InterruptedException {
     long delayUs = TimeUnit.MICROSECONDS.convert(length.plus(FIRST_CALL));
     Process tracer =
@@ -79,6 +82,7 @@ final class DiskStall {
     try {
       // strace prints a call when it begins to hold it
       awaitOutput(tracer);
+      began.run();
       time.sleep(length);
       requireAlive(tracer);
     } finally {
@@ -97,7 +101,8 @@ final class DiskStall {
         hold(
             Long.parseLong(probe.inputReader(StandardCharsets.UTF_8).readLine()),
             "close",
-            Duration.ZERO);
+            Duration.ZERO,
+            () -> {});
       } finally {
         end(probe);
       }

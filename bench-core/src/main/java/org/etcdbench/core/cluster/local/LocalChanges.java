@@ -92,14 +92,15 @@ final class LocalChanges extends OwnChanges<MemberProcess, MemberLauncher.Place>
   }
 
   @Override
-  public void stall(String member, Duration length) throws ClusterException, InterruptedException {
+  public void stall(String member, Duration length, Runnable began)
+      throws ClusterException, InterruptedException {
     long pid =
         processes
             .get(index(member))
             .processId()
             .orElseThrow(() -> new ClusterException(member + " is not running"));
     try {
-      new DiskStall(launcher.common().time(), DeathGuard.best()).hold(pid, length);
+      new DiskStall(launcher.common().time(), DeathGuard.best()).hold(pid, length, began);
     } catch (IOException e) {
       throw new ClusterException("cannot stall the disk of " + member + ": " + e.getMessage(), e);
     }

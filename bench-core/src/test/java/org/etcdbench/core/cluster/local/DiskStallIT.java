@@ -40,7 +40,7 @@ class DiskStallIT {
     FutureTask<Boolean> held =
         new FutureTask<>(
             () -> {
-              stall.hold(shell.pid(), Duration.ofMinutes(10));
+              stall.hold(shell.pid(), Duration.ofMinutes(10), () -> {});
               return true;
             });
     Thread holder = new Thread(held);
@@ -71,7 +71,7 @@ class DiskStallIT {
     Components.program("strace");
     DiskStall stall = new DiskStall(Time.SYSTEM, DeathGuard.best());
 
-    assertThatThrownBy(() -> stall.hold(Integer.MAX_VALUE, Duration.ofMinutes(10)))
+    assertThatThrownBy(() -> stall.hold(Integer.MAX_VALUE, Duration.ofMinutes(10), () -> {}))
         .isInstanceOf(IOException.class);
   }
 }

@@ -10,6 +10,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.KeyPages;
 import org.etcdbench.core.disturb.WriteLedger;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.result.internal.AuditRow;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.scenario.Arrival;
@@ -19,6 +20,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.slf4j.Logger;
@@ -32,7 +34,6 @@ public final class AuditedKeys {
   public static final String PREFIX = "audited/";
 
   private static final Logger log = LoggerFactory.getLogger(AuditedKeys.class);
-  private static final int DIGITS = 12;
   private static final double SHARE = 0.1;
 
   private AuditedKeys() {}
@@ -42,12 +43,12 @@ public final class AuditedKeys {
     return plan.scenarios().stream().filter(Scenario::mayWrite).findFirst().map(AuditedKeys::of);
   }
 
-  /** Returns a load at a tenth of the rate, with request numbers as keys. */
+  /** Returns a load on every member at a tenth of the rate, with request numbers as keys. */
   public static Scenario of(Scenario writes) {
     OpenLoad load = (OpenLoad) writes.load();
     OpenLoad fewer =
         new OpenLoad(
-            load.conns(),
+            Math.max(load.conns(), writes.members()),
             new Rate.Constant(Math.max(1, SHARE * load.warmupPerSec())),
             Arrival.POISSON,
             load.maxInFlight());
@@ -56,12 +57,12 @@ public final class AuditedKeys {
         ScenarioDrivers.builtIn(writes),
         Operation.PUT,
         null,
-        writes.target(),
+        Target.ALL,
         fewer,
         new Data(
-            DIGITS,
+            AuditRow.KEY_DIGITS,
             writes.data().valueSizeBytes(),
-            (long) Math.pow(10, DIGITS),
+            AuditRow.KEY_SPACE,
             KeyOrder.SEQUENTIAL,
             writes.data().seed(),
             null,
@@ -81,7 +82,7 @@ public final class AuditedKeys {
 
   static int number(byte[] key) {
     int number = 0;
-    for (int i = key.length - DIGITS; i < key.length; i++) {
+    for (int i = key.length - AuditRow.KEY_DIGITS; i < key.length; i++) {
       number = 10 * number + key[i] - '0';
     }
     return number;

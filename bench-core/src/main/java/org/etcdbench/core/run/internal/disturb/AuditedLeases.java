@@ -85,6 +85,12 @@ public final class AuditedLeases implements AutoCloseable {
     try {
       LeaseClient.Listing listing = client.list(TIMEOUT);
       ledger.listed(listing, nowNs());
+    } catch (ClusterException e) {
+      log.debug("a listing failed", e);
+      ledger.listingFailed(nowNs());
+      return;
+    }
+    try {
       if (ledger.lease(member).isEmpty()) {
         grant(member, client, TIMEOUT);
       }
@@ -102,8 +108,8 @@ public final class AuditedLeases implements AutoCloseable {
     return time.nanoTime() - originNs;
   }
 
-  LeaseAudit audit(Duration longestStall) {
-    return ledger.audit(longestStall);
+  LeaseAudit audit(List<CompletedStall> stalls) {
+    return ledger.audit(stalls);
   }
 
   @Override

@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
@@ -56,6 +58,7 @@ public final class DisturbedLoads implements AutoCloseable {
   private final int run;
   private final int ordinal;
   private final Map<RequestKind, RequestLog> logs = new TreeMap<>(RequestKind.ORDER);
+  private final RequestLog auditLog = new RequestLog();
   private final WriteLedger ledger = new WriteLedger();
   private final Map<Scenario, Row> rows = new LinkedHashMap<>();
   private final Deque<DisturbedLoad> running = new ArrayDeque<>();
@@ -128,7 +131,7 @@ public final class DisturbedLoads implements AutoCloseable {
     DisturbedLoad.Part part =
         audited
             ? new DisturbedLoad.Part(
-                scenario, AuditedKeys.PREFIX, log, ledger, auditedWrites, row.team, begins)
+                scenario, AuditedKeys.PREFIX, auditLog, ledger, auditedWrites, row.team, begins)
             : new DisturbedLoad.Part(scenario, "", log, null, 0, row.team, begins);
     DriverOpener driver = held.driver(session, scenario, !held.cluster().managed());
     DisturbedLoad load = new DisturbedLoad(part, driver, members, monitor, originNs);
@@ -262,6 +265,26 @@ public final class DisturbedLoads implements AutoCloseable {
                     Locale.ROOT,
                     "The load was paused for %.1f s because other clients were slow. Outages in that time were not measured; to measure them, use --stop-if never",
                     pausedNs / 1e9)));
+  }
+
+  /**
+   * Counts the audited writes among the other writes, once the loads have ended. On members without
+   * other writes, they are too rare to time an outage.
+   */
+  void addAuditedWrites() {
+    AuditedKeys.of(plan)
+        .map(RequestKind::of)
+        .map(logs::get)
+        .ifPresent(
+            writes ->
+                (writes.size() == 0 ? auditLog : writes)
+                    .members()
+                    .forEach(member -> writes.addRequestsTo(member, auditLog)));
+  }
+
+  /** See {@link RequestLog#markUnmeasured}. */
+  void markUnmeasured(NavigableMap<Long, Set<String>> quorums, long endNs) {
+    logs.values().forEach(log -> log.markUnmeasured(quorums, auditLog, endNs));
   }
 
   /** The requests of each kind. */

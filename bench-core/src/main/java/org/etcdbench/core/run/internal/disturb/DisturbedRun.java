@@ -1,6 +1,5 @@
 package org.etcdbench.core.run.internal.disturb;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,9 +108,9 @@ public final class DisturbedRun {
       return false;
     }
 
-    /** The longest stall that has run to its end. */
-    default Duration longestStall() {
-      return Duration.ZERO;
+    /** The stalls that have run to their end. */
+    default List<CompletedStall> completedStalls() {
+      return List.of();
     }
 
     /** Whether members will be added. */
@@ -244,8 +243,9 @@ public final class DisturbedRun {
       Optional<Trouble> trouble = monitor.trouble();
       endLoads(stage);
       sampler.stop();
-      leaseAudit = changes.stalls() ? leases.audit(changes.longestStall()) : null;
+      leaseAudit = changes.stalls() ? leases.audit(changes.completedStalls()) : null;
       StepImpacts impacts = changes.steps(stage, endNs);
+      loads.markUnmeasured(timeline.quorums(), endNs);
       steps =
           impacts
               .withWatches(
@@ -301,6 +301,7 @@ public final class DisturbedRun {
       existing.skipWaitFor(down);
     }
     stage.loads().end(down);
+    stage.loads().addAuditedWrites();
   }
 
   private StorageRun storageRun(

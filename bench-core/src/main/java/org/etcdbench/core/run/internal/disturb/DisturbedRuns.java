@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -19,6 +20,7 @@ import org.etcdbench.core.run.DisturbPlan;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.scenario.Scenario;
+import org.jspecify.annotations.Nullable;
 
 /** Combines the runs of one script into one result. */
 public final class DisturbedRuns {
@@ -118,7 +120,15 @@ public final class DisturbedRuns {
         first.leases() + second.leases(),
         first.acknowledged() + second.acknowledged(),
         first.failed() + second.failed(),
-        Stream.concat(first.expired().stream(), second.expired().stream()).toList());
+        Stream.concat(first.expired().stream(), second.expired().stream()).toList(),
+        merge(first.leaderStallSeconds(), second.leaderStallSeconds(), Math::max),
+        merge(first.failedListings(), second.failedListings(), Long::sum),
+        merge(first.unlistedSeconds(), second.unlistedSeconds(), Math::max));
+  }
+
+  private static <T> @Nullable T merge(
+      @Nullable T first, @Nullable T second, BinaryOperator<T> both) {
+    return first == null || second == null ? null : both.apply(first, second);
   }
 
   private static WriteAudit merge(WriteAudit first, WriteAudit second) {

@@ -47,6 +47,7 @@ public final class EventExecutor {
   private final MemberControl control;
   private final MemberTimeline timeline;
   private final Map<String, Path> binaries;
+  private final Stalls stalls;
   private final long originNs;
   private final List<String> down = new ArrayList<>();
   private long lastDoneNs;
@@ -73,7 +74,9 @@ public final class EventExecutor {
       Cluster cluster,
       MemberTimeline timeline,
       Map<String, Path> binaries,
+      Stalls stalls,
       long originNs) {
+    this.stalls = stalls;
     this.time = time;
     this.cluster = cluster;
     this.changes = cluster.changes().orElseThrow();
@@ -84,7 +87,10 @@ public final class EventExecutor {
     this.lastDoneNs = originNs;
   }
 
-  /** Waits until the event is due, then applies it. */
+  /**
+   * Waits until the event is due, then applies it. An event that is interrupted after it began
+   * still returns its step, with the thread's interrupt flag set.
+   */
   public StepRecord execute(DisturbEvent event) throws InterruptedException {
     long fromNs = time.nanoTime();
     joined = null;
@@ -93,18 +99,30 @@ public final class EventExecutor {
     doneNs = OptionalLong.empty();
     try {
       await(event.when());
-      fromNs = time.nanoTime();
+    } catch (ClusterException e) {
+      return failed(event, e, fromNs);
+    }
+    fromNs = time.nanoTime();
+    try {
       String what = apply(event);
       lastDoneNs = doneNs.orElseGet(time::nanoTime);
       return step(event, what, null, fromNs);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return failed(event, e, fromNs);
     } catch (ClusterException | IllegalArgumentException e) {
       // IllegalArgumentException means that an earlier event removed the member
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-      lastDoneNs = time.nanoTime();
-      return step(event, event.label(), String.valueOf(e.getMessage()), fromNs);
+      return failed(event, e, fromNs);
     }
+  }
+
+  private StepRecord failed(DisturbEvent event, Exception cause, long fromNs) {
+    lastDoneNs = time.nanoTime();
+    String failure =
+        Thread.currentThread().isInterrupted()
+            ? "it was interrupted after " + Units.fixed((lastDoneNs - fromNs) / NS_PER_S, 1) + " s"
+            : String.valueOf(cause.getMessage());
+    return step(event, event.label(), failure, fromNs);
   }
 
   private StepRecord step(DisturbEvent event, String what, @Nullable String failure, long fromNs) {
@@ -223,13 +241,7 @@ public final class EventExecutor {
     if (!(changes instanceof StallsDisks disks)) {
       throw new ClusterException("only the disks of local members can be stalled");
     }
-    String named = named(who);
-    disks.stall(who, length);
-    return "the disk of "
-        + named
-        + " stalled for "
-        + Units.trimmed(length.toNanos() / NS_PER_S, 3)
-        + " s";
+    return stalls.hold(disks, who, timeline.leader().filter(who::equals).isPresent(), length);
   }
 
   private String watch(String who, long revisions) throws ClusterException, InterruptedException {

@@ -1,11 +1,11 @@
 package org.etcdbench.core.run.internal.disturb;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.internal.LeaseClient;
 import org.etcdbench.core.disturb.Span;
 import org.etcdbench.core.internal.Units;
@@ -24,6 +24,10 @@ final class LeaseLedger {
   private long leases;
   private long acknowledged;
   private long failed;
+  private long failedListings;
+  private long listedRevision;
+  private long listedNs;
+  private long longestUnlistedNs;
 
   /**
    * A lease that has not been seen to end.
@@ -62,6 +66,11 @@ final class LeaseLedger {
     }
   }
 
+  synchronized void listingFailed(long atNs) {
+    failedListings++;
+    longestUnlistedNs = Math.max(longestUnlistedNs, atNs - listedNs);
+  }
+
   synchronized void renewalFailed() {
     failed++;
   }
@@ -70,6 +79,12 @@ final class LeaseLedger {
    * Ends the leases that are missing, unless the listing is from before their keys were written.
    */
   synchronized void listed(LeaseClient.Listing listing, long atNs) {
+    longestUnlistedNs = Math.max(longestUnlistedNs, atNs - listedNs);
+    // a stalled member repeats an old listing, while the load's writes advance the others
+    if (listing.revision() > listedRevision) {
+      listedRevision = listing.revision();
+      listedNs = atNs;
+    }
     new TreeMap<>(byMember)
         .forEach(
             (member, held) -> {
@@ -94,8 +109,20 @@ final class LeaseLedger {
     }
   }
 
-  synchronized LeaseAudit audit(Duration longestStall) {
+  synchronized LeaseAudit audit(List<CompletedStall> stalls) {
     return new LeaseAudit(
-        ttlSeconds, longestStall.toNanos() / Units.NS_PER_S, leases, acknowledged, failed, expired);
+        ttlSeconds,
+        longestSeconds(stalls.stream()),
+        leases,
+        acknowledged,
+        failed,
+        expired,
+        longestSeconds(stalls.stream().filter(CompletedStall::leader)),
+        failedListings,
+        longestUnlistedNs / Units.NS_PER_S);
+  }
+
+  private static double longestSeconds(Stream<CompletedStall> stalls) {
+    return stalls.mapToLong(stall -> stall.length().toNanos()).max().orElse(0) / Units.NS_PER_S;
   }
 }

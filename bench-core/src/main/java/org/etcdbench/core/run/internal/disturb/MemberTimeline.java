@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ListedMember;
@@ -47,6 +49,7 @@ public final class MemberTimeline implements AutoCloseable {
 
   private final List<SeenChange> seen = new ArrayList<>();
   private final Map<String, ListedMember> listed = new LinkedHashMap<>();
+  private final QuorumHistory quorums = new QuorumHistory();
   private boolean listKnown;
   private @Nullable MemberRoster roster;
   private String leader = "";
@@ -143,6 +146,7 @@ public final class MemberTimeline implements AutoCloseable {
       return false;
     }
     long nowNs = time.nanoTime();
+    quorums.note(status, voters(), nowNs - originNs);
     if (!status.answered()) {
       noteFailure(followed, poll, nowNs);
       return false;
@@ -319,8 +323,17 @@ public final class MemberTimeline implements AutoCloseable {
   public synchronized List<String> unavailable() {
     List<String> learners = learners();
     long votersDown = down().stream().filter(name -> !learners.contains(name)).count();
-    boolean quorum = 2 * votersDown < Math.max(members.size(), listed.size()) - learners.size();
+    boolean quorum = 2 * votersDown < voters();
     return quorum ? down() : List.copyOf(members.keySet());
+  }
+
+  private int voters() {
+    return Math.max(members.size(), listed.size()) - learners().size();
+  }
+
+  /** See {@link QuorumHistory#quorums}. */
+  synchronized NavigableMap<Long, Set<String>> quorums() {
+    return quorums.quorums();
   }
 
   /** The database size that a member last reported. */

@@ -3,6 +3,7 @@ package org.etcdbench.core.run.internal.disturb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.cluster.internal.LeaseClient;
 import org.etcdbench.core.result.LeaseAudit;
@@ -23,7 +24,7 @@ class LeaseLedgerTest {
   }
 
   private LeaseAudit audit() {
-    return ledger.audit(Duration.ofSeconds(11));
+    return ledger.audit(List.of());
   }
 
   @ParameterizedTest
@@ -73,5 +74,34 @@ class LeaseLedgerTest {
 
     assertThat(audit().expired()).hasSize(1);
     assertThat(ledger.lease("m1")).isEmpty();
+  }
+
+  @Test
+  void stallsOfTheLeaderAndFailedListingsAreCountedApart() {
+    LeaseLedger counting = new LeaseLedger(1);
+    counting.listingFailed(0);
+    counting.listingFailed(0);
+
+    assertThat(
+            counting.audit(
+                List.of(
+                    new CompletedStall(Duration.ofSeconds(11), false),
+                    new CompletedStall(Duration.ofSeconds(3), true))))
+        .extracting(
+            LeaseAudit::longestStallSeconds,
+            LeaseAudit::leaderStallSeconds,
+            LeaseAudit::failedListings,
+            LeaseAudit::failed)
+        .containsExactly(11.0, 3.0, 2L, 0L);
+  }
+
+  @Test
+  void aStaleListingDoesNotCountAsACheck() {
+    LeaseLedger listing = new LeaseLedger(1);
+    listing.listed(new LeaseClient.Listing(10, Set.of()), Duration.ofSeconds(1).toNanos());
+    listing.listed(new LeaseClient.Listing(10, Set.of()), Duration.ofSeconds(3).toNanos());
+    listing.listingFailed(Duration.ofSeconds(6).toNanos());
+
+    assertThat(listing.audit(List.of()).unlistedSeconds()).isEqualTo(5);
   }
 }

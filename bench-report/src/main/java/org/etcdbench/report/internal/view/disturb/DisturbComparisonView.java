@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
@@ -12,16 +13,17 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbResult;
-import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.report.internal.StoredTexts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
+import org.etcdbench.report.summary.internal.disturb.ElectionTimeouts;
 import org.etcdbench.report.summary.internal.disturb.LeaseSentences;
 import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 import org.etcdbench.report.summary.internal.disturb.WatchFigure;
@@ -30,6 +32,8 @@ import org.etcdbench.report.table.DisturbRows;
 /** Compares disturb results, with a column for each side. */
 public final class DisturbComparisonView {
   private static final String INDENT = "  ";
+
+  private record Leases(LeaseAudit audit, boolean untested) {}
 
   private DisturbComparisonView() {}
 
@@ -43,15 +47,15 @@ public final class DisturbComparisonView {
       int position = i;
       addEvent(rows, sides.stream().map(side -> side.get(position)).toList());
     }
-    List<LeaseAudit> audits = leaseAudits(comparison);
-    if (!audits.isEmpty()) {
+    List<Leases> audits = leaseAudits(comparison);
+    if (!audits.stream().allMatch(Leases::untested)) {
       addLeases(rows, audits);
     }
     String note =
         (comparison.runs() > 1 ? "Figures are medians, with their range in parentheses. " : "")
             + "A figure is listed if it exceeded the undisturbed variation in most runs of a configuration."
-            + (audits.stream().anyMatch(LeaseSentences::untested)
-                ? " Only a stall longer than the TTL tests for lost leases."
+            + (audits.stream().anyMatch(Leases::untested)
+                ? " Leases were not tested where no leader stalled for their whole TTL."
                 : "");
     List<Block> blocks = new ArrayList<>();
     comparison.sentences().forEach(sentence -> blocks.add(new Block.Prose(sentence)));
@@ -74,7 +78,12 @@ public final class DisturbComparisonView {
   }
 
   private static void addEvent(List<List<String>> rows, List<DisturbedEvent> sides) {
-    addLine(rows, sides.get(0).first().event(), sides, DisturbComparisonView::effect);
+    boolean evident =
+        sides.stream()
+            .allMatch(
+                side ->
+                    !side.failed() && side.runs().size() == 1 && side.mostly(Conclusion.EFFECT));
+    addLine(rows, sides.get(0).first().event(), sides, side -> evident ? "" : effect(side));
     boolean watches = sides.stream().anyMatch(side -> WatchCosts.of(side.runs()).isPresent());
     if (watches) {
       for (WatchFigure figure : WatchFigure.values()) {
@@ -92,14 +101,12 @@ public final class DisturbComparisonView {
     }
     for (Figure figure : Figure.values()) {
       // the median of a lagging watch has its own line
-      if (sides.stream().anyMatch(side -> side.caused(figure))
-          && (figure != Figure.MEDIAN_MS || !watches)) {
-        DoubleFunction<String> digits = figure == Figure.ERRORS ? Units::number : Units::ms;
-        addLine(
-            rows, INDENT + label(figure), sides, side -> cell(side, side.range(figure), digits));
+      if (figure != Figure.MEDIAN_MS || !watches) {
+        addFigure(rows, sides, figure);
       }
     }
-    if (sides.stream().map(DisturbComparisonView::leaderChanged).distinct().count() > 1) {
+    if (StoredTexts.hasAction(sides.get(0).first(), "stall", "pause", "cut-off")
+        || sides.stream().map(DisturbComparisonView::leaderChanged).distinct().count() > 1) {
       addLine(rows, INDENT + "leader changed", sides, DisturbComparisonView::leaderChanged);
     }
     if (sides.stream().anyMatch(side -> side.mostly(Conclusion.EFFECT))) {
@@ -115,14 +122,43 @@ public final class DisturbComparisonView {
     }
   }
 
-  private static String leaderChanged(DisturbedEvent event) {
-    long runs =
+  private static void addFigure(
+      List<List<String>> rows, List<DisturbedEvent> sides, Figure figure) {
+    if (sides.stream()
+        .noneMatch(side -> side.caused(figure) || (figure == Figure.GAP_MS && side.unmeasured()))) {
+      return;
+    }
+    addLine(rows, INDENT + label(figure), sides, side -> figure(side, figure));
+    if (figure == Figure.ERRORS
+        && sides.stream()
+            .flatMap(side -> errorsWhereDown(side).stream())
+            .anyMatch(errors -> errors.max() > 0)) {
+      addLine(
+          rows,
+          INDENT + INDENT + "on a member that was down",
+          sides,
+          side -> cell(side, errorsWhereDown(side), Units::number));
+    }
+  }
+
+  private static String figure(DisturbedEvent event, Figure figure) {
+    String text =
+        cell(event, event.range(figure), figure == Figure.ERRORS ? Units::number : Units::ms);
+    if (figure == Figure.GAP_MS && event.unmeasured()) {
+      return event.range(figure).isPresent() ? ">= " + text : "not measured";
+    }
+    return text;
+  }
+
+  private static Optional<Range> errorsWhereDown(DisturbedEvent event) {
+    return Range.of(
         event.runs().stream()
-            .filter(
-                step ->
-                    step.seen().stream()
-                        .anyMatch(seen -> seen.kind() == DisturbStep.SeenChange.Kind.BECAME_LEADER))
-            .count();
+            .mapToDouble(
+                step -> step.impacts().stream().mapToDouble(DisturbView::errorsWhereDown).sum()));
+  }
+
+  private static String leaderChanged(DisturbedEvent event) {
+    long runs = ElectionTimeouts.leaderChanges(event);
     if (event.runs().size() == 1) {
       return runs == 1 ? "yes" : "no";
     }
@@ -130,15 +166,21 @@ public final class DisturbComparisonView {
   }
 
   /** Empty unless every side has one. */
-  private static List<LeaseAudit> leaseAudits(DisturbComparison comparison) {
-    List<LeaseAudit> audits =
-        comparison.sides().stream()
-            .flatMap(side -> side.result().disturbed().map(DisturbResult::leases).stream())
-            .toList();
-    return audits.size() == comparison.sides().size() ? audits : List.of();
+  private static List<Leases> leaseAudits(DisturbComparison comparison) {
+    List<Leases> audits = new ArrayList<>();
+    for (DisturbComparison.Side side : comparison.sides()) {
+      DisturbResult result = side.result().disturbed().orElseThrow();
+      LeaseAudit audit = result.leases();
+      if (audit == null) {
+        return List.of();
+      }
+      audits.add(new Leases(audit, LeaseSentences.untested(audit, result.steps())));
+    }
+    return audits;
   }
 
-  private static void addLeases(List<List<String>> rows, List<LeaseAudit> audits) {
+  private static void addLeases(List<List<String>> rows, List<Leases> sides) {
+    List<LeaseAudit> audits = sides.stream().map(Leases::audit).toList();
     addLine(
         rows,
         "leases checked",
@@ -147,9 +189,14 @@ public final class DisturbComparisonView {
     addLine(
         rows,
         INDENT + "lost although renewed",
+        sides,
+        side -> side.untested() ? "not tested" : expired(side.audit(), true));
+    addLine(rows, INDENT + "expired, renewals failed", audits, audit -> expired(audit, false));
+    addLine(
+        rows,
+        INDENT + "failed listings",
         audits,
-        audit -> LeaseSentences.untested(audit) ? "not tested" : expired(audit, true));
-    addLine(rows, INDENT + "expired, not renewed", audits, audit -> expired(audit, false));
+        audit -> Objects.toString(audit.failedListings(), "-"));
   }
 
   private static String expired(LeaseAudit audit, boolean lost) {

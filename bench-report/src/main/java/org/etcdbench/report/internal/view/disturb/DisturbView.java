@@ -11,6 +11,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
@@ -31,11 +32,13 @@ public final class DisturbView {
   private final List<DisturbedEvent> events;
   private final DisturbRows rows;
   private final boolean repeated;
+  private final List<Block> answerTables;
 
   private DisturbView(DisturbAnswer answer) {
     this.events = answer.events();
     this.rows = new DisturbRows(answer.runs());
     this.repeated = answer.runs() > 1;
+    this.answerTables = AnswerTables.of(answer);
   }
 
   /** Builds the document. An observation of an existing cluster is not {@code repeatable}. */
@@ -89,13 +92,27 @@ public final class DisturbView {
     Block brief = Block.Answer.of(status.tone(), status.word(), sentences, "");
     int most = Math.min(events.size(), MAX_ROWS);
     return new Block.Fitted(
-        List.of(status, table(events, rows.legend(events).orElse(""))),
+        blocks(
+            status,
+            table(
+                events,
+                Texts.join(
+                    " ",
+                    rows.legend(events).orElse(""),
+                    repeated ? "" : errorsWhereDown(events).orElse("")))),
         2 + Math.max(0, most - MIN_ROWS),
         variant -> {
           List<DisturbedEvent> shown = worst(most - Math.max(0, variant - 1));
-          return List.of(
+          return blocks(
               variant == 0 ? status : brief, table(shown, String.join(" ", notes(shown))));
         });
+  }
+
+  private List<Block> blocks(Block status, Table impacts) {
+    List<Block> blocks = new ArrayList<>(List.of(status));
+    blocks.addAll(answerTables);
+    blocks.add(impacts);
+    return blocks;
   }
 
   private Table table(List<DisturbedEvent> shown, String note) {
@@ -178,7 +195,7 @@ public final class DisturbView {
   }
 
   /** Counts only errors in the table, which omits members that were already down. */
-  private static double errorsWhereDown(RequestImpact impact) {
+  static double errorsWhereDown(RequestImpact impact) {
     double shown =
         impact
             .checked()
@@ -192,7 +209,10 @@ public final class DisturbView {
     rows.legend(shown).ifPresent(notes::add);
     slowdowns(shown).forEach(notes::add);
     if (!repeated) {
-      p99().ifPresent(notes::add);
+      // a watch has its own p99
+      p99()
+          .filter(text -> events.stream().anyMatch(event -> event.first().watch() == null))
+          .ifPresent(notes::add);
       errorsWhereDown(shown).ifPresent(notes::add);
     }
     if (shown.stream().anyMatch(event -> event.first().impacts().size() > 1)) {

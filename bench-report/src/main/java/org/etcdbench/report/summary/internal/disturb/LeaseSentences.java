@@ -1,24 +1,56 @@
 package org.etcdbench.report.summary.internal.disturb;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.report.internal.StoredTexts;
 
 /** Describes an audit of leases. */
 public final class LeaseSentences {
   private LeaseSentences() {}
 
-  /** Whether leases were lost, and then whether others expired. */
-  public static List<String> of(LeaseAudit audit, int runs) {
-    return Stream.concat(Stream.of(lost(audit, runs)), notRenewed(audit, runs).stream()).toList();
+  /** Whether leases were lost, whether others expired, and what the audit may have missed. */
+  public static List<String> of(LeaseAudit audit, List<DisturbStep> steps, int runs) {
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        untested(audit, steps)
+            ? "Leases were not tested, which needs a completed stall of the leader of at least "
+                + audit.ttlSeconds()
+                + " s."
+            : lost(audit, runs));
+    notRenewed(audit, runs).ifPresent(sentences::add);
+    failedListings(audit).ifPresent(sentences::add);
+    return sentences;
   }
 
-  /** Whether no lease was lost, but no stall lasted long enough to put one at risk. */
-  public static boolean untested(LeaseAudit audit) {
-    return audit.clean() && audit.longestStallSeconds() < audit.ttlSeconds();
+  /**
+   * Whether no lease was lost, but none was at risk. Only a leader revokes leases, so it must have
+   * stalled for their TTL.
+   */
+  public static boolean untested(LeaseAudit audit, List<DisturbStep> steps) {
+    return audit.clean() && StoredTexts.leaderStallSeconds(audit, steps) < audit.ttlSeconds();
+  }
+
+  /**
+   * A stalled member's listings always fail. A loss is missed only if no member shows it before the
+   * TTL is over.
+   */
+  private static Optional<String> failedListings(LeaseAudit audit) {
+    Long failed = audit.failedListings();
+    Double seconds = audit.unlistedSeconds();
+    if (failed == null || seconds == null || failed == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Units.groupedCount(failed, "listing")
+            + " of the leases failed; they went unchecked for up to "
+            + Units.fixed(seconds, 1)
+            + " s"
+            + (2 * seconds >= audit.ttlSeconds() ? ", which can hide a loss." : "."));
   }
 
   private static String lost(LeaseAudit audit, int runs) {
@@ -27,8 +59,7 @@ public final class LeaseSentences {
           + audit.leases()
           + " checked, with a TTL of "
           + audit.ttlSeconds()
-          + " s"
-          + (untested(audit) ? "; only a longer stall tests that)." : ").");
+          + " s).";
     }
     List<LeaseAudit.Expiry> lost =
         audit.expired().stream().filter(LeaseAudit.Expiry::lost).toList();

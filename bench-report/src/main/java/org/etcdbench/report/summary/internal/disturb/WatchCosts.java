@@ -45,6 +45,11 @@ public record WatchCosts(String event, List<WatchLag> runs) {
     return ascending(figure::during);
   }
 
+  /** Like {@link #during}, before the watch. */
+  public double[] before(WatchFigure figure) {
+    return ascending(figure::before);
+  }
+
   private double[] ascending(Function<WatchLag, Optional<Double>> figure) {
     double[] values =
         runs.stream()
@@ -75,22 +80,31 @@ public record WatchCosts(String event, List<WatchLag> runs) {
     return found;
   }
 
-  /** The time to catch up, and the cost to the member. */
-  public String sentence() {
+  /** Whether these steps are a watch during which the median write latency at least doubled. */
+  public static boolean slowedWrites(List<DisturbStep> steps) {
+    return of(steps).filter(WatchCosts::doubled).isPresent();
+  }
+
+  private boolean doubled() {
+    double[] before = before(WatchFigure.WRITE_MEDIAN_MS);
+    double[] during = during(WatchFigure.WRITE_MEDIAN_MS);
+    return before.length > 0 && during.length > 0 && median(during) >= 2 * median(before);
+  }
+
+  /** The writers' latency, and then the time to catch up. */
+  public List<String> sentences() {
     WatchLag first = runs.get(0);
-    return "A watch that was "
-        + Units.groupedCount(first.revisions(), "revision")
-        + " behind "
-        + outcome()
-        + ". On "
-        + (runs.size() == 1 ? first.member() : "its member")
-        + ", the median write latency "
-        + change(WatchFigure.WRITE_MEDIAN_MS)
-        + ", the p99 "
-        + change(WatchFigure.WRITE_P99_MS)
-        + ", and peak memory "
-        + change(WatchFigure.PEAK_MEMORY_MB)
-        + (runs.size() == 1 ? "." : " (medians of " + runs.size() + " runs).");
+    return List.of(
+        "The median write latency on "
+            + (runs.size() == 1 ? first.member() : "the watched member")
+            + " "
+            + change(WatchFigure.WRITE_MEDIAN_MS)
+            + (runs.size() == 1 ? "." : " (medians of " + runs.size() + " runs)."),
+        "The watch started "
+            + Units.groupedCount(first.revisions(), "revision")
+            + " behind, and "
+            + outcome()
+            + ".");
   }
 
   private String outcome() {
@@ -107,13 +121,14 @@ public record WatchCosts(String event, List<WatchLag> runs) {
   }
 
   private String change(WatchFigure figure) {
-    double[] before = ascending(figure::before);
+    double[] before = before(figure);
     double[] during = during(figure);
     if (during.length == 0) {
-      return "was not measured";
+      return "was not measured during the lagging watch";
     }
     return "was "
         + figure.text(median(during))
-        + (before.length == 0 ? "" : " (before: " + figure.digits(median(before)) + ")");
+        + " during the lagging watch"
+        + (before.length == 0 ? "" : ", and " + figure.text(median(before)) + " before it");
   }
 }

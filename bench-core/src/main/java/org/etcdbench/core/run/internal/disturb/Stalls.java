@@ -1,0 +1,62 @@
+package org.etcdbench.core.run.internal.disturb;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.internal.StallsDisks;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.core.time.Time;
+
+/** Stalls members' disks, and records how long each stall was held. Not thread-safe. */
+public final class Stalls {
+  private final Time time;
+  private final long originNs;
+  private final DisturbListener listener;
+  private final List<CompletedStall> completed = new ArrayList<>();
+
+  /** When the current stall began; empty until it holds a sync. */
+  private OptionalLong beganNs = OptionalLong.empty();
+
+  /**
+   * Creates an instance for one run.
+   *
+   * @param originNs when the load started
+   */
+  public Stalls(Time time, long originNs, DisturbListener listener) {
+    this.time = time;
+    this.originNs = originNs;
+    this.listener = listener;
+  }
+
+  /**
+   * Stalls a member's disk, and returns the step's description. An interrupt ends a stall that has
+   * begun, and leaves the thread's interrupt flag set.
+   */
+  String hold(StallsDisks disks, String member, boolean leader, Duration length)
+      throws ClusterException, InterruptedException {
+    String disk = "the disk of " + member + (leader ? ", the leader," : "");
+    String planned = Units.trimmed(length.toNanos() / Units.NS_PER_S, 3) + " s";
+    beganNs = OptionalLong.empty();
+    try {
+      disks.stall(member, length, () -> began(disk + " began to stall, for " + planned));
+    } catch (InterruptedException e) {
+      long heldNs = time.nanoTime() - beganNs.orElseThrow(() -> e);
+      Thread.currentThread().interrupt();
+      return disk + " stalled for " + Units.fixed(heldNs / Units.NS_PER_S, 1) + " s (interrupted)";
+    }
+    completed.add(new CompletedStall(length, leader));
+    return disk + " stalled for " + planned;
+  }
+
+  private void began(String what) {
+    beganNs = OptionalLong.of(time.nanoTime());
+    listener.stallStarted((beganNs.getAsLong() - originNs) / Units.NS_PER_S, what);
+  }
+
+  public List<CompletedStall> completed() {
+    return List.copyOf(completed);
+  }
+}
