@@ -363,7 +363,7 @@ public record DisturbAnswer(
     return sentences;
   }
 
-  /** What noise may have hidden. */
+  /** The sentences on noise. */
   static List<String> noise(BenchResult result) {
     return effects(result, result.disturbed().orElseThrow()).noise();
   }

@@ -63,7 +63,7 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
     return event.runs().size() == 1 ? event.first().what() : event.first().event();
   }
 
-  /** What noise may have hidden. The latency during a lagging watch is reported regardless. */
+  /** The sentences on noise. The latency during a lagging watch is reported regardless. */
   List<String> noise() {
     String tooNoisy =
         (observed ? "The cluster or this machine" : "The machine")

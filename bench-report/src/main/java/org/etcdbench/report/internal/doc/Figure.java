@@ -9,7 +9,7 @@ import org.etcdbench.report.chart.Chart;
  */
 public record Figure(Chart chart, String id, String caption) {
   /** A figure whose caption is the chart's title. */
-  public Figure(Chart chart, String id) {
-    this(chart, id, chart.title());
+  public static Figure of(Chart chart, String id) {
+    return new Figure(chart, id, chart.title());
   }
 }

@@ -220,7 +220,7 @@ public final class CapacityView {
                 + (answer.searches().size() > 1 ? ", search " + (i + 1) : "");
         if (!search.trials().isEmpty()) {
           charts.add(
-              new Figure(CapacityCharts.latencyByRate(name, search), "capacity-" + charts.size()));
+              Figure.of(CapacityCharts.latencyByRate(name, search), "capacity-" + charts.size()));
           blocks.add(table("Trials in the order they ran: " + name, search.trials(), columns));
         }
       }

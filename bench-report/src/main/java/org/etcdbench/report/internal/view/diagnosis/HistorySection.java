@@ -35,7 +35,7 @@ record HistorySection(History history) {
       return Optional.empty();
     }
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Block.Plots(List.of(new Figure(part.chart(panels), "history"))));
+    blocks.add(new Block.Plots(List.of(Figure.of(part.chart(panels), "history"))));
     if (!history.events().isEmpty()) {
       blocks.add(part.table());
     }

@@ -91,14 +91,14 @@ record SnapshotTables(Function<Snapshot.Name, String> names) {
             .toList();
     return new Block.Plots(
         List.of(
-            new Figure(
+            Figure.of(
                 new SplitBar(
                     "Database size",
                     Unit.DECIMAL_BYTES,
                     files,
                     new SplitBar.Divider(snapshots.size(), "predicted below")),
                 "database-size"),
-            new Figure(
+            Figure.of(
                 new SplitBar("Largest prefixes", Unit.DECIMAL_BYTES, prefixes, null),
                 "database-prefixes")));
   }

@@ -111,7 +111,7 @@ public final class StorageView {
               .toList();
       if (!lines.isEmpty()) {
         figures.add(
-            new Figure(
+            Figure.of(
                 new SizeChart(plot.title(), unit(plot.figures().get(0)), lines),
                 id + "-" + figures.size()));
       }

@@ -47,7 +47,7 @@ final class ForecastCharts {
             ? new Block.Verbatim("Writes per second" + load, text(groups, Units::number))
             : new Block.Verbatim("Mean write latency in ms" + load, text(groups, Units::ms));
     return new Block.Graphic(
-        () -> List.of(new Block.Plots(List.of(new Figure(chart, id)))), List.of(text));
+        () -> List.of(new Block.Plots(List.of(Figure.of(chart, id)))), List.of(text));
   }
 
   private static BarChart.Group measured(Forecast.Test test, boolean concurrent) {

@@ -70,7 +70,7 @@ final class LogTimelineSection {
 
   private List<Block> blocks() {
     return List.of(
-        new Block.Plots(List.of(new Figure(chart(), "log-timeline"))),
+        new Block.Plots(List.of(Figure.of(chart(), "log-timeline"))),
         new Block.Folded("As a table", List.of(table())));
   }
 

@@ -68,7 +68,7 @@ final class BottleneckSection {
       }
       if (!rows.isEmpty()) {
         SplitBar chart = new SplitBar(group.name() + ", mean latency", Unit.MS, rows, null);
-        figures.add(new Figure(chart, "split-" + figures.size()));
+        figures.add(Figure.of(chart, "split-" + figures.size()));
       }
     }
     return figures.isEmpty() ? List.of() : List.of(new Block.Plots(figures));

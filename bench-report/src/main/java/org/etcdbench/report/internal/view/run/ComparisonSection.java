@@ -174,7 +174,7 @@ final class ComparisonSection {
     charts.forEach(
         (title, rows) ->
             figures.add(
-                new Figure(
+                Figure.of(
                     new IntervalChart(title, TOLERANCE_PCT, rows), "changes-" + figures.size())));
     return figures.isEmpty() ? List.of() : List.of(new Block.Plots(figures));
   }

@@ -55,7 +55,7 @@ final class PercentileSection {
                 .flatMap(slo -> target(slo).stream())
                 .toList();
         PercentileChart chart = new PercentileChart(group.name(), curves, targets);
-        figures.add(new Figure(chart, "percentiles-" + figures.size()));
+        figures.add(Figure.of(chart, "percentiles-" + figures.size()));
       }
     }
     return figures.isEmpty()

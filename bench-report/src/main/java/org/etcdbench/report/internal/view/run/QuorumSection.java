@@ -45,7 +45,7 @@ final class QuorumSection {
                 .toList()),
         new Block.Plots(
             sizes.stream()
-                .map(size -> new Figure(chart(size), "quorum-" + size.members()))
+                .map(size -> Figure.of(chart(size), "quorum-" + size.members()))
                 .toList()));
   }
 

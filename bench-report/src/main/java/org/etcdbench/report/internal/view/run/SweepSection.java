@@ -50,7 +50,7 @@ record SweepSection(Sweep sweep) {
     String title = area.title(what);
     HeatMap chart =
         new HeatMap(title, name(sweep.across()), name(sweep.down()), higherIsBetter, columns, rows);
-    return new Figure(chart, "heat-" + number);
+    return Figure.of(chart, "heat-" + number);
   }
 
   private Cell cell(Sweep.Area area, String column, String row, Function<Pair, Change> of) {

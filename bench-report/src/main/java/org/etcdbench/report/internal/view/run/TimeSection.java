@@ -87,7 +87,7 @@ final class TimeSection {
         charts.add(chart(name, row, timeline, found));
       }
       for (TimeChart chart : TimeChart.alike(charts)) {
-        figures.add(new Figure(chart, "time-" + figures.size()));
+        figures.add(Figure.of(chart, "time-" + figures.size()));
       }
     }
     return section(figures, timelines, events, left);

@@ -52,7 +52,7 @@ public final class HeadlineChart {
             + (metric.isEmpty() ? "" : " in " + metric)
             + " (95% confidence interval)";
     return List.of(
-        new Block.Plots(List.of(new Figure(new IntervalChart(title, 0, rows), "headline"))));
+        new Block.Plots(List.of(Figure.of(new IntervalChart(title, 0, rows), "headline"))));
   }
 
   /** A row for a change that has an interval. */

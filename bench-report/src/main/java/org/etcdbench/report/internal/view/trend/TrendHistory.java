@@ -85,7 +85,7 @@ final class TrendHistory {
         test.stream()
             .map(
                 one ->
-                    new Figure(
+                    Figure.of(
                         chart(one.metric().name(), one, changes(one)),
                         "trend-" + (trend.series().indexOf(one) + 1)))
             .toList();

@@ -1,4 +1,4 @@
-/** Selects what the summary of a trend reports. */
+/** Selects what the summary of a trend reports. Internal. */
 @NullMarked
 package org.etcdbench.report.summary.internal.trend;
 
