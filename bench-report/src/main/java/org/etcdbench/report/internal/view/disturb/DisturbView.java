@@ -87,7 +87,7 @@ public final class DisturbView {
     return new Section("steps", "Impact of each event", "", true, blocks);
   }
 
-  /** A summary that is too long first drops the reason for its status, and then minor events. */
+  /** A summary that is too long drops its status's reason, its other tables, then events. */
   private Block summary(Block.Answer status, List<String> sentences) {
     Block brief = Block.Answer.of(status.tone(), status.word(), sentences, "");
     int most = Math.min(events.size(), MAX_ROWS);
@@ -100,11 +100,12 @@ public final class DisturbView {
                     " ",
                     rows.legend(events).orElse(""),
                     repeated ? "" : errorsWhereDown(events).orElse("")))),
-        2 + Math.max(0, most - MIN_ROWS),
+        3 + Math.max(0, most - MIN_ROWS),
         variant -> {
-          List<DisturbedEvent> shown = worst(most - Math.max(0, variant - 1));
-          return blocks(
-              variant == 0 ? status : brief, table(shown, String.join(" ", notes(shown))));
+          List<DisturbedEvent> shown = worst(most - Math.max(0, variant - 2));
+          Block answer = variant == 0 ? status : brief;
+          Table impacts = table(shown, String.join(" ", notes(shown)));
+          return variant < 2 ? blocks(answer, impacts) : List.of(answer, impacts);
         });
   }
 
