@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
@@ -21,6 +20,7 @@ import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
 import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.summary.internal.status.GentleRun;
+import org.etcdbench.report.summary.internal.status.RateAdvice;
 import org.etcdbench.report.summary.internal.status.ReliableResult;
 import org.etcdbench.report.summary.internal.status.RequestErrors;
 
@@ -136,14 +136,6 @@ final class Standings {
                     + "% steal time, so other virtual machines may be the cause.");
   }
 
-  private static String lowerRate(BenchResult result) {
-    Invocation invocation = result.profile().invocation();
-    return ResultCommand.hasCustomCode(result)
-            || (invocation != null && invocation.imitatesEtcdBenchmark())
-        ? "Set a lower rate."
-        : "Set a lower rate with -p rate=N.";
-  }
-
   private static Optional<String> blocked(List<BenchResult> results) {
     return Results.rows(results)
         .filter(row -> Results.has(row.verdict().findings(), Finding.Code.CODE_BLOCKED))
@@ -170,7 +162,7 @@ final class Standings {
                 FailedCalls.assertion(results).stream(),
                 errors.sentences().stream(),
                 Stream.of(invalid(tests)),
-                Stream.of(lowerRate(last)).filter(advice -> overloaded && !kubernetes),
+                Stream.of(new RateAdvice(last).text()).filter(advice -> overloaded && !kubernetes),
                 blocked(results).stream(),
                 new EarlyStop(last).limitAdvice().stream(),
                 steal(results).stream())
@@ -198,7 +190,7 @@ final class Standings {
           "Nothing was measured, because the cluster was overloaded ("
               + cause.get().message()
               + "). "
-              + lowerRate(results.get(0)));
+              + new RateAdvice(results.get(0)).text());
     }
     return Standing.of(
         Badge.INVALID,

@@ -68,15 +68,27 @@ public record OriginalLayout(boolean precise) {
     return number(ns / Units.NS_PER_S) + " secs.\n";
   }
 
+  /**
+   * The time that the successes took at the measured throughput. An open load that falls behind
+   * ends after its window. If nothing succeeded within the window, that has no throughput, and the
+   * slowest request bounds the time.
+   */
+  private static double totalNs(IterationResult iteration) {
+    return iteration.okPerSec() > 0
+        ? (double) iteration.windowNs() * ((double) iteration.ok().count() / iteration.okInWindow())
+        : Math.max(1, (double) iteration.windowNs() + iteration.ok().maxNs());
+  }
+
   private String summary(IterationResult iteration, Histogram histogram) {
     Latency ok = iteration.ok();
+    double totalNs = totalNs(iteration);
     return "\nSummary:\n"
-        + ("  Total:\t" + seconds((double) iteration.windowNs()))
+        + ("  Total:\t" + seconds(totalNs))
         + ("  Slowest:\t" + seconds((double) ok.maxNs()))
         + ("  Fastest:\t" + seconds((double) ok.minNs()))
         + ("  Average:\t" + seconds(ok.meanNs()))
         + ("  Stddev:\t" + seconds(histogram.getStdDeviation()))
-        + ("  Requests/sec:\t" + number(iteration.windowNs() == 0 ? 0 : iteration.okPerSec()))
+        + ("  Requests/sec:\t" + number(ok.count() / (totalNs / Units.NS_PER_S)))
         + "\n";
   }
 

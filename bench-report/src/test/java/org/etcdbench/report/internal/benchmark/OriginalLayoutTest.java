@@ -11,9 +11,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
+import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +98,28 @@ class OriginalLayoutTest {
                 .sum())
         .isEqualTo(count);
     assertThat(report.lines().filter(line -> line.contains("% in "))).hasSize(shown);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,2.0000,500.0000", "360,3.1250,320.0000", "1000,2.5000,400.0000"})
+  void theTotalTimesTheRateIsTheCountIfAnOpenLoadFellBehind(
+      long behind, String total, String rate) {
+    Latency ok = latency(LongStream.rangeClosed(1, 1000).map(i -> i * 500).toArray());
+    long windowNs = 2_000_000_000;
+    ScheduleResult schedule = new ScheduleResult(1000, 1000 - behind, behind, behind, 0, 0, behind);
+    IterationResult iteration =
+        new IterationResult(
+            IterationResult.Kind.MEASUREMENT,
+            1,
+            Instant.EPOCH,
+            windowNs,
+            List.of(new OutcomeResult(Outcome.OK, ok, ok, null)),
+            Map.of(),
+            0,
+            new GeneratorResult(windowNs, 0, 0, 1000, null, schedule));
+
+    assertThat(USUAL.report(iteration, new TreeMap<>()))
+        .contains("Total:\t" + total + " ", "Requests/sec:\t" + rate + "\n");
   }
 
   @Test

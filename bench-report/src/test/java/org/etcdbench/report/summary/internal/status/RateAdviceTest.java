@@ -1,0 +1,59 @@
+package org.etcdbench.report.summary.internal.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Rate;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RateAdviceTest {
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "one slot,             1,    2,   6, max-in-flight=8",
+    "a distant cluster,  100,  140, 160, max-in-flight=300",
+    "a saturated cluster, 100,   2, 398, -p rate=N",
+    "enough slots,          8,   2,   6, -p rate=N"
+  })
+  void moreRequestsInFlightAreAdvisedOnlyIfTheyLimitTheRate(
+      String name, int slots, long fastestMs, long slowestMs, String advice) {
+    long[] ns = {fastestMs * 1_000_000, slowestMs * 1_000_000};
+    Histogram histogram = Latency.newHistogram();
+    Arrays.stream(ns).forEach(histogram::recordValue);
+    Latency service = Latency.of(histogram, ns[0] + ns[1], ns[0], ns[1]);
+    Duration window = Duration.ofSeconds(1);
+    IterationResult iteration =
+        new IterationResult(
+            IterationResult.Kind.MEASUREMENT,
+            1,
+            Instant.EPOCH,
+            window.toNanos(),
+            List.of(new OutcomeResult(Outcome.OK, service, service, null)),
+            Map.of(),
+            0,
+            null);
+    Iterations timed = new Iterations(1, new IterationLength.Time(window));
+    OpenLoad load = new OpenLoad(1, new Rate.Constant(1000), Arrival.CONSTANT, slots);
+    ResultSamples samples = new ResultSamples();
+    samples.row(
+        ResultSamples.put(3).with(load, timed, timed),
+        List.of(samples.run(1, List.of(iteration), new Finding(Finding.Code.OVERLOADED, name))));
+
+    assertThat(new RateAdvice(samples.build()).text()).contains(advice);
+  }
+}
