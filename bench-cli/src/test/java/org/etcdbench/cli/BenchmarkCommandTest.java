@@ -16,6 +16,10 @@ import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.SizeRuns;
+import org.etcdbench.core.scenario.Call;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.internal.benchmark.Flag;
@@ -99,6 +103,51 @@ class BenchmarkCommandTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          txn-mixed                                 | 50% list 1000 of *, 50% put
+          txn-mixed '' --rw-ratio .0078 --limit 100 | 0.774% list 100 of *, 99.2% put
+          txn-mixed a b --rw-ratio=4 --end-key=z    | 80% list 1000 of *, 20% put
+          txn-mixed --limit=0 --rate=100            | 50% list of *, 50% put
+          txn-mixed --rw-ratio=0                    | 100% put
+          txn-mixed --rw-ratio=1e+6                 | 100% list 1000 of *, 0.0001% put
+          txn-mixed --members=1                     | 50% list 1000 filled of *, 50% put
+          """)
+  void txnMixedListsTheWholeStoreAndPutsInTransactions(String words, String shares)
+      throws ProfileException {
+    Scenario test = plan(words).scenarios().get(0);
+
+    assertThat(test.mixed().orElseThrow().shares()).isEqualTo(shares + ", in transactions");
+    assertThat(test.kinds().get(test.kinds().size() - 1).data())
+        .isEqualTo(new Data(8, 8, 1, KeyOrder.SEQUENTIAL, 1, null, null, null));
+  }
+
+  @Test
+  void txnMixedFillsNewMembersLikeTheScriptOfTheHeatmaps() throws ProfileException {
+    Scenario test = plan("--members=1 txn-mixed --val-size=512 --consistency=s").scenarios().get(0);
+
+    assertThat(test.kinds().get(0).readConsistency()).contains(Consistency.SERIALIZABLE);
+    assertThat(test.mixed().orElseThrow().prefilled())
+        .singleElement()
+        .extracting(Call::data)
+        .returns(65_536L, Data::keySpace)
+        .returns(256, Data::keySizeBytes)
+        .returns(512, Data::valueSizeBytes);
+  }
+
+  @Test
+  void aDryRunOfNewMembersPrintsTheTestAndSavesNothing(@TempDir Path results) {
+    CliRun run =
+        CliRun.runBare("benchmark", "--members=1", "--dry-run", "--out=" + results, "txn-mixed");
+
+    assertThat(run.endsWith(ExitCode.OK).out()).contains("10000 requests");
+    assertThat(results).isEmptyDirectory();
+  }
+
   @Test
   void toleratesSlowerProbesThanRun() throws ProfileException {
     assertThat(plan("put").stopRules().latencies()).singleElement().hasToString("p99>1s");
@@ -151,6 +200,7 @@ class BenchmarkCommandTest {
         "range a b",
         "range a b --count-only",
         "txn-put --key-space-size=99",
+        "txn-mixed",
         "lease-keepalive",
         "watch-latency",
         "table",
@@ -196,7 +246,11 @@ class BenchmarkCommandTest {
           mvcc put                             | benchmark --members=1 put
           watch --watch-per-stream=3           | benchmark watch-latency
           watch-get                            | run writes -p operation=catch-up
-          txn-mixed a b                        | run kubernetes
+          txn-mixed --rw-ratio=1/8             | --rw-ratio must be 0 or a decimal number
+          txn-mixed --rw-ratio=-1              | --rw-ratio must be 0 or a decimal number
+          txn-mixed --rw-ratio=1e999999999     | --rw-ratio must be 0 or a decimal number
+          txn-mixed --rw-ratio=0 --consistency=x | --consistency must be l
+          txn-mixed --sequential-keys          | --sequential-keys is a flag of put
           put --limit=4                        | --limit is a flag of range
           put --total=0                        | --total must be a whole number from 1
           put --clients=-1                     | --clients must be a whole number from 1

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.etcd.jetcd.api.Permission;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,8 @@ import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.time.Time;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.internal.ImportMatching;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,18 @@ class BenchmarkIT {
     return ResultFiles.load(results().resolve("latest"));
   }
 
+  private BenchResult imported(String words, CliRun run) throws IOException {
+    Path transcript =
+        Files.writeString(
+            directory.resolve("output.txt"), "$ etcd-bench benchmark " + words + "\n" + run.out());
+    Path folder = directory.resolve("imported");
+    CliRun.runBare("import", transcript.toString(), "-p", "members=1", "--out=" + folder)
+        .endsWith(ExitCode.OK);
+    try (Stream<Path> saved = Files.list(folder)) {
+      return ResultFiles.load(saved.findFirst().orElseThrow());
+    }
+  }
+
   @Test
   void putSendsExactlyTheTotalAndImportReadsItsOutput() throws Exception {
     long before = raw.revision();
@@ -107,14 +122,7 @@ class BenchmarkIT {
     assertThat(measured.requests()).isEqualTo(300);
     assertThat(Files.exists(directory.resolve("artifacts"))).isEqualTo(latest().valid());
 
-    Path transcript =
-        Files.writeString(
-            directory.resolve("put.txt"),
-            "$ etcd-bench benchmark --yes " + words + "\n" + run.out());
-    CliRun.runBare(
-            "import", transcript.toString(), "-p", "members=1", "--out", results().toString())
-        .endsWith(ExitCode.OK);
-    ScenarioResult imported = latest().scenarios().get(0);
+    ScenarioResult imported = imported("--yes " + words, run).scenarios().get(0);
     assertThat(imported.okPerSec()).isCloseTo(measured.okPerSec(), within(0.0001));
     assertThat(imported.scenario().load()).isEqualTo(measured.scenario().load());
   }
@@ -157,6 +165,94 @@ class BenchmarkIT {
     completes(large + " --allow-large-range");
     assertThat(benchmark("--user=reader range /other").endsWith(ExitCode.FAILED).err())
         .contains("not permitted to read /other");
+  }
+
+  private List<String> keysRead() {
+    return latest().scenarios().get(0).runs().get(0).findings().stream()
+        .filter(finding -> finding.code() == Finding.Code.KEYS_READ)
+        .map(Finding::message)
+        .toList();
+  }
+
+  @Test
+  void txnMixedSendsOnlyTransactionsAndComparesWithItsImportedOutput() throws Exception {
+    raw.putAll(IntStream.range(0, 30).mapToObj(i -> "/app/" + i).toList(), "theirs");
+    long revision = raw.revision();
+    String words = "--conns=2 --clients=4 txn-mixed --rw-ratio=3 --limit=10 --total=200";
+
+    CliRun run = completes(words + " --report-perfdash --quiet");
+
+    BenchResult measured = latest();
+    ScenarioResult reads = measured.scenarios().get(1);
+    ScenarioResult writes = measured.scenarios().get(2);
+    assertThat(reads.ok().count()).isCloseTo(150, within(2L));
+    assertThat(reads.ok().count() + writes.ok().count()).isEqualTo(200);
+    assertThat(raw.started("Put")).isZero();
+    // one more revision deletes the only key
+    assertThat(raw.revision() - revision).isEqualTo(writes.ok().count() + 1);
+    assertThat(raw.count()).isEqualTo(30);
+    assertThat(run.out())
+        .startsWith("bench with linearizable range\nTotal Read Ops: " + reads.requests() + "\n")
+        .contains("\n\nTotal Write Ops: " + writes.requests() + "\nDetails:\nSummary:\n");
+    assertThat(run.err()).contains("returned 10 keys");
+    assertThat(run.err().contains("EtcdAPI_benchmark_txn-mixed-write_"))
+        .isEqualTo(measured.valid());
+
+    BenchResult imported = imported(words, run);
+    assertThat(imported.scenarios())
+        .zipSatisfy(
+            List.of(reads, writes),
+            (read, own) -> assertThat(read.okPerSec()).isCloseTo(own.okPerSec(), within(0.0001)));
+    assertThat(
+            ImportMatching.by(new ComparedKey.OfResult(), List.of(imported, measured))
+                .shared()
+                .groups())
+        .hasSize(2);
+  }
+
+  @Test
+  void txnMixedSizesItsReadsWithTheKeysThatItWillWrite() {
+    String words = "--clients=64 txn-mixed --val-size=100000 --total=400 --dry-run";
+    long revision = raw.revision();
+
+    benchmark(words).endsWith(ExitCode.OK);
+    assertThat(benchmark(words + " --key-space-size=100").endsWith(ExitCode.USAGE).err())
+        .contains("--allow-large-range");
+    benchmark(words + " --key-space-size=100 --limit=10").endsWith(ExitCode.OK);
+    benchmark(words + " --key-space-size=100 --allow-large-range").endsWith(ExitCode.OK);
+
+    assertThat(raw.revision()).isEqualTo(revision);
+    assertThat(results()).doesNotExist();
+  }
+
+  @Test
+  void txnMixedPrintsBothHeadingsIfOneKindOfRequestIsNeverSent() {
+    assertThat(completes("txn-mixed --rw-ratio=0 --total=5").out())
+        .contains("Total Read Ops: 0\nDetails:\nTotal Write Ops: 5\n");
+
+    assertThat(completes("txn-mixed --rw-ratio=1000000 --total=5").out())
+        .endsWith("Total Write Ops: 0\nDetails:\n");
+    assertThat(keysRead()).singleElement().asString().contains("0 keys instead of 1,000");
+  }
+
+  @Test
+  void txnMixedFillsNewMembersBeforeItReadsWithJetcd() throws Exception {
+    String printed =
+        CliRun.runBare("benchmark", "--members=1", "--print-profile", "txn-mixed", "--total=20")
+            .out();
+    Path profile = Files.writeString(directory.resolve("p.yaml"), printed.replace("65536", "1200"));
+
+    CliRun.run(
+        "run",
+        profile.toString(),
+        "--driver=jetcd",
+        "-p",
+        "generator-warmup=0s",
+        "--work-dir=" + directory,
+        "--out=" + results());
+
+    assertThat(latest().scenarios().get(0).ok().count()).isEqualTo(20);
+    assertThat(keysRead()).singleElement().asString().contains("1,000 keys", "1,201");
   }
 
   @Test

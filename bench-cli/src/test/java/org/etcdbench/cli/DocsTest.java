@@ -99,6 +99,9 @@ class DocsTest {
     CliRun.runBare(
             "logs", resolved("docs/examples/large-lists.log"), "--profile", resolved("slow.yaml"))
         .endsWith(ExitCode.OK);
+    Files.writeString(
+        directory.resolve("cell.yaml"),
+        CliRun.runBare("benchmark", "--members=1", "--print-profile", "--clients=32", "txn-mixed").out());
   }
 
   private static Path withAnotherEtcd(Path result) throws IOException {
@@ -258,6 +261,7 @@ class DocsTest {
                 "timeline.html",
                 "slow.yaml",
                 "grow.yaml",
+                "cell.yaml",
                 "snapshot.html")
             .contains(word)
         || word.endsWith(".db")) {

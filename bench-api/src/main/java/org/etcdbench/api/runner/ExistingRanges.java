@@ -1,9 +1,11 @@
 package org.etcdbench.api.runner;
 
+import com.google.common.math.LongMath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.GrpcControlPlane;
@@ -42,34 +44,42 @@ record ExistingRanges(ExistingMembers cluster) {
         : Optional.empty();
   }
 
+  /** The kinds of request in a test that read existing keys. */
+  private static Stream<Scenario> reads(Scenario test) {
+    return test.kinds().stream().filter(kind -> kind.data().existing() != null);
+  }
+
+  static boolean areRead(Plan plan) {
+    return plan.scenarios().stream().flatMap(ExistingRanges::reads).findAny().isPresent();
+  }
+
   /** Refuses existing keys in an experiment that would not size them. */
   static void requireSupported(Plan plan, Experiment experiment, RunOptions options) {
-    if (plan.scenarios().stream().allMatch(test -> test.data().existing() == null)) {
-      return;
-    }
     if (!(options.site() instanceof Site.Existing)) {
-      throw new RunRefusedException(
-          "existing-keys requires an existing cluster, because managed members start empty; specify --endpoints");
-    }
-    if (!(experiment instanceof Experiment.Run) || options.worker().isPresent()) {
+      if (!plan.scenarios().stream()
+          .flatMap(ExistingRanges::reads)
+          .allMatch(Scenario::generatesKeys)) {
+        throw new RunRefusedException(
+            "existing-keys requires an existing cluster, because managed members start empty; specify --endpoints");
+      }
+    } else if (areRead(plan)
+        && (!(experiment instanceof Experiment.Run) || options.worker().isPresent())) {
       throw new RunRefusedException(
           "existing-keys cannot be used with capacity, disturb or workers; use run");
     }
   }
 
   /**
-   * The range of one test.
+   * The range of one kind of read.
    *
    * @param line announces it
    * @param time how much longer a run takes than with empty responses
    */
   record Sized(String line, Duration time) {}
 
-  /** Sizes the range of each test that has one. */
+  /** Sizes each range that is read. */
   List<Sized> check(Plan plan) throws ClusterException, InterruptedException {
-    List<Scenario> tests =
-        plan.scenarios().stream().filter(test -> test.data().existing() != null).toList();
-    if (tests.isEmpty()) {
+    if (!areRead(plan)) {
       return List.of();
     }
     List<Endpoint> endpoints = cluster.urls().stream().map(Endpoint::of).toList();
@@ -77,21 +87,24 @@ record ExistingRanges(ExistingMembers cluster) {
         new GrpcControlPlane(endpoints, cluster.access(), cluster.time())) {
       control.authenticate();
       List<Sized> ranges = new ArrayList<>();
-      for (Scenario test : tests) {
-        ranges.add(check(test, RangeSurvey.through(control.links())));
+      for (Scenario test : plan.scenarios()) {
+        for (Scenario read : reads(test).toList()) {
+          OwnKeys own = OwnKeys.seenBy(read, test, plan, cluster.safety().keepKeys());
+          ranges.add(check(test, read, own, RangeSurvey.through(control.links())));
+        }
       }
       return ranges;
     }
   }
 
-  private Sized check(Scenario test, RangeSurvey survey)
+  private Sized check(Scenario test, Scenario read, OwnKeys own, RangeSurvey survey)
       throws ClusterException, InterruptedException {
-    ExistingKeys keys = test.data().existingKeys().orElseThrow();
+    ExistingKeys keys = read.data().existingKeys().orElseThrow();
     // a count loads no value, whereas a read of keys alone loads them and then drops them
     long limit =
-        test.operation() == Operation.COUNT
+        read.operation() == Operation.COUNT
             ? 0
-            : test.listed().map(Integer::longValue).orElse(Long.MAX_VALUE);
+            : read.listed().map(Integer::longValue).orElse(Long.MAX_VALUE);
     RangeSurvey.Size size;
     try {
       size = survey.size(keys.from(), keys.rangeEnd(), limit);
@@ -102,35 +115,44 @@ record ExistingRanges(ExistingMembers cluster) {
               + keys.label()
               + "; specify another user with --user");
     }
-    String line = "Range: " + keys.label() + " has " + Units.count(size.keys(), "key");
-    if (size.keys() == 0) {
+    String line = "Range: " + keys.label() + " has " + Units.groupedCount(size.keys(), "key");
+    if (own.keys() > 0) {
+      line += ", and the run adds up to " + Units.number(own.keys());
+    }
+    RangeSurvey.Size most = own.addedTo(size, limit);
+    if (most.keys() == 0) {
       line += ", so the responses are empty";
     } else if (limit > 0) {
-      String each = (size.estimated() ? "about " : "") + Units.bytes(size.bytes());
-      requireSmall(test, size.bytes(), "each read of " + keys.label() + " loads " + each);
+      String each =
+          (most.estimated() ? "about " : own.keys() > 0 ? "up to " : "")
+              + Units.bytes(most.bytes());
+      requireSmall(test, read, most.bytes(), "each read of " + keys.label() + " loads " + each);
       line +=
-          (test.operation() == Operation.LIST_ALL ? "; each page" : "; each read")
+          (read.operation() == Operation.LIST_ALL ? "; each page" : "; each read")
               + " loads "
               + each;
     }
-    return new Sized(line, time(test, size));
+    return new Sized(line, time(test, read, most));
   }
 
-  private static Duration time(Scenario test, RangeSurvey.Size size) {
-    long reads =
+  private static Duration time(Scenario test, Scenario read, RangeSurvey.Size size) {
+    double share =
+        test.mixed().map(mix -> mix.share(mix.calls().get(test.kinds().indexOf(read)))).orElse(1.0);
+    double reads =
         test.measurement().length() instanceof IterationLength.Requests each
-            ? each.count() * test.measurement().count()
+            ? share * each.count() * test.measurement().count()
             : 0;
     double pages =
-        test.operation() == Operation.LIST_ALL
-            ? Math.max(1, (double) size.keys() / test.listed().orElseThrow())
+        read.operation() == Operation.LIST_ALL
+            ? Math.max(1, (double) size.keys() / read.listed().orElseThrow())
             : 1;
     double seconds = pages * (size.bytes() / BYTES_PER_SEC + size.keys() / COUNTED_KEYS_PER_SEC);
     return Duration.ofMillis(Math.round(reads * seconds * Units.MS_PER_S));
   }
 
-  private void requireSmall(Scenario test, long bytes, String size) {
-    if (test.operation().readsValues() && bytes > MAX_RESPONSE_BYTES) {
+  /** Slow reads soon occupy every client of a mix, however small their share is. */
+  private void requireSmall(Scenario test, Scenario read, long bytes, String size) {
+    if (read.operation().readsValues() && bytes > MAX_RESPONSE_BYTES) {
       throw new RunRefusedException(
           size
               + ", but a response must fit in "
@@ -139,14 +161,14 @@ record ExistingRanges(ExistingMembers cluster) {
     }
     int concurrent =
         test.load() instanceof OpenLoad open ? open.maxInFlight() : test.clients().orElseThrow();
-    if (bytes * concurrent > MAX_IN_FLIGHT_BYTES
+    if (LongMath.saturatedMultiply(bytes, concurrent) > MAX_IN_FLIGHT_BYTES
         && !cluster.safety().allowed().contains(Allowance.LARGE_RANGE)) {
       throw new RunRefusedException(
           size
               + ", so "
               + Units.count(concurrent, "concurrent read")
               + " would load "
-              + Units.bytes(bytes * concurrent)
+              + Units.bytes(LongMath.saturatedMultiply(bytes, concurrent))
               + " into the members' memory, more than the limit of "
               + Units.bytes(MAX_IN_FLIGHT_BYTES)
               + "; use fewer clients, set a limit on the number of keys, or add "

@@ -212,7 +212,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
                 + Units.grouped(peak.eventsPerSec(), 0)
                 + " events/s)")
         + (peak.leases() == 0 ? "" : ", " + Units.grouped(peak.leases(), 0) + " leases")
-        + (plan.scenarios().stream().anyMatch(test -> test.data().existing() != null)
+        + (ExistingRanges.areRead(plan)
             ? ""
             : ", about " + Units.bytes((long) peak.bytesPerSec()) + "/s of data");
   }

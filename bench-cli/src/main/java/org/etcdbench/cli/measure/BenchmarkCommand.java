@@ -53,13 +53,14 @@ import picocli.CommandLine.Spec;
       "  etcd-bench benchmark --endpoints=10.0.0.1:2379 --conns=100 --clients=100 put",
       "  etcd-bench benchmark --endpoints=10.0.0.1:2379 range foo --consistency=s",
       "  etcd-bench benchmark --endpoints=10.0.0.1:2379 table",
+      "  etcd-bench benchmark --members=1 --clients=32 txn-mixed --rw-ratio=4",
       "  etcd-bench benchmark --members=3,7 --conns=100 --clients=100 put",
       "",
       "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 13 invalid result, or stopped by a guard; 130 interrupted."
     })
 public final class BenchmarkCommand implements Callable<Integer> {
   private static final String SUBCOMMANDS =
-      "put, range, txn-put, lease-keepalive, watch-latency or table";
+      "put, range, txn-put, txn-mixed, lease-keepalive, watch-latency or table";
 
   /**
    * Enough to load and compile the request path with the quick compiler alone. The optimizing
@@ -106,6 +107,11 @@ public final class BenchmarkCommand implements Callable<Integer> {
       names = "--print-profile",
       description = "Print the equivalent profile for the run command, and send nothing.")
   private boolean printProfile;
+
+  @Option(
+      names = "--dry-run",
+      description = "Print the tests and their estimated duration without running them.")
+  private boolean dryRun;
 
   @Mixin private EtcdOptions etcd = new EtcdOptions();
   @Mixin private ResultFolder folder;
@@ -180,6 +186,14 @@ public final class BenchmarkCommand implements Callable<Integer> {
     translation.notes().forEach(this::note);
     if (subcommand == Subcommand.RANGE && existing.concernsWrittenKeys()) {
       note("WARNING: --keep and --remove-leftovers have no effect, because range writes nothing");
+    }
+    if (dryRun) {
+      DryRun.print(
+          runner.preview().plan(),
+          runner.preview().expected(),
+          cluster.existing(),
+          spec.commandLine().getOut());
+      return ExitCode.OK;
     }
     return run.execute(session, runner, existing.keep());
   }

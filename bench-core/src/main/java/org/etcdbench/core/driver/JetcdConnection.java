@@ -122,6 +122,10 @@ final class JetcdConnection implements Connection {
       return;
     }
     try {
+      if (request.inTxn()) {
+        wrapped(request, completion);
+        return;
+      }
       switch (request.operation()) {
         case PUT -> put(request, completion);
         case RANGE, HISTORY -> range(request, completion);
@@ -143,6 +147,15 @@ final class JetcdConnection implements Connection {
     } catch (RuntimeException e) {
       fail(completion, e);
     }
+  }
+
+  private void wrapped(Request request, Completion completion) {
+    ByteSequence key = ByteSequence.from(request.key());
+    Op only =
+        request.operation().writes()
+            ? Op.put(key, ByteSequence.from(request.value()), PutOption.DEFAULT)
+            : Op.get(key, page(request).build());
+    follow(kv.txn().Then(only).commit(), TxnResponse::isSucceeded, completion);
   }
 
   private void put(Request request, Completion completion) {

@@ -27,7 +27,7 @@ final class LeanLoop {
   private final @Nullable Shape[] shapes = new Shape[CACHED_SHAPES];
   private final Map<Endpoint, Outage> outages = new ConcurrentHashMap<>();
   private int nextShape;
-  private Shape last = new Shape(Operation.RANGE, false, 0, 0, 0, null, 0);
+  private Shape last = Shape.of(Request.linearizableRange(new byte[0]));
   private @Nullable LeanCall spare;
 
   /** A cached request shape and the request properties that select it. */
@@ -37,52 +37,55 @@ final class LeanLoop {
       int keyBytes,
       int valueBytes,
       int txnPuts,
+      boolean inTxn,
       Request.@Nullable Page page,
       long revision,
       RequestShape ofRequest) {
 
-    Shape(
-        Operation operation,
-        boolean serializable,
-        int keyBytes,
-        int valueBytes,
-        int txnPuts,
-        Request.@Nullable Page page,
-        long revision) {
-      this(
-          operation,
-          serializable,
-          keyBytes,
-          valueBytes,
-          txnPuts,
-          page,
-          revision,
-          switch (operation) {
-            case PUT -> RequestShape.put(keyBytes, valueBytes);
-            case RANGE -> RequestShape.range(keyBytes, serializable);
-            case HISTORY -> RequestShape.past(keyBytes, new byte[0], 0, serializable, revision);
-            case TXN ->
-                txnPuts == 0
-                    ? RequestShape.update(keyBytes, valueBytes)
-                    : RequestShape.puts(txnPuts, keyBytes / txnPuts, valueBytes);
-            case LIST -> {
-              Request.Page asked = Objects.requireNonNull(page, "a list without a page");
-              yield RequestShape.list(keyBytes, asked.end(), asked.limit(), serializable);
-            }
-            case KEYS -> {
-              Request.Page asked = Objects.requireNonNull(page, "a list without a page");
-              yield RequestShape.keys(keyBytes, asked.end(), asked.limit(), serializable);
-            }
-            case COUNT -> {
-              Request.Page asked = Objects.requireNonNull(page, "a count without a page");
-              yield RequestShape.count(keyBytes, asked.end(), serializable);
-            }
-            case DELETE -> RequestShape.delete(keyBytes);
-            case REMOVE -> RequestShape.remove(keyBytes);
-            case CREATE, CONFLICT -> RequestShape.create(keyBytes, valueBytes);
-            default ->
-                throw new IllegalArgumentException(operation + " requires more than one call");
-          });
+    static Shape of(Request request) {
+      RequestShape alone = encode(request);
+      return new Shape(
+          request.operation(),
+          request.serializable(),
+          request.key().length,
+          request.value().length,
+          request.txnPuts(),
+          request.inTxn(),
+          request.page(),
+          request.revision(),
+          request.inTxn() ? alone.inTxn() : alone);
+    }
+
+    private static RequestShape encode(Request request) {
+      int keyBytes = request.key().length;
+      int valueBytes = request.value().length;
+      boolean serializable = request.serializable();
+      int puts = request.txnPuts();
+      return switch (request.operation()) {
+        case PUT -> RequestShape.put(keyBytes, valueBytes);
+        case RANGE -> RequestShape.range(keyBytes, serializable);
+        case HISTORY ->
+            RequestShape.past(keyBytes, new byte[0], 0, serializable, request.revision());
+        case TXN ->
+            puts == 0
+                ? RequestShape.update(keyBytes, valueBytes)
+                : RequestShape.puts(puts, keyBytes / puts, valueBytes);
+        case LIST ->
+            RequestShape.list(keyBytes, page(request).end(), page(request).limit(), serializable);
+        case KEYS ->
+            RequestShape.keys(keyBytes, page(request).end(), page(request).limit(), serializable);
+        case COUNT -> RequestShape.count(keyBytes, page(request).end(), serializable);
+        case DELETE -> RequestShape.delete(keyBytes);
+        case REMOVE -> RequestShape.remove(keyBytes);
+        case CREATE, CONFLICT -> RequestShape.create(keyBytes, valueBytes);
+        default ->
+            throw new IllegalArgumentException(
+                request.operation() + " requires more than one call");
+      };
+    }
+
+    private static Request.Page page(Request request) {
+      return Objects.requireNonNull(request.page(), "a read of a range without a page");
     }
 
     boolean fits(Request request) {
@@ -91,6 +94,7 @@ final class LeanLoop {
           && request.key().length == keyBytes
           && request.value().length == valueBytes
           && request.txnPuts() == txnPuts
+          && request.inTxn() == inTxn
           && request.page() == page
           && request.revision() == revision;
     }
@@ -140,15 +144,7 @@ final class LeanLoop {
         return shape;
       }
     }
-    Shape made =
-        new Shape(
-            request.operation(),
-            request.serializable(),
-            request.key().length,
-            request.value().length,
-            request.txnPuts(),
-            request.page(),
-            request.revision());
+    Shape made = Shape.of(request);
     shapes[nextShape] = made;
     nextShape = (nextShape + 1) % CACHED_SHAPES;
     return made;

@@ -4,6 +4,7 @@ import java.util.List;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 
@@ -17,6 +18,7 @@ record CallLayer(
     Axis<String> phase,
     Axis<Consistency> consistency,
     Axis<Integer> limit,
+    Axis<ExistingKeys> existingKeys,
     Axis<Integer> keySize,
     Axis<ValueSize> valueSize,
     Axis<PerNode> keySpace,
@@ -33,6 +35,7 @@ record CallLayer(
         map.single("phase", Values.text(Call.NAME, "the name of a phase")),
         map.single("consistency", Values.oneOf(Consistency.class, Consistency::label)),
         map.single("limit", Bounds.LIMIT),
+        ExistingKeysReader.read(map),
         map.single("key-size", Bounds.KEY_SIZE),
         map.single("value-size", ValueSize::parse),
         map.single("key-space", PerNode::parse),
@@ -53,6 +56,7 @@ record CallLayer(
         Axis.absent(),
         Axis.absent(),
         Axis.absent(),
+        Axis.absent(),
         Axis.absent());
   }
 
@@ -65,6 +69,11 @@ record CallLayer(
     return value;
   }
 
+  /** Returns whether the call has any setting for generated keys. */
+  boolean describesKeys() {
+    return keySize.given() || valueSize.given() || keySpace.given() || keyOrder.given();
+  }
+
   /** Returns whether any setting is invalid. */
   boolean broken() {
     return operation.broken()
@@ -74,6 +83,7 @@ record CallLayer(
         || phase.broken()
         || consistency.broken()
         || limit.broken()
+        || existingKeys.broken()
         || keySize.broken()
         || valueSize.broken()
         || keySpace.broken()

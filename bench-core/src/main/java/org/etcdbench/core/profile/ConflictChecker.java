@@ -48,6 +48,7 @@ final class ConflictChecker {
     self.keys();
     self.existingKeys(own);
     self.txnPuts(own);
+    self.inTxn(own);
     self.lists();
     self.leases(own, entry);
     self.watchers(own.watch());
@@ -330,7 +331,7 @@ final class ConflictChecker {
   private void existingKeys(Layer own) {
     for (Located<ExistingKeys> keys : layer.existingKeys().values()) {
       if (layer.mix().calls().given()) {
-        problems.add(keys.place(), "existing-keys cannot be combined with mix");
+        problems.add(keys.place(), "in a mix, set existing-keys on each call that reads them");
       }
       Stream.of(own.keySize(), own.valueSize(), own.keySpace(), own.keyOrder())
           .flatMap(axis -> axis.values().stream())
@@ -351,6 +352,12 @@ final class ConflictChecker {
       if (layer.mix().calls().given() || layer.watch().watchers().given()) {
         problems.add(puts.place(), "txn-puts cannot be combined with mix or watchers");
       }
+    }
+  }
+
+  private void inTxn(Layer own) {
+    if (!layer.mix().calls().given()) {
+      own.mix().inTxn().values().forEach(one -> problems.add(one.place(), "in-txn requires mix"));
     }
   }
 

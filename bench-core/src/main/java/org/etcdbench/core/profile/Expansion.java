@@ -1,6 +1,5 @@
 package org.etcdbench.core.profile;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +12,6 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
@@ -127,7 +125,7 @@ final class Expansion {
                   .map(one -> new Call(one, null, null, data, null, 1, null))
                   .toList();
           Load fitting = fitting(load.value(), data.valueSizeBytes());
-          Mix mix = new Mix(calls, null);
+          Mix mix = new Mix(calls, null, null);
           sizes(new Row(Operation.MIX, null, null, target, fitting, data, mix, null));
         }
       }
@@ -219,7 +217,9 @@ final class Expansion {
 
   private List<Data> data(Operation operation) {
     if (layer.existingKeys().given()) {
-      return layer.existingKeys().plain().stream().map(this::data).toList();
+      return layer.existingKeys().plain().stream()
+          .map(keys -> ExistingKeysReader.data(keys, seed))
+          .toList();
     }
     if (!operation.hasKeys()) {
       return List.of(ValueSize.NONE.data(Defaults.KEY_SIZE, 1, KeyOrder.SEQUENTIAL, seed));
@@ -240,11 +240,6 @@ final class Expansion {
     return operation == Operation.TXN && layer.txnPuts().given()
         ? all.stream().map(this::inBatches).toList()
         : all;
-  }
-
-  private Data data(ExistingKeys keys) {
-    int keyBytes = keys.from().getBytes(StandardCharsets.UTF_8).length;
-    return new Data(keyBytes, 0, 1, KeyOrder.SEQUENTIAL, seed, null, keys, null);
   }
 
   private Data inBatches(Data data) {

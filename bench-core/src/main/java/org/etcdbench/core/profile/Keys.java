@@ -12,6 +12,7 @@ final class Keys {
           "operation",
           "mix",
           "mix-name",
+          "in-txn",
           "nodes",
           "consistency",
           "limit",
@@ -95,6 +96,7 @@ final class Keys {
           "phase",
           "consistency",
           "limit",
+          "existing-keys",
           "key-size",
           "value-size",
           "key-space",
@@ -147,7 +149,7 @@ final class Keys {
   static Set<String> displacedBy(String key) {
     return switch (key) {
       case "runs", "forks" -> Set.of("runs", "forks", "size-runs", "max-time");
-      case "operation" -> Set.of("operation", "mix", "api-servers", "housekeeping");
+      case "operation" -> Set.of("operation", "mix", "in-txn", "api-servers", "housekeeping");
       case "load" ->
           Set.of("load", "conns", "clients", "rate", "phases", "arrival", "max-in-flight");
       case "conns" -> Set.of("conns", "load");

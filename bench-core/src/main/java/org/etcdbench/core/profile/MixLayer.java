@@ -5,28 +5,33 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Profile settings for a mix.
  *
  * @param calls the calls, with either rates or shares that add up to 100
  */
-record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
+record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
   private static final double ALL_PCT = 100;
   private static final double ROUNDING_PCT = 0.1;
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.,+ -]{0,199}");
 
   static MixLayer read(Section section) {
     section.exclude("operation", "mix");
     Axis<String> name =
-        section.single("mix-name", Values.text(Call.NAME, "letters, digits, '-' and '_'"));
+        section.single(
+            "mix-name", Values.text(NAME, "letters, digits, spaces and any of - _ . , +"));
+    Axis<Boolean> inTxn = section.single("in-txn", Values::flag);
     if (!section.has("mix")) {
-      return new MixLayer(Axis.absent(), name);
+      return new MixLayer(Axis.absent(), name, inTxn);
     }
     List<CallLayer> calls =
         section.node("mix").orElseThrow() instanceof MapNode
@@ -39,10 +44,11 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
                 true,
                 broken,
                 calls.stream().map(call -> new Located<>(call, call.place())).toList()),
-            name);
+            name,
+            inTxn);
     return broken || read.complete(section)
         ? read
-        : new MixLayer(new Axis<>(true, true, List.of()), name);
+        : new MixLayer(new Axis<>(true, true, List.of()), name, inTxn);
   }
 
   /** The short form: {@code mix: { range: 70, put: 30 }}. */
@@ -92,7 +98,7 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
 
   /** Merges two layers. An entry's mix replaces the top-level mix. */
   MixLayer over(MixLayer below) {
-    return new MixLayer(calls.over(below.calls), name.over(below.name));
+    return new MixLayer(calls.over(below.calls), name.over(below.name), inTxn.over(below.inTxn));
   }
 
   /**
@@ -108,24 +114,17 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
     for (CallLayer call : calls.plain()) {
       Operation operation = call.operation().values().get(0).value();
       String keys = call.keys().given() ? call.keys().only("") : null;
-      Data before = ofKeys.get(String.valueOf(keys));
-      Data own = data(call, before == null ? data : before, operation, nodes);
-      if (before != null && !sameKeys(before, own)) {
-        throw new IllegalArgumentException(
-            "calls that use the same keys"
-                + (keys == null ? "" : " (" + keys + ")")
-                + " must have the same key-size, value-size and key-space; set these on the first call only");
-      }
-      ofKeys.putIfAbsent(String.valueOf(keys), own);
+      Data own =
+          call.existingKeys().given() && keys == null
+              ? withoutKeySet(call, data.seed())
+              : ofKeySet(call, keys, ofKeys, data, nodes);
       made.add(
           new Call(
               operation,
               operation.hasConsistency()
                   ? call.consistency().over(layer.consistency()).only(Defaults.CONSISTENCY)
                   : null,
-              operation.hasLimit()
-                  ? call.limit().over(layer.limit()).only(Scenario.DEFAULT_LIMIT)
-                  : null,
+              limit(call, operation, layer),
               own,
               keys,
               rated() ? call.rate().values().get(0).value().of(nodes) : call.share().only(0.0),
@@ -137,7 +136,42 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name) {
       called =
           (called == null ? "" : called + " with ") + nodes + (nodes == 1 ? " node" : " nodes");
     }
-    return new Mix(made, called);
+    return new Mix(made, called, inTxn.only(false));
+  }
+
+  private static @Nullable Integer limit(CallLayer call, Operation operation, Layer layer) {
+    Axis<Integer> limit = call.limit().over(layer.limit());
+    boolean unlimited = call.existingKeys().given() && !limit.given() && !operation.coversAllKeys();
+    return operation.hasLimit() && !unlimited ? limit.only(Scenario.DEFAULT_LIMIT) : null;
+  }
+
+  private static Data withoutKeySet(CallLayer call, long seed) {
+    if (call.describesKeys()) {
+      throw new IllegalArgumentException(
+          "key-size, value-size, key-space and key-order do not apply to existing-keys; to prefill such keys, also set keys to a name for them");
+    }
+    return ExistingKeysReader.data(call.existingKeys().plain().get(0), seed);
+  }
+
+  /**
+   * Returns the settings of a call that has generated keys.
+   *
+   * @param sets the settings of the key sets so far, to which a new set is added
+   */
+  private static Data ofKeySet(
+      CallLayer call, @Nullable String keys, Map<String, Data> sets, Data usual, int nodes) {
+    Data before = sets.get(String.valueOf(keys));
+    Data own = data(call, before == null ? usual : before, call.operation().plain().get(0), nodes);
+    if (before != null && !sameKeys(before, own)) {
+      throw new IllegalArgumentException(
+          "calls that use the same keys"
+              + (keys == null ? "" : " (" + keys + ")")
+              + " must have the same key-size, value-size and key-space; set these on the first call only");
+    }
+    sets.putIfAbsent(String.valueOf(keys), own);
+    return call.existingKeys().given()
+        ? ExistingKeysReader.data(call.existingKeys().plain().get(0), own)
+        : own;
   }
 
   private static boolean sameKeys(Data one, Data other) {

@@ -85,6 +85,12 @@ record WatchLayer(
 
   /** Returns an error message if the scenario's watch settings are invalid. */
   static Optional<String> settingsError(Scenario scenario) {
+    if (scenario.watched().isPresent()
+        && (scenario.inTxn()
+            || scenario.kinds().stream().anyMatch(kind -> kind.data().existing() != null))) {
+      return Optional.of(
+          "watchers and api-servers cannot be combined with existing-keys or in-txn");
+    }
     Optional<String> ofApiServers = apiServerError(scenario);
     if (ofApiServers.isPresent() || scenario.operations().stream().noneMatch(Operation::watches)) {
       return ofApiServers;

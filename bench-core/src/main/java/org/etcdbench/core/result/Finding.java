@@ -176,7 +176,9 @@ public record Finding(Code code, String message) {
     /** A member was serving a lagging watcher when slow probe reads stopped the load. */
     LAGGING_WATCHER(Severity.NOTE),
     /** The JVM was still compiling during the measurement, which can have worsened the figures. */
-    GENERATOR_COMPILING(Severity.NOTE);
+    GENERATOR_COMPILING(Severity.NOTE),
+    /** Says how many existing keys each read of a mix returned, which its own writes can change. */
+    KEYS_READ(Severity.NOTE);
 
     private final Severity severity;
 

@@ -40,6 +40,10 @@ public final class Estimate {
   /** The time to start the stand-in for the warm-up, to load classes and to write the reports. */
   private static final Duration ONCE = Duration.ofMillis(1200);
 
+  /** The speed of a prefill with one request for each key. */
+  private static final PrefillPace SINGLE_WRITES =
+      new PrefillPace(5_000, PrefillPace.MANAGED.bytesPerSec());
+
   /** The sync time that the expected rates include. */
   private static final Duration FAST_SYNC = Duration.ofNanos(500_000);
 
@@ -192,9 +196,13 @@ public final class Estimate {
         .filter(
             data ->
                 scenario.operation().catchesUp()
+                    || data.existing() != null
                     || data.keySpace() * (data.keySizeBytes() + data.meanValueBytes())
                         < InitialData.LARGE_BYTES)
-        .map(data -> PrefillPace.MANAGED.time(data.keySpace(), data))
+        .map(
+            data ->
+                (data.existing() == null ? PrefillPace.MANAGED : SINGLE_WRITES)
+                    .time(data.keySpace(), data))
         .reduce(Duration.ZERO, Duration::plus)
         .truncatedTo(ChronoUnit.SECONDS);
   }

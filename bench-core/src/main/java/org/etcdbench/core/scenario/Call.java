@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param operation any operation except a mix
  * @param consistency the read consistency; null for other operations
  * @param limit number of keys that a list reads; null for other operations
- * @param keys name of the key set, shared by calls with the same name; null for the default set
+ * @param keys name of the key set, shared by calls with the same name; null for the default set. A
+ *     call that reads existing keys has no set unless it names one, which is then prefilled.
  * @param weight frequency relative to the other calls; greater than 0
  * @param phase the only phase in which the call is sent; null for all phases
  */
@@ -38,6 +39,9 @@ public record Call(
           "keys must be a name of letters, digits, '-' and '_', got: '" + keys + "'");
     }
     ScenarioRules.checkLimit(operation, data, limit);
+    if (data.existing() != null) {
+      ScenarioRules.checkKeys(operation, data);
+    }
     if (!(weight > 0 && weight < Double.POSITIVE_INFINITY)) {
       throw new IllegalArgumentException("a share or rate must be > 0, got: " + weight);
     }
@@ -48,6 +52,10 @@ public record Call(
     return Optional.ofNullable(keys);
   }
 
+  boolean generatesKeys() {
+    return data.existing() == null || keys != null;
+  }
+
   /** Returns the phase that the call is restricted to, if any. */
   public Optional<String> onlyPhase() {
     return Optional.ofNullable(phase);
@@ -56,6 +64,7 @@ public record Call(
   /** Operation and keys, as tables print them: {@code txn leases}. */
   public String label() {
     String page = limit == null ? "" : " " + limit;
-    return operation.label() + page + (keys == null ? "" : " " + keys);
+    String range = data.existingKeys().map(existing -> " of " + existing.label()).orElse("");
+    return operation.label() + page + (keys == null ? "" : " " + keys) + range;
   }
 }

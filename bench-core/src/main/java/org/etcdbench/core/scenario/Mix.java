@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param calls one or more distinct calls
  * @param name the display name; null to describe the mix by its calls
+ * @param inTxn true if each request is the only operation of a transaction without a comparison;
+ *     otherwise null
  */
-public record Mix(List<Call> calls, @Nullable String name) {
+public record Mix(List<Call> calls, @Nullable String name, @Nullable Boolean inTxn) {
   /** The largest number of calls. */
   public static final int MAX_CALLS = 100;
 
@@ -30,6 +32,10 @@ public record Mix(List<Call> calls, @Nullable String name) {
     if (calls.isEmpty() || calls.size() > MAX_CALLS) {
       throw new IllegalArgumentException(
           "a mix must have 1.." + MAX_CALLS + " calls, got: " + calls.size());
+    }
+    inTxn = Boolean.TRUE.equals(inTxn) ? inTxn : null;
+    if (inTxn != null) {
+      calls.forEach(Mix::checkFitsInTxn);
     }
     Set<Call> seen = new HashSet<>();
     for (Call call : calls) {
@@ -58,6 +64,20 @@ public record Mix(List<Call> calls, @Nullable String name) {
       if (call.operation().usesUpKeys()) {
         checkTurnoverKeysFit(call.data());
       }
+    }
+  }
+
+  /** Creates a mix whose requests are not wrapped in transactions. */
+  public Mix(List<Call> calls, @Nullable String name) {
+    this(calls, name, null);
+  }
+
+  /** The drivers do not read a transaction's results, so they could not report a missing key. */
+  private static void checkFitsInTxn(Call call) {
+    boolean listsExisting = call.operation() == Operation.LIST && call.data().existing() != null;
+    if (call.operation() != Operation.PUT && !listsExisting) {
+      throw new IllegalArgumentException(
+          "in-txn applies only to put, and to list with existing-keys, got: " + call.label());
     }
   }
 
@@ -100,7 +120,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
   /** Drops phase-specific calls, unless that would leave none. */
   Mix ofAllPhases() {
     List<Call> all = calls.stream().filter(call -> call.onlyPhase().isEmpty()).toList();
-    return all.isEmpty() ? this : new Mix(all, name);
+    return all.isEmpty() ? this : new Mix(all, name, inTxn);
   }
 
   /** Returns a call's fraction of all requests, 0..1, ignoring phases. */
@@ -117,7 +137,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
   public String shares() {
     return calls.stream()
         .map(call -> percent(share(call)) + " " + call.label() + only(call.phase()))
-        .collect(Collectors.joining(", "));
+        .collect(Collectors.joining(", ", "", inTxn == null ? "" : ", in transactions"));
   }
 
   private static String only(@Nullable String phase) {
@@ -140,7 +160,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
 
   private List<Call> keySets(Predicate<Call> relevant) {
     List<Call> sets = new ArrayList<>();
-    for (Call call : calls.stream().filter(relevant).toList()) {
+    for (Call call : calls.stream().filter(Call::generatesKeys).filter(relevant).toList()) {
       if (sets.stream().noneMatch(set -> set.namedKeys().equals(call.namedKeys()))) {
         sets.add(call);
       }
@@ -163,6 +183,7 @@ public record Mix(List<Call> calls, @Nullable String name) {
                         call.weight(),
                         call.phase()))
             .toList(),
-        name);
+        name,
+        inTxn);
   }
 }

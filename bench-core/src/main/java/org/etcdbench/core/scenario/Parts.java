@@ -41,7 +41,7 @@ final class Parts {
     Mix mix =
         whole
             .mixed()
-            .orElseGet(() -> new Mix(List.of(call(whole.operation(), whole.data())), null));
+            .orElseGet(() -> new Mix(List.of(call(whole.operation(), whole.data())), null, null));
     Load load =
         share(
             whole,

@@ -391,7 +391,17 @@ public record Scenario(
 
   /** Returns whether the keys must be written before the load. */
   public boolean needsPrefill() {
-    return operation.needsKeys() && data.existing() == null && data.txnPuts() == null;
+    return operation.needsKeys() && generatesKeys() && data.txnPuts() == null;
+  }
+
+  /** Returns false for a read of existing keys, unless a set of keys is prefilled for it. */
+  public boolean generatesKeys() {
+    return data.existing() == null || keys != null;
+  }
+
+  /** Returns whether each request is the only operation of a transaction without a comparison. */
+  public boolean inTxn() {
+    return mix != null && mix.inTxn() != null;
   }
 
   /** Returns whether the test calls a library user's code, whose requests are unknown. */
@@ -416,7 +426,9 @@ public record Scenario(
 
   /** Returns the gRPC methods called, as they appear in etcd's metrics. */
   public Set<String> methods() {
-    return kinds().stream().map(kind -> kind.operation.method()).collect(Collectors.toSet());
+    return kinds().stream()
+        .map(kind -> (inTxn() ? Operation.TXN : kind.operation).method())
+        .collect(Collectors.toSet());
   }
 
   /** Returns the client count, which all calls of a mix share; empty for an open load. */

@@ -82,7 +82,7 @@ public enum ScenarioKey {
   }
 
   private boolean appliesTo(Scenario scenario) {
-    boolean generated = scenario.data().existing() == null;
+    boolean generated = scenario.generatesKeys();
     return switch (this) {
       case KEY_SIZE, KEY_SPACE -> generated && scenario.operation().hasKeys();
       case VALUE_SIZE -> generated && scenario.operation().hasValues();

@@ -23,24 +23,22 @@ final class ScenarioRules {
               + " with "
               + (limit == null ? "none" : limit));
     }
-    if (limit == null) {
+    if (!operation.hasLimit() && limit == null) {
       return;
     }
-    if (limit < 1) {
+    if (limit != null && limit < 1) {
       throw new IllegalArgumentException("limit must be >= 1, got: " + limit);
     }
-    if (data.existing() != null) {
-      return;
-    }
-    long bytes =
-        Math.min(limit, data.keySpace())
+    long keys = limit == null ? data.keySpace() : Math.min(limit, data.keySpace());
+    double bytes =
+        (double) keys
             * (data.keySizeBytes()
                 + (operation.readsValues() ? data.valueSizeBytes() : 0)
                 + PAIR_BYTES);
     if (bytes > MAX_RESPONSE_BYTES) {
       throw new IllegalArgumentException(
           "a list of "
-              + limit
+              + (limit == null ? keys : limit)
               + " keys with values of "
               + Units.bytes(data.valueSizeBytes())
               + " would be larger than "

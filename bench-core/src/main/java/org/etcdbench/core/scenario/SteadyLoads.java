@@ -82,7 +82,7 @@ public final class SteadyLoads {
             new Rate.Constant(phase.fromPerSec()),
             load.arrival(),
             load.maxInFlight()),
-        new Mix(calls, name),
+        new Mix(calls, name, null),
         watchers);
   }
 

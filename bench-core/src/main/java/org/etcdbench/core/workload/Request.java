@@ -16,6 +16,7 @@ public final class Request {
   private long revision;
   private boolean keysMayMiss;
   private int txnPuts;
+  private boolean inTxn;
 
   /** Lazily allocated buffers, one per value length; null for a fixed length. */
   private byte @Nullable [] @Nullable [] values;
@@ -112,6 +113,15 @@ public final class Request {
    */
   public int txnPuts() {
     return txnPuts;
+  }
+
+  void wrapInTxn() {
+    inTxn = true;
+  }
+
+  /** Whether the request is sent as the only operation of a transaction without a comparison. */
+  public boolean inTxn() {
+    return inTxn;
   }
 
   /** Returns the revision to read at or watch after; 0 means the current revision. */

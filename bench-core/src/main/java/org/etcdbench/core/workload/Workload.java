@@ -187,6 +187,9 @@ public final class Workload {
     if (data().txnPuts() != null) {
       request.putInTxn(data().keysPerWrite());
     }
+    if (scenario.inTxn()) {
+      request.wrapInTxn();
+    }
     return request;
   }
 

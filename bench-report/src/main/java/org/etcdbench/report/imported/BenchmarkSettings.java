@@ -9,6 +9,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.benchmark.Flag;
+import org.etcdbench.report.internal.benchmark.TxnMixed;
 
 /** Maps a command of etcd's {@code benchmark} to scenario keys, using that tool's defaults. */
 final class BenchmarkSettings {
@@ -149,22 +150,10 @@ final class BenchmarkSettings {
     if (reads) {
       limit();
     }
-    String rate = call.flag(Flag.RATE);
-    String clients = call.flag(Flag.CLIENTS);
-    if (rate.equals("0")) {
+    if (call.flag(Flag.RATE).equals("0")) {
       number(ScenarioKey.CLIENTS, Flag.CLIENTS);
     }
-    // concurrent reads affect the writes, so the name includes the settings of both
-    scenario.put(
-        ScenarioKey.MIX,
-        "txn-mixed, rw-ratio "
-            + call.flag(Flag.RW_RATIO)
-            + ", limit "
-            + call.flag(Flag.LIMIT)
-            + (call.flag(Flag.CONSISTENCY).equals("l")
-                ? ""
-                : ", consistency " + call.flag(Flag.CONSISTENCY))
-            + (rate.equals("0") ? "" : ", rate " + rate + ", clients " + clients));
+    scenario.put(ScenarioKey.MIX, TxnMixed.name(call::flag));
   }
 
   /** {@code watch-get} reads with one client, regardless of {@code --clients}. */

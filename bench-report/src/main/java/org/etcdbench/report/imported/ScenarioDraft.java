@@ -205,7 +205,7 @@ final class ScenarioDraft {
   /** Creates a placeholder mix: a table gives only the name, and lists the calls as rows. */
   private static Mix mix(String name) {
     Data any = new Data(ANY_KEY_SIZE, 0, 1, KeyOrder.SEQUENTIAL, 0, null, null, null);
-    return new Mix(List.of(new Call(Operation.PUT, null, null, any, null, 1, null)), name);
+    return new Mix(List.of(new Call(Operation.PUT, null, null, any, null, 1, null)), name, null);
   }
 
   /** Whether both operations are reads or both are writes. */

@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.existing.RunPrefix;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -45,6 +49,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
     Summary summary = Summary.of(result);
     List<String> lines = new ArrayList<>();
     keys().ifPresent(lines::add);
+    lines.addAll(keysRead());
     if (result.valid()) {
       lines.add("VALID: " + figures());
     } else {
@@ -63,6 +68,16 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
       lines.add(String.join(" ", explanation));
     }
     return lines;
+  }
+
+  /** Says how many keys a read of {@code txn-mixed} returned. */
+  public List<String> keysRead() {
+    return Results.runs(result)
+        .flatMap(run -> run.findings().stream())
+        .filter(finding -> finding.code() == Finding.Code.KEYS_READ)
+        .map(finding -> RowWords.capitalized(finding.message()))
+        .distinct()
+        .toList();
   }
 
   /** One line for each kind of finding that affects a figure, and that the summary leaves out. */
@@ -94,17 +109,28 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
     if (result.scenarios().stream().filter(one -> !one.scenario().partOfAnother()).count() > 1) {
       return row.runCount() + " runs; the error is half of the 95% confidence interval";
     }
+    String figures =
+        row.scenario().operation() == Operation.MIX
+            ? Stream.of(
+                    Summaries.part(result, Operation.LIST).map(part -> figures(part, "reads")),
+                    Summaries.part(result, Operation.PUT).map(part -> figures(part, "writes")))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining("; "))
+            : figures(row, "requests");
+    return row.runCount() + " runs: " + figures + " (95% confidence)";
+  }
+
+  private static String figures(ScenarioResult row, String noun) {
     Measured all = Measured.of(row);
     double meanMs = Metrics.LATENCY_MEAN.ifSupported(all) / Units.NS_PER_MS;
-    return row.runCount()
-        + " runs: "
-        + Units.number(all.okPerSec())
-        + " requests/s"
+    return Units.number(all.okPerSec())
+        + " "
+        + noun
+        + "/s"
         + error(Metrics.QPS, row)
         + (Double.isNaN(meanMs)
             ? ""
-            : ", mean latency " + Units.time(meanMs) + error(Metrics.LATENCY_MEAN, row))
-        + " (95% confidence)";
+            : ", mean latency " + Units.time(meanMs) + error(Metrics.LATENCY_MEAN, row));
   }
 
   private static String error(Metric metric, ScenarioResult row) {
@@ -114,12 +140,13 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
 
   /** Empty if no key was written to an existing cluster. */
   private Optional<String> keys() {
-    ScenarioResult row = result.scenarios().get(0);
-    if (!result.environment().existingCluster()
-        || row.fullKeySizeBytes().isEmpty()
-        || row.runs().isEmpty()) {
-      return Optional.empty();
-    }
+    return result.scenarios().stream()
+        .filter(row -> result.environment().existingCluster() && row.fullKeySizeBytes().isPresent())
+        .findFirst()
+        .map(this::keys);
+  }
+
+  private String keys(ScenarioResult row) {
     RunResult run = row.runs().get(0);
     String length =
         "Keys were "
@@ -129,11 +156,12 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
     if (keep) {
       List<URI> urls =
           run.before().members().stream().map(member -> URI.create(member.endpoint())).toList();
-      return Optional.of(
-          length + "; they remain until you run: " + new RunPrefix(run.keyPrefix()).deletion(urls));
+      return length
+          + "; they remain until you run: "
+          + new RunPrefix(run.keyPrefix()).deletion(urls);
     }
     boolean left =
         Results.runs(result).anyMatch(one -> Results.has(one.findings(), Finding.Code.LEFT_BEHIND));
-    return Optional.of(left ? length : length + "; they are deleted unless you add --keep");
+    return left ? length : length + "; they are deleted unless you add --keep";
   }
 }

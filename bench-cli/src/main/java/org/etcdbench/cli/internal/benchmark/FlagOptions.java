@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
@@ -101,13 +102,15 @@ public final class FlagOptions {
             .map(Subcommand::label)
             .collect(Collectors.joining(", "));
     String usual = flag.defaultOf(Subcommand.PUT);
-    String ofWatches = flag.defaultOf(Subcommand.WATCH_LATENCY);
+    String exceptions =
+        Stream.of(Subcommand.values())
+            .filter(one -> Translator.supports(one) && !flag.defaultOf(one).equals(usual))
+            .map(one -> ", or " + flag.defaultOf(one) + " for " + one.label())
+            .collect(Collectors.joining());
     String defaults =
         flag.isSwitch(Subcommand.PUT) || usual.isEmpty()
             ? ""
-            : " Default: "
-                + usual
-                + (ofWatches.equals(usual) ? "." : ", or " + ofWatches + " for watch-latency.");
+            : " Default: " + usual + exceptions + ".";
     return help.text()
         + (only.isEmpty() || flag == Flag.TOTAL ? "" : " For " + only + ".")
         + defaults;
@@ -135,6 +138,7 @@ public final class FlagOptions {
       case KEYS_ONLY -> load("", "Read the keys without their values.");
       case PAGINATE -> load("", "Read the range in pages of 10,000 keys.");
       case TXN_OPS -> load("N", "Number of puts in each transaction.");
+      case RW_RATIO -> load("RATIO", "Number of reads for each write, such as 4 or 0.125.");
       case PUT_TOTAL -> load("N", "Number of puts.");
       case PUT_RATE -> load("N", "Puts per second.");
       case STREAMS -> load("N", "Number of watch streams.");

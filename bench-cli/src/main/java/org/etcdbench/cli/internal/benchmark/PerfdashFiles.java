@@ -5,13 +5,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.AtomicFile;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.report.format.internal.export.PerfdashFormat;
 import org.etcdbench.report.internal.benchmark.Subcommand;
 
@@ -21,12 +22,21 @@ public record PerfdashFiles(Subcommand subcommand, Map<String, String> environme
   /** Writes a valid result, and returns the files. */
   public List<Path> write(BenchResult result) {
     ScenarioResult first = result.scenarios().get(0);
-    if (subcommand != Subcommand.WATCH_LATENCY) {
-      return List.of(write(result, first, subcommand.label()));
+    Map<String, ScenarioResult> rows = new LinkedHashMap<>();
+    switch (subcommand) {
+      case TXN_MIXED -> {
+        Summaries.part(result, Operation.LIST).ifPresent(row -> rows.put("-read", row));
+        Summaries.part(result, Operation.PUT).ifPresent(row -> rows.put("-write", row));
+      }
+      case WATCH_LATENCY -> {
+        rows.put("-put", first);
+        Summaries.events(result).forEach(row -> rows.put("-watch", row));
+      }
+      default -> rows.put("", first);
     }
-    List<Path> files = new ArrayList<>(List.of(write(result, first, "watch-latency-put")));
-    Summaries.events(result).forEach(row -> files.add(write(result, row, "watch-latency-watch")));
-    return files;
+    return rows.entrySet().stream()
+        .map(row -> write(result, row.getValue(), subcommand.label() + row.getKey()))
+        .toList();
   }
 
   private Path write(BenchResult result, ScenarioResult row, String operation) {

@@ -36,7 +36,11 @@ final class ProfileWriter {
     for (Map<String, String> test : tests) {
       text.append(
           test.entrySet().stream()
-              .map(entry -> entry.getKey() + ": " + entry.getValue())
+              .map(
+                  entry ->
+                      entry.getKey()
+                          + (entry.getValue().startsWith("\n") ? ":" : ": ")
+                          + entry.getValue())
               .collect(Collectors.joining("\n    ", "  - ", "\n")));
     }
     return text.toString();

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.etcdbench.core.record.IntervalRecording;
@@ -14,6 +15,8 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watcher;
@@ -31,10 +34,16 @@ public final class Summaries implements RunListener {
   private final Map<Scenario, NavigableMap<Long, Latency>> samples = new HashMap<>();
 
   /** The flags that affect the output. */
-  public record Layout(Subcommand subcommand, boolean precise, boolean sample, boolean hash) {
+  public record Layout(
+      Subcommand subcommand,
+      Consistency consistency,
+      boolean precise,
+      boolean sample,
+      boolean hash) {
     public static Layout of(Arguments arguments) {
       return new Layout(
           arguments.subcommand(),
+          RangeFlags.consistency(arguments),
           arguments.isSet(Flag.PRECISE),
           arguments.isSet(Flag.SAMPLE),
           arguments.isSet(Flag.CHECK_HASHKV));
@@ -61,6 +70,13 @@ public final class Summaries implements RunListener {
         .toList();
   }
 
+  /** The row of the reads or the writes of {@code txn-mixed}; empty if there were none. */
+  static Optional<ScenarioResult> part(BenchResult result, Operation operation) {
+    return result.scenarios().stream()
+        .filter(row -> row.scenario().operation() == operation && row.requests() > 0)
+        .findFirst();
+  }
+
   @Override
   public void intervals(
       Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {
@@ -78,17 +94,16 @@ public final class Summaries implements RunListener {
     if (run.measured().isEmpty()) {
       return;
     }
-    String report = report(scenario, run);
     out.accept(
         switch (layout.subcommand()) {
-          case PUT, TXN_PUT -> report + "\n";
-          case RANGE ->
-              "bench with "
-                  + scenario.readConsistency().orElseThrow().label()
-                  + " range\n"
-                  + report;
-          case WATCH_LATENCY -> "\nPut summary:\n" + report + eventReport(soFar);
-          default -> report;
+          case PUT, TXN_PUT -> report(scenario, run) + "\n";
+          case RANGE -> consistency() + report(scenario, run);
+          case TXN_MIXED ->
+              consistency()
+                  + half("Read", Operation.LIST, soFar)
+                  + half("Write", Operation.PUT, soFar);
+          case WATCH_LATENCY -> "\nPut summary:\n" + report(scenario, run) + eventReport(soFar);
+          default -> report(scenario, run);
         });
     if (layout.hash()) {
       OriginalLayout.hash(run.after())
@@ -100,12 +115,32 @@ public final class Summaries implements RunListener {
     }
   }
 
+  private String consistency() {
+    return "bench with " + layout.consistency().label() + " range\n";
+  }
+
+  /** Like the original, prints the heading even if there was no such request. */
+  private String half(String name, Operation operation, BenchResult soFar) {
+    Optional<ScenarioResult> row = part(soFar, operation);
+    return "Total "
+        + name
+        + " Ops: "
+        + row.stream()
+            .flatMap(one -> latestRun(one).measured().stream())
+            .mapToLong(IterationResult::requests)
+            .sum()
+        + "\nDetails:"
+        + row.map(one -> report(one.scenario(), latestRun(one))).orElse("")
+        + "\n";
+  }
+
+  private static RunResult latestRun(ScenarioResult row) {
+    return row.runs().get(row.runs().size() - 1);
+  }
+
   private String eventReport(BenchResult soFar) {
     return events(soFar).stream()
-        .map(
-            row ->
-                "\nWatch events summary:\n"
-                    + report(row.scenario(), row.runs().get(row.runs().size() - 1)))
+        .map(row -> "\nWatch events summary:\n" + report(row.scenario(), latestRun(row)))
         .findFirst()
         .orElse("");
   }

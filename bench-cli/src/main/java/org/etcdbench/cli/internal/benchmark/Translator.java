@@ -60,12 +60,7 @@ public final class Translator {
 
   private static Optional<Alternative> alternative(Subcommand subcommand) {
     return switch (subcommand) {
-      case PUT, RANGE, TXN_PUT, LEASE_KEEPALIVE, WATCH_LATENCY -> Optional.empty();
-      case TXN_MIXED ->
-          Optional.of(
-              new Alternative(
-                  "each of its reads lists the whole store; a mix sends lists and writes together",
-                  "run kubernetes"));
+      case PUT, RANGE, TXN_PUT, TXN_MIXED, LEASE_KEEPALIVE, WATCH_LATENCY -> Optional.empty();
       case WATCH ->
           Optional.of(
               new Alternative(
@@ -99,6 +94,7 @@ public final class Translator {
           case PUT -> self.put();
           case RANGE -> self.range();
           case TXN_PUT -> self.txnPut();
+          case TXN_MIXED -> self.txnMixed();
           case LEASE_KEEPALIVE -> self.leaseKeepalive();
           default -> self.watchLatency();
         };
@@ -131,6 +127,7 @@ public final class Translator {
         + switch (flag) {
           case DIAL_TIMEOUT -> ": a connection must be established within 10 s";
           case AUTO_SYNC_INTERVAL -> ": each connection stays with one member";
+          case END_KEY -> ", as in the original: each read starts at the first key of the store";
           case COMPACT_INDEX_DELTA -> " without --compact-interval";
           case CPUPROFILE, MEMPROFILE -> ": to profile the members, use run --pprof";
           default -> " on this command";
@@ -192,6 +189,13 @@ public final class Translator {
     }
     Map<String, String> test = test("txn");
     test.put("txn-puts", Long.toString(puts));
+    load.addTo(test);
+    addKeys(test, 0, valueBytes(0));
+    return test;
+  }
+
+  private Map<String, String> txnMixed() {
+    Map<String, String> test = new MixedFlags(arguments, setup, notes::add).test();
     load.addTo(test);
     addKeys(test, 0, valueBytes(0));
     return test;

@@ -7,6 +7,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.verdict.OnePause;
 import org.etcdbench.report.format.ReportFormats;
@@ -24,7 +25,9 @@ class GeneratorWarningsTest {
   private static String stdout(ScenarioResult row) {
     StringBuilder out = new StringBuilder();
     new Summaries(
-            new Summaries.Layout(Subcommand.PUT, false, false, false), out::append, out::append)
+            new Summaries.Layout(Subcommand.PUT, Consistency.LINEARIZABLE, false, false, false),
+            out::append,
+            out::append)
         .runMeasured(row.scenario(), row.runs().get(0), ResultSamples.twoSizes());
     return out.toString();
   }

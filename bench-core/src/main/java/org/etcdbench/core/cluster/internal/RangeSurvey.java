@@ -79,6 +79,11 @@ public final class RangeSurvey {
         });
   }
 
+  /** Counts the keys of a range, whose end is as in {@link #size}. */
+  public long count(String from, byte[] end) throws ClusterException, InterruptedException {
+    return reader.first(ByteString.copyFromUtf8(from), ByteString.copyFrom(end)).getCount();
+  }
+
   /** Counts the keys that do not start with this prefix. */
   public long countOutside(String prefix) throws ClusterException, InterruptedException {
     ByteString inside = ByteString.copyFromUtf8(prefix);

@@ -204,6 +204,22 @@ public final class RequestShape {
     return new RequestShape(KvMethod.TXN, fields, keysAt, keyLength, keyLength, valueLength);
   }
 
+  /** Returns this put or range as the only operation of a {@code TxnRequest}. */
+  public RequestShape inTxn() {
+    int operation =
+        switch (method) {
+          case PUT -> OP_PUT;
+          case RANGE -> OP_RANGE;
+          default -> throw new IllegalStateException(method + " cannot be sent in a transaction");
+        };
+    int fieldsAt = MESSAGE_AT + GRPC_PREFIX_BYTES;
+    ByteBuf inner = Unpooled.wrappedBuffer(frame, fieldsAt, frame.length - fieldsAt);
+    ByteBuf fields = Unpooled.buffer();
+    int innerAt = MessageWriter.nested(fields, TXN_SUCCESS, operation, inner, valueLength);
+    int[] keyAt = {innerAt + keysAt[0] - fieldsAt};
+    return new RequestShape(KvMethod.TXN, fields, keyAt, keyLength, valueLength);
+  }
+
   /** A {@code TxnRequest} that deletes a key of this size if it exists, and reads it otherwise. */
   public static RequestShape remove(int keyLength) {
     ByteBuf range = Unpooled.buffer();

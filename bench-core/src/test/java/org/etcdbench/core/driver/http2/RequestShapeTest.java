@@ -214,4 +214,43 @@ class RequestShapeTest {
         .isEqualTo(keys);
     assertThat(puts.get(count - 1).getValue().toByteArray()).isEqualTo(value);
   }
+
+  @ParameterizedTest
+  @CsvSource({"1,0", "8,8", "57,100", "300,16384"})
+  void aPutInATransactionIsItsOnlyOperation(int keyBytes, int valueBytes) {
+    byte[] key = bytes(keyBytes);
+    byte[] value = bytes(valueBytes);
+    PutRequest.Builder put =
+        PutRequest.newBuilder()
+            .setKey(ByteString.copyFrom(key))
+            .setValue(ByteString.copyFrom(value));
+
+    assertThat(written(RequestShape.put(keyBytes, valueBytes).inTxn(), key, value))
+        .isEqualTo(
+            frame(
+                7,
+                TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                    .build()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,false", "100,true", "1000,false"})
+  void aListInATransactionIsItsOnlyOperation(int limit, boolean serializable) {
+    byte[] zero = new byte[1];
+    RangeRequest.Builder all =
+        RangeRequest.newBuilder()
+            .setKey(ByteString.copyFrom(zero))
+            .setRangeEnd(ByteString.copyFrom(zero))
+            .setLimit(limit)
+            .setSerializable(serializable);
+
+    assertThat(written(RequestShape.list(1, zero, limit, serializable).inTxn(), zero, new byte[0]))
+        .isEqualTo(
+            frame(
+                7,
+                TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder().setRequestRange(all))
+                    .build()));
+  }
 }

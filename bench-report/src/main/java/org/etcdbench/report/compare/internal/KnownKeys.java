@@ -55,6 +55,13 @@ public record KnownKeys(
         unknown.remove(ScenarioKey.LIMIT);
       }
     }
+    if (row.scenario().inTxn() && row.scenario().operation() == Operation.LIST) {
+      // for a list of the whole store, an import has the settings of the keys that were written
+      unknown.addAll(Set.of(ScenarioKey.KEY_SIZE, ScenarioKey.KEY_SPACE));
+      if (!values.containsKey(ScenarioKey.VALUE_SIZE)) {
+        unknown.add(ScenarioKey.VALUE_SIZE);
+      }
+    }
     return new KnownKeys(values, unknown, imported != null);
   }
 

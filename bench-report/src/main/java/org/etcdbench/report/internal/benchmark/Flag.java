@@ -76,6 +76,7 @@ public enum Flag {
           "cluster-members",
           "remove-leftovers",
           "print-profile",
+          "dry-run",
           "json",
           "allow-unreachable",
           "allow-mixed-versions",

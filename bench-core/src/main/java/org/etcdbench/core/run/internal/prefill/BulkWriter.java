@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.DoubleConsumer;
+import java.util.function.LongUnaryOperator;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
 
@@ -67,16 +68,20 @@ final class BulkWriter implements AutoCloseable {
         long size = Math.min(batchKeys, end - from);
         batches.add(() -> writeBatch(set, from, size));
       }
-      writtenBytes += run(batches, set.backlog() ? backlogThreads : threads) * set.pairBytes();
+      writtenBytes += run(batches, set.singly() ? backlogThreads : threads) * set.pairBytes();
       written.accept(writtenBytes);
     }
   }
 
   private long writeBatch(KeySet set, long first, long count) throws ClusterException {
-    long keysPerRevision = set.backlog() ? 1 : count;
+    long keysPerRevision = set.singly() ? 1 : count;
+    LongUnaryOperator order = set.order();
     for (long done = 0; done < count; done += keysPerRevision) {
       long from = first + done;
-      control.prefill(keysPerRevision, i -> set.keys().key(from + i), i -> set.value(from + i));
+      control.prefill(
+          keysPerRevision,
+          i -> set.keys().key(order.applyAsLong(from + i)),
+          i -> set.value(order.applyAsLong(from + i)));
     }
     return count;
   }

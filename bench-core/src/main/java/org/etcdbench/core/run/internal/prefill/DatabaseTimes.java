@@ -35,7 +35,11 @@ public record DatabaseTimes(double bytes, double revisions, int members) {
   /** Returns the estimates for loads that share one cluster. */
   public static DatabaseTimes of(List<Scenario> scenarios) {
     Scenario first = scenarios.get(0);
-    List<Data> sets = scenarios.stream().flatMap(ScenarioWrites::prefilled).toList();
+    List<Data> sets =
+        scenarios.stream()
+            .flatMap(ScenarioWrites::prefilled)
+            .filter(set -> set.existing() == null)
+            .toList();
     double ownBytes =
         sets.stream()
             .mapToDouble(set -> set.keySpace() * (set.keySizeBytes() + set.meanValueBytes()))

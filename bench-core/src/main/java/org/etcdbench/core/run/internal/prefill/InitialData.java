@@ -24,7 +24,7 @@ public record InitialData(Optional<Database> database, List<Workload> loads, Lis
   /** Below this, starting the member that builds a database takes longer than writing the keys. */
   public static final long LARGE_BYTES = 32L << 20;
 
-  /** A backlog takes one request for each key, so it is slow to write at any size. */
+  /** A set that takes one request for each key is slow to write at any size. */
   private static final long LARGE_BACKLOG = 20_000;
 
   /** Part of each cached file's name; change it whenever the same description gives other data. */
@@ -50,11 +50,16 @@ public record InitialData(Optional<Database> database, List<Workload> loads, Lis
         Stream.concat(loads.stream().map(KeySet::of), ofEvents.stream()).toList());
   }
 
-  /** Whether the data is large enough to build once and copy. */
+  /** Whether the data takes long to write, so that it is not left to the prefill. */
   public boolean large() {
     return database.isPresent()
         || keyBytes() >= LARGE_BYTES
-        || sets.stream().anyMatch(set -> set.backlog() && set.data().keySpace() >= LARGE_BACKLOG);
+        || sets.stream().anyMatch(set -> set.singly() && set.data().keySpace() >= LARGE_BACKLOG);
+  }
+
+  /** Whether the data is built once and copied. */
+  public boolean restored() {
+    return large() && sets.stream().noneMatch(KeySet::grown);
   }
 
   private double keyBytes() {

@@ -105,7 +105,7 @@ public final class Prefill {
 
   private void fill(KeySet set, PrefillPace pace, RunGuards guards)
       throws ClusterException, InterruptedException {
-    if (!cluster.managed() || set.bytes() < InitialData.LARGE_BYTES) {
+    if (!cluster.managed() || (set.bytes() < InitialData.LARGE_BYTES && !set.grown())) {
       write(set, cluster.control()::prefill, pace, guards);
       return;
     }

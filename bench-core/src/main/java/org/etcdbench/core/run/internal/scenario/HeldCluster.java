@@ -60,7 +60,7 @@ public record HeldCluster(
     RunListener listener = session.listener();
     DatabaseImages.Filler filler =
         control -> data.writeTo(control, listener::prefilling, session.time());
-    if (data.large() && session.images().isPresent()) {
+    if (data.restored() && session.images().isPresent()) {
       Path database = session.images().get().get(data.describe(), data.bytes(), filler);
       if (clusters.canRestore(database)) {
         HeldCluster held = HeldCluster.of(clusters.restore(request, database), listener);

@@ -139,7 +139,9 @@ final class ScenarioRun {
     DatabaseChecks.size(scenario, before).ifPresent(findings::add);
     try {
       held.prefill().prepare(scenario, workload, guards);
+      KeysRead keysRead = KeysRead.before(scenario, cluster.control());
       measure(guards, held.roundTrips(), context.onlyCpuTime());
+      findings.addAll(keysRead.after());
     } catch (PrefillStoppedException e) {
       // a capacity search would blame the finding on its trial's rate
       findings.add(

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -46,7 +47,8 @@ public final class PerfdashFormat {
     object.put("version", "v1");
     ArrayNode items = object.putArray("dataItems");
     for (ScenarioResult row : result.scenarios()) {
-      ObjectNode data = data(Measured.of(row));
+      Measured measured = Measured.of(row);
+      ObjectNode data = data(metric -> metric.ifSupported(measured));
       if (RowVerdict.of(row).valid() && !data.isEmpty()) {
         ObjectNode item = items.addObject();
         item.set("data", data);
@@ -66,23 +68,29 @@ public final class PerfdashFormat {
     JsonText.write(object, out);
   }
 
-  /** Writes one row with only the label that etcd's tool writes, so that its series continue. */
+  /**
+   * Writes one row as etcd's tool does, so that its series continue: with only its label, and with
+   * every percentile that is not withheld, however few requests there were.
+   */
   public static void write(ScenarioResult row, String operation, Appendable out)
       throws IOException {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("version", "v1");
     ObjectNode item = object.putArray("dataItems").addObject();
-    item.set("data", data(Measured.of(row)));
+    Measured measured = Measured.of(row);
+    item.set(
+        "data",
+        data(metric -> metric.withheldBy(row.verdict()) ? Double.NaN : metric.of(measured)));
     item.putObject("labels").put("Operation", operation.toUpperCase(Locale.ROOT));
     item.put("unit", "ms");
     JsonText.write(object, out);
   }
 
-  private static ObjectNode data(Measured measured) {
+  private static ObjectNode data(ToDoubleFunction<Metric> nanos) {
     ObjectNode data = JsonNodeFactory.instance.objectNode();
     PERCENTILES.forEach(
         (name, metric) -> {
-          double ms = metric.ifSupported(measured) / Units.NS_PER_MS;
+          double ms = nanos.applyAsDouble(metric) / Units.NS_PER_MS;
           if (Double.isFinite(ms)) {
             data.put(name, Math.round(ms * DIGITS) / DIGITS);
           }
