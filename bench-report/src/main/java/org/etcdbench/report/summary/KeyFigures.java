@@ -106,7 +106,7 @@ final class KeyFigures {
         Comparator.comparing((KeyFigure one) -> !distorted(one))
             .thenComparing(one -> test(one).saturates())
             .thenComparing(one -> test(one).saturates() && test(one).target().equals(Target.ALL))
-            .thenComparingInt(one -> test(one).clients().orElse(0))
+            .thenComparingInt(KeyFigures::concurrency)
             .thenComparingDouble(KeyFigures::offeredPerSec)
             .thenComparing(one -> test(one).target().equals(Target.ALL));
     Map<String, KeyFigure> chosen = new HashMap<>();
@@ -164,10 +164,24 @@ final class KeyFigures {
     return figure.source().row().result().scenario();
   }
 
+  /** The clients of a closed load. If an import lacks them, each connection had at least one. */
+  private static int concurrency(KeyFigure figure) {
+    Scenario test = test(figure);
+    return test.load() instanceof OpenLoad
+        ? 0
+        : figure.source().row().result().clients().orElse(test.load().conns());
+  }
+
   private static double offeredPerSec(KeyFigure figure) {
-    return test(figure).load() instanceof OpenLoad
-        ? Metrics.OFFERED.of(Measured.of(figure.source().row().result()))
-        : 0;
+    ScenarioResult row = figure.source().row().result();
+    return test(figure).load() instanceof OpenLoad ? offeredPerSec(row, Measured.of(row)) : 0;
+  }
+
+  /** Imported rows have no count of scheduled requests, so their configured rate is used. */
+  static double offeredPerSec(ScenarioResult row, Measured measured) {
+    return row.importedRow().isPresent() && row.scenario().load() instanceof OpenLoad open
+        ? open.warmupPerSec()
+        : Metrics.OFFERED.of(measured);
   }
 
   /**

@@ -19,7 +19,6 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.ComparedKey;
@@ -244,13 +243,6 @@ final class Summarizer {
         effects.quota(group));
   }
 
-  /** Imported rows have no count of scheduled requests, so their configured rate is used. */
-  private static double offeredPerSec(ScenarioResult row, Measured measured) {
-    return row.importedRow().isPresent() && row.scenario().load() instanceof OpenLoad open
-        ? open.warmupPerSec()
-        : Metrics.OFFERED.of(measured);
-  }
-
   private Figures figures(Comparison.Row row, Comparison.Group group) {
     ScenarioResult result = row.result();
     boolean comparable = result.verdict().valid() && group.rows().get(0).result().verdict().valid();
@@ -261,7 +253,7 @@ final class Summarizer {
         result.runCount(),
         Metrics.QPS.of(measured),
         Metrics.QPS.errorPct95(result),
-        offeredPerSec(result, measured),
+        KeyFigures.offeredPerSec(result, measured),
         ms(Metrics.LATENCY_P50, measured),
         ms(Metrics.LATENCY_MAX, measured),
         ms(latency, measured),
