@@ -3,6 +3,7 @@ package org.etcdbench.report.imported;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -22,6 +23,9 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
 
   /** Allows for rounded times and for ramp-up, but not for half or twice the clients. */
   private static final double CLIENTS_TOLERANCE = 0.3;
+
+  /** Requests are dropped only after they have waited for at least this long. */
+  private static final double LATE_SECONDS = 1;
 
   BenchmarkOutput {
     parts = List.copyOf(parts);
@@ -80,7 +84,8 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
     long most = parts.stream().mapToLong(part -> part.summary().maxRequests()).sum();
     boolean whole = !parts.get(0).mixed() || parts.size() == 2;
     OptionalInt total = call.number(Flag.TOTAL);
-    if (total.isPresent() && (total.getAsInt() < least || (whole && total.getAsInt() > most))) {
+    boolean tooFew = total.isPresent() && whole && total.getAsInt() > most && dropped(call) == 0;
+    if (tooFew || (total.isPresent() && total.getAsInt() < least)) {
       return Optional.of(
           (call.has(Flag.TOTAL) ? "it has" : "it has the default")
               + " --total="
@@ -103,8 +108,31 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
         : Optional.empty();
   }
 
+  /**
+   * Counts the requests that an overloaded {@code etcd-bench benchmark --rate} did not send. Such a
+   * run lasts until the end of its schedule, or is stopped because its requests are late.
+   */
+  private long dropped(BenchmarkCall call) {
+    Part first = parts.get(0);
+    int rate = call.number(Flag.RATE).orElse(0);
+    if (rate == 0 || !first.name().isEmpty()) {
+      return 0;
+    }
+    Summary summary = first.summary();
+    int total = call.number(Flag.TOTAL).orElse(0);
+    boolean behind =
+        summary.seconds("Total") * RATE_TOLERANCE * rate >= total
+            || summary.seconds("Slowest") >= LATE_SECONDS;
+    return behind ? Math.max(0, total - summary.maxRequests()) : 0;
+  }
+
   /** Applies a command's settings to the rows. */
   void apply(BenchmarkCall call) {
+    long dropped = dropped(call);
+    if (dropped > 0) {
+      String message = dropped + " of " + call.flag(Flag.TOTAL) + " requests were not sent";
+      parts.get(0).row().add(new Finding(Finding.Code.OVERLOADED, message));
+    }
     for (Part part : parts) {
       BenchmarkSettings.apply(call, part.name().equals("Read"), part.row().scenario());
       applyConsistency(part);

@@ -169,14 +169,17 @@ final class BenchmarkSettings {
             + call.flag(Flag.EVENTS));
   }
 
+  /** {@code watch-latency} paces its puts with one client, regardless of {@code --clients}. */
   private void watchLatency() {
     operation(Operation.PUT);
     number(ScenarioKey.KEY_SIZE, Flag.KEY_SIZE);
     number(ScenarioKey.VALUE_SIZE, Flag.VAL_SIZE);
+    if (!call.flag(Flag.PUT_RATE).equals("0")) {
+      number(ScenarioKey.RATE, Flag.PUT_RATE);
+      scenario.maxInFlight(1);
+    }
     scenario.addVariant(
-        "watch-latency, put-rate "
-            + call.flag(Flag.PUT_RATE)
-            + ", streams "
+        "watch-latency, streams "
             + call.flag(Flag.STREAMS)
             + ", watchers-per-stream "
             + call.flag(Flag.WATCHERS_PER_STREAM)

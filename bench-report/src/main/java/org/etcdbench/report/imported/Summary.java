@@ -161,6 +161,11 @@ final class Summary {
     return Math.max(0, Math.min(Integer.MAX_VALUE, requests));
   }
 
+  /** The value of a line such as Total or Slowest, in seconds; 0 if all requests failed. */
+  double seconds(String name) {
+    return seconds.getOrDefault(name, BigDecimal.ZERO).doubleValue();
+  }
+
   /** The mean number of requests in flight, by Little's law; NaN if requests failed. */
   double underWay() {
     BigDecimal mean = seconds.get("Average");

@@ -35,14 +35,14 @@ public record RateAdvice(BenchResult result) {
   public String text() {
     Invocation invocation = result.profile().invocation();
     boolean original = invocation != null && invocation.imitatesEtcdBenchmark();
-    boolean custom = ResultCommand.hasCustomCode(result);
+    boolean withoutOptions = result.imported() || ResultCommand.hasCustomCode(result);
     Optional<Shortage> shortage =
         result.scenarios().stream()
-            .filter(row -> !custom && !row.scenario().partOfAnother())
+            .filter(row -> !withoutOptions && !row.scenario().partOfAnother())
             .flatMap(row -> shortage(row).stream())
             .max(Comparator.comparingLong(Shortage::needed));
     if (shortage.isEmpty()) {
-      return custom || original ? "Set a lower rate." : "Set a lower rate with -p rate=N.";
+      return withoutOptions || original ? "Set a lower rate." : "Set a lower rate with -p rate=N.";
     }
     return Units.number(shortage.get().perSec())
         + " requests/s of "
