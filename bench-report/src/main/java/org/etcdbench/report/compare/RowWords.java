@@ -63,7 +63,7 @@ public final class RowWords {
     this.hasWholeMix = rows.stream().anyMatch(row -> row.scenario().operation() == Operation.MIX);
     // the parts of a mix differ in too many keys to list in a name
     List<ScenarioResult> wholes =
-        rows.stream().filter(row -> !row.scenario().partOfAnother()).toList();
+        rows.stream().filter(row -> !isPart(row) && !row.scenario().whileLeasesEnd()).toList();
     this.named =
         IF_VARYING.stream()
             .filter(key -> varies(key, wholes))
@@ -255,9 +255,7 @@ public final class RowWords {
   }
 
   private boolean names(ScenarioKey key, ScenarioResult row) {
-    return named.contains(key)
-        && StatedKeys.of(row, key).isPresent()
-        && !row.scenario().partOfMix();
+    return named.contains(key) && StatedKeys.of(row, key).isPresent() && !isPart(row);
   }
 
   /** The operation in words: {@code writes}, {@code linearizable reads}. */
