@@ -127,12 +127,15 @@ class DocsTest {
   void printsWhatTheDocumentsShow(DocLines.Shown shown) {
     List<String> args =
         new ArrayList<>(shown.call().args().stream().map(DocsTest::resolved).toList());
+    String out = directory.resolve("shown").toString();
     if (args.get(0).equals("import")) {
-      args.addAll(List.of("--out", directory.resolve("shown").toString()));
+      args.addAll(List.of("--out", out));
     }
     CliRun run = CliRun.runBare(args.toArray(String[]::new)).endsWith(ExitCode.OK);
 
-    List<String> lines = run.out().lines().toList();
+    // the documents have relative paths, and no --out
+    String err = run.err().replace(Repo.root() + "/", "").replace(" --out " + out, "");
+    List<String> lines = Stream.concat(err.lines(), run.out().lines()).toList();
     if (System.getProperty("golden.write") != null) {
       DocLines.replace(shown, lines);
       return;

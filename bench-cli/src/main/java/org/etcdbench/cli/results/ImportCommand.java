@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.etcdbench.api.internal.ToolBuild;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
@@ -22,6 +23,7 @@ import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ResultFolder;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.text.NoTextException;
@@ -34,6 +36,7 @@ import org.etcdbench.report.imported.ImportFormat;
 import org.etcdbench.report.imported.ImportedFile;
 import org.etcdbench.report.imported.ImportedResult;
 import org.etcdbench.report.imported.Importer;
+import org.etcdbench.report.imported.internal.UnknownWord;
 import org.etcdbench.report.internal.view.run.OmissionView;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
@@ -51,7 +54,12 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description = "Import results from another tool or from a table.",
-    footer = {"", "Examples:", "  etcd-bench import table.md -p key_size=8,value_size=256"})
+    footer = {
+      "",
+      "Examples:",
+      "  etcd-bench import table.md -p key_size=8,value_size=256",
+      "  etcd-bench import table.csv --as Streams=clients --as Primary=leader"
+    })
 public final class ImportCommand implements Callable<Integer> {
   /** Bounds the input, which is stored in the result. Real inputs are far smaller. */
   private static final int MAX_BYTES = 16 << 20;
@@ -88,6 +96,13 @@ public final class ImportCommand implements Callable<Integer> {
   private List<String> settings = new ArrayList<>();
 
   @Option(
+      names = MeaningsAdvice.OPTION,
+      paramLabel = "WORD=MEANING",
+      description =
+          "Give a table's heading or cell its meaning. Roles of a heading: a name that -p takes, requests, errors, run, runs, qps, or a latency such as latency_mean_ms, latency_p99_us or latency_max_s. A figure may start with read_ or write_, or with a variant and a colon, as in old:qps. Values of a cell: an operation, leader, followers, all, linearizable, serializable, a number or unknown. The meaning ignore skips the column, or the cell's rows. May be repeated.")
+  private List<String> meanings = new ArrayList<>();
+
+  @Option(
       names = "--name",
       paramLabel = "NAME",
       description = "Name of the result. Default: the name of the first file.")
@@ -100,12 +115,10 @@ public final class ImportCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     GivenKeys given = Options.read("-p", () -> GivenKeys.parse(settings));
-    Importer importer = new Importer(given, format());
-    List<ImportedFile> imported = read(importer);
-    PrintWriter err = spec.commandLine().getErr();
-    imported.stream()
-        .flatMap(file -> file.warnings().stream())
-        .forEach(warning -> err.println("# WARNING: " + warning));
+    Importer plain = new Importer(given, format());
+    List<ImportedFile> imported =
+        read(Options.read(MeaningsAdvice.OPTION, () -> plain.withMeanings(meanings)));
+    printReading(imported);
     surroundings.leftovers().mayBe("an incomplete result may be left in " + folder.path());
     try (ResultStore store = ResultStore.create(folder.path(), surroundings.time().now(), name())) {
       return keep(
@@ -129,15 +142,44 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   private List<ImportedFile> read(Importer importer) {
+    List<ImportedFile> imported = List.of();
     try {
-      List<ImportedFile> imported =
+      imported =
           importer.read(
               files.stream().map(file -> Map.entry(file.toString(), text(file))).toList());
       ImportedResult.requireDistinctRows(imported);
       return imported;
     } catch (ImportException e) {
-      throw new UsageException(String.valueOf(e.getMessage()));
+      List<String> lines = new ArrayList<>(List.of(String.valueOf(e.getMessage())));
+      lines.addAll(advice(Stream.concat(e.unknownWords().stream(), unknownWords(imported))));
+      throw new UsageException(String.join(System.lineSeparator(), lines));
     }
+  }
+
+  private void printReading(List<ImportedFile> imported) {
+    PrintWriter err = spec.commandLine().getErr();
+    ReadingLines.of(
+            imported.stream().flatMap(file -> file.readings().stream()).toList(), detail.full())
+        .forEach(err::println);
+    imported.stream()
+        .flatMap(file -> file.warnings().stream())
+        .forEach(warning -> err.println("# WARNING: " + warning));
+    advice(unknownWords(imported)).forEach(line -> err.println("# " + line));
+  }
+
+  private static Stream<UnknownWord> unknownWords(List<ImportedFile> imported) {
+    return imported.stream().flatMap(file -> file.unknownWords().stream());
+  }
+
+  private List<String> advice(Stream<UnknownWord> words) {
+    // a recorded command omits the options that only select the output
+    List<Argument> typed = new ArrayList<>(Invocations.of(spec).arguments());
+    if (json.asked()) {
+      typed.add(new Argument("--json", null));
+    } else if (detail.full()) {
+      typed.add(new Argument("--full", null));
+    }
+    return MeaningsAdvice.lines(words.toList(), typed, surroundings.screen().program());
   }
 
   private static String text(Path file) {

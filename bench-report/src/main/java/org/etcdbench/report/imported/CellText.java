@@ -51,6 +51,15 @@ final class CellText {
     return isEmpty(text) ? Optional.empty() : Optional.of(text);
   }
 
+  /** Returns the cell without markup, or as it is if it has an ambiguous digit. */
+  static String lenient(String cell) {
+    try {
+      return plain(cell);
+    } catch (IllegalArgumentException e) {
+      return cell.strip();
+    }
+  }
+
   /** Whether the cell is blank or a plain placeholder. */
   static boolean isEmpty(String cell) {
     return EMPTY.contains(cell.strip().toLowerCase(Locale.ROOT));

@@ -7,6 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The meaning of a table column. */
 sealed interface Column {
+  Column MEMBERS = new Key(ScenarioKey.MEMBERS);
+  Column OPERATION = new Key(ScenarioKey.OPERATION);
+  Column TARGET = new Key(ScenarioKey.TARGET);
+  Column CONSISTENCY = new Key(ScenarioKey.CONSISTENCY);
+  Column VARIANT = new Key(ScenarioKey.VARIANT);
+
+  /** Whether the cells of a column are not parsed. */
+  static boolean isSkipped(Column column) {
+    return column == Plain.UNREAD || column == Plain.IGNORED;
+  }
 
   /** A scenario's key; target and consistency often share a column. */
   record Key(ScenarioKey key) implements Column {}
@@ -43,6 +53,8 @@ sealed interface Column {
     /** Failed requests across all runs. */
     ERRORS,
     RUNS,
+    /** The number of a row among the runs of its test. */
+    RUN,
     /** The verdict, in a table that etcd-bench wrote. */
     VERDICT,
     /** Whether a CPU quota added to the latencies, in a table that etcd-bench wrote. */
@@ -50,6 +62,8 @@ sealed interface Column {
     ETCD_VERSION,
     /** The label of the column that held the row's figures; see {@link VariantColumns}. */
     FORMER_HEADING,
+    /** A column that the user excluded. */
+    IGNORED,
     /** An unrecognized column. */
     UNREAD
   }

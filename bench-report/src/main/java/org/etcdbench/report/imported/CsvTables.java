@@ -7,15 +7,20 @@ import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.etcdbench.report.text.SpreadsheetText;
 
 /** Parses delimited tables, which may be surrounded by titles, comments and notes. */
 final class CsvTables {
+  static final String NO_HEADER =
+      "there is no header row with a latency or throughput column, such as 'Average latency (ms)' or 'QPS'";
+
   /** The number of lines searched for a header row when detecting the delimiter. */
   private static final int DETECTION_LINES = 50;
 
@@ -46,36 +51,85 @@ final class CsvTables {
   private CsvTables() {}
 
   /** Whether the lines contain a recognized header row. */
-  static boolean in(String file, List<String> lines) {
-    return separator(file, lines).isPresent();
+  static boolean in(String file, List<String> lines, Meanings meanings) {
+    return separator(file, lines, meanings).isPresent();
   }
 
-  private static Optional<Character> separator(String file, List<String> lines) {
+  private static Optional<Character> separator(String file, List<String> lines, Meanings meanings) {
+    return separators(lines).stream()
+        .filter(
+            separator ->
+                firstRows(file, lines, separator).stream()
+                    .filter(row -> separator != BLANKS || row.cells().size() > 1)
+                    .anyMatch(row -> isRecognized(headings(row), meanings)))
+        .findFirst();
+  }
+
+  private static List<Character> separators(List<String> lines) {
     Matcher said = SEPARATOR_LINE.matcher(lines.get(0));
-    List<Character> possible = said.matches() ? List.of(said.group(1).charAt(0)) : SEPARATORS;
-    List<String> first = lines.subList(0, Math.min(DETECTION_LINES, lines.size()));
-    return possible.stream().filter(separator -> hasHeadings(file, first, separator)).findFirst();
+    return said.matches() ? List.of(said.group(1).charAt(0)) : SEPARATORS;
   }
 
-  private static boolean hasHeadings(String file, List<String> lines, char separator) {
+  private static List<TextTable.Row> firstRows(String file, List<String> lines, char separator) {
     try {
-      return rows(file, lines, separator).stream()
-          .filter(row -> separator != BLANKS || row.cells().size() > 1)
-          .anyMatch(row -> headings(row).isPresent());
+      return rows(file, lines.subList(0, Math.min(DETECTION_LINES, lines.size())), separator);
     } catch (ImportException e) {
       // the wrong delimiter can cause quoting errors
-      return false;
+      return List.of();
     }
   }
 
   /** Returns the cells of a header row, which some programs write as a comment. */
-  private static Optional<List<String>> headings(TextTable.Row row) {
+  private static List<String> headings(TextTable.Row row) {
     List<String> cells = new ArrayList<>(row.cells());
     cells.set(0, cells.get(0).replaceFirst("^#\\s*", ""));
-    boolean numbers = cells.stream().anyMatch(cell -> NUMBER.matcher(cell).matches());
-    return Headings.in(cells) || (!numbers && VariantColumns.inHeadings(cells))
-        ? Optional.of(cells)
-        : Optional.empty();
+    return cells;
+  }
+
+  private static boolean isRecognized(List<String> cells, Meanings meanings) {
+    return Headings.in(cells, meanings)
+        || (numbers(cells) == 0
+            && (cells.stream().anyMatch(meanings::namesFigure)
+                || VariantColumns.inHeadings(cells)));
+  }
+
+  private static long numbers(List<String> cells) {
+    return cells.stream().filter(cell -> NUMBER.matcher(cell).matches()).count();
+  }
+
+  private static long filled(List<String> cells) {
+    return cells.stream().filter(cell -> !cell.isBlank()).count();
+  }
+
+  /**
+   * Whether a row of words stands above a row with figures, as a header row in any language does.
+   */
+  private static boolean standsAboveFigures(List<TextTable.Row> rows, int index) {
+    if (index + 1 == rows.size()) {
+      return false;
+    }
+    List<String> cells = rows.get(index).cells();
+    List<String> next = rows.get(index + 1).cells();
+    return cells.size() == next.size()
+        && filled(cells) >= Math.max(2, filled(next) - 1)
+        && numbers(cells) == 0
+        && next.stream().anyMatch(cell -> Numeral.of(cell).isPresent());
+  }
+
+  /** A header row that only its position reveals. */
+  record UnknownHeader(char separator, int line, List<String> headings) {}
+
+  /** The first of the widest such rows. */
+  static Optional<UnknownHeader> unknownHeader(String file, List<String> lines) {
+    List<UnknownHeader> headers = new ArrayList<>();
+    for (char separator : separators(lines)) {
+      List<TextTable.Row> rows = firstRows(file, lines, separator);
+      IntStream.range(0, rows.size())
+          .filter(index -> standsAboveFigures(rows, index))
+          .mapToObj(rows::get)
+          .forEach(row -> headers.add(new UnknownHeader(separator, row.line(), headings(row))));
+    }
+    return headers.stream().min(Comparator.comparingLong(header -> -filled(header.headings())));
   }
 
   /**
@@ -83,17 +137,30 @@ final class CsvTables {
    *
    * @throws ImportException if there is no header row, or a quote is unterminated
    */
-  static List<TextTable> of(String file, List<String> lines) throws ImportException {
-    Optional<Character> told = separator(file, lines);
-    if (told.isEmpty()) {
-      throw new ImportException(file, "no results table found: " + unknown(file, lines));
-    }
-    char separator = told.get();
+  static List<TextTable> of(String file, List<String> lines, Meanings meanings)
+      throws ImportException {
+    Optional<Character> recognized = separator(file, lines, meanings);
+    Optional<UnknownHeader> unknown =
+        recognized.isPresent() ? Optional.empty() : unknownHeader(file, lines);
+    char separator =
+        recognized
+            .or(() -> unknown.map(UnknownHeader::separator))
+            .orElseThrow(() -> new ImportException(file, "no results table found: " + NO_HEADER));
     TableBuilder tables = new TableBuilder(separator);
-    for (TextTable.Row row : rows(file, lines, separator)) {
-      Optional<List<String>> headings = headings(row);
-      if (headings.isPresent()) {
-        tables.headings(row.line(), headings.get());
+    List<TextTable.Row> rows = rows(file, lines, separator);
+    for (int i = 0; i < rows.size(); i++) {
+      TextTable.Row row = rows.get(i);
+      List<String> headings = headings(row);
+      // a list of settings has one number in each row, and belongs to the text above a table
+      boolean otherTable =
+          headings.size() != tables.columns()
+              && standsAboveFigures(rows, i)
+              && numbers(rows.get(i + 1).cells()) > 1
+              && !COMMENT.matcher(row.cells().get(0)).matches();
+      if (isRecognized(headings, meanings)
+          || otherTable
+          || unknown.filter(header -> header.headings().equals(headings)).isPresent()) {
+        tables.headings(row.line(), headings);
       } else if (tables.columns() == 0 || COMMENT.matcher(row.cells().get(0)).matches()) {
         tables.text(row.line(), text(row));
       } else {
@@ -101,35 +168,6 @@ final class CsvTables {
       }
     }
     return tables.tables();
-  }
-
-  /** Builds the error message for a file without recognized headings. */
-  static String unknown(String file, List<String> lines) {
-    for (char separator : SEPARATORS) {
-      List<TextTable.Row> rows = List.of();
-      try {
-        rows = rows(file, lines.subList(0, Math.min(DETECTION_LINES, lines.size())), separator);
-      } catch (ImportException e) {
-        // wrong delimiter; try the next
-      }
-      for (int i = 0; i + 1 < rows.size(); i++) {
-        List<String> cells = rows.get(i).cells();
-        List<String> next = rows.get(i + 1).cells();
-        if (cells.size() > 2
-            && cells.size() == next.size()
-            && cells.stream().noneMatch(cell -> NUMBER.matcher(cell).matches())
-            && next.stream().anyMatch(cell -> NUMBER.matcher(cell).matches())) {
-          return "line "
-              + rows.get(i).line()
-              + " has no recognized latency or throughput column, such as 'Average latency (ms)' or"
-              + " 'QPS', got: '"
-              + String.join("', '", cells)
-              + "'";
-        }
-      }
-    }
-    return "there is no header row with a latency or throughput column, such as 'Average"
-        + " latency (ms)' or 'QPS'";
   }
 
   private static String text(TextTable.Row row) {

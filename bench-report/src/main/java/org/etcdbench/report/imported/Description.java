@@ -1,6 +1,7 @@
 package org.etcdbench.report.imported;
 
 import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
@@ -87,7 +89,18 @@ record Description(Map<ScenarioKey, String> keys, String rest) {
   }
 
   static Description ofCell(String text) {
-    return of(text, operation -> true);
+    Description description = of(text, operation -> true);
+    Set<Operation> mentioned = OperationWords.mentioned(text);
+    boolean onlyImpliesRange =
+        Operation.RANGE.label().equals(description.keys().get(ScenarioKey.OPERATION))
+            && !mentioned.isEmpty()
+            && !mentioned.contains(Operation.RANGE);
+    // the consistency in "List pods (serializable)" does not make it a read of one key
+    return onlyImpliesRange
+        ? new Description(
+            Maps.filterKeys(description.keys(), key -> key != ScenarioKey.OPERATION),
+            description.rest())
+        : description;
   }
 
   static Description ofTitle(String text) {

@@ -3,6 +3,7 @@ package org.etcdbench.report.imported;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,7 @@ final class FiguresDraft {
 
   private final Map<Integer, Double> quantilesNs = new TreeMap<>();
   private final Map<LatencyKind, BigDecimal> withoutUnit = new HashMap<>();
-  private String placeWithoutUnit = "";
+  private final List<Place> placesWithoutUnit = new ArrayList<>();
   private @Nullable Integer runs;
   private @Nullable Quantity okPerSec;
   private @Nullable Long requestsPerRun;
@@ -52,8 +53,8 @@ final class FiguresDraft {
   }
 
   /** Records a latency whose unit must be inferred, with its location in the file. */
-  void latencyWithoutUnit(LatencyKind kind, BigDecimal number, String place) {
-    placeWithoutUnit = withoutUnit.isEmpty() ? place : placeWithoutUnit;
+  void latencyWithoutUnit(LatencyKind kind, BigDecimal number, Place place) {
+    placesWithoutUnit.add(place);
     withoutUnit.put(kind, number);
   }
 
@@ -65,9 +66,9 @@ final class FiguresDraft {
     return Optional.ofNullable(withoutUnit.get(kind));
   }
 
-  /** The location of the first latency without a unit. */
-  String placeWithoutUnit() {
-    return placeWithoutUnit;
+  /** The locations of the latencies that were given without a unit. */
+  List<Place> placesWithoutUnit() {
+    return List.copyOf(placesWithoutUnit);
   }
 
   /** Applies a unit, in nanoseconds, to the latencies that have none. */
@@ -79,6 +80,12 @@ final class FiguresDraft {
   /** Successful requests per second, if known. */
   Optional<Double> perSec() {
     return Optional.ofNullable(okPerSec).map(Quantity::value);
+  }
+
+  /** The requests of each run, if they look like a setting and not like a measured count. */
+  Optional<Long> plannedRequests() {
+    return Optional.ofNullable(requestsPerRun)
+        .filter(count -> MeasuredNumbers.isRound(BigDecimal.valueOf(count)));
   }
 
   /** Figures that two runs do not share by chance; empty if the row lacks them. */

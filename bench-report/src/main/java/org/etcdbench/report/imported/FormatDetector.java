@@ -3,6 +3,7 @@ package org.etcdbench.report.imported;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Detects a file's format from its content. */
@@ -12,14 +13,24 @@ final class FormatDetector {
 
   private static final Pattern MARKUP = Pattern.compile("\\s*<[?!a-zA-Z]");
 
-  private FormatDetector() {}
+  private final String name;
+  private final String text;
+  private final List<String> lines;
+  private final Tables tables;
+
+  FormatDetector(String text, List<String> lines, Tables tables) {
+    this.name = tables.file();
+    this.text = text;
+    this.lines = lines;
+    this.tables = tables;
+  }
 
   /**
    * Detects the format.
    *
    * @throws ImportException if the format is unknown or ambiguous
    */
-  static ImportFormat of(String name, String text, List<String> lines) throws ImportException {
+  ImportFormat format() throws ImportException {
     List<ImportFormat> found = new ArrayList<>();
     if (BenchmarkText.in(lines)) {
       found.add(ImportFormat.BENCHMARK);
@@ -35,7 +46,7 @@ final class FormatDetector {
     }
     if (DbtesterText.in(text)) {
       found.add(ImportFormat.DBTESTER);
-    } else if (MarkdownTables.in(lines)) {
+    } else if (MarkdownTables.in(lines) && !skipsMarkdown(!found.isEmpty())) {
       found.add(ImportFormat.MARKDOWN);
     }
     if (found.size() > 1) {
@@ -54,9 +65,9 @@ final class FormatDetector {
       return found.get(0);
     }
     if (JSON.matcher(text).lookingAt()) {
-      return jsonOrCsv(name, text, lines);
+      return jsonOrCsv();
     }
-    if (CsvTables.in(name, lines)) {
+    if (isCsv()) {
       return ImportFormat.CSV;
     }
     if (MARKUP.matcher(text).lookingAt()) {
@@ -64,13 +75,57 @@ final class FormatDetector {
           name,
           "HTML and XML cannot be imported; copy the table into a spreadsheet and save it as CSV");
     }
+    Optional<CsvTables.UnknownHeader> header = CsvTables.unknownHeader(name, lines);
+    List<TextTable> csv = header.isPresent() ? csvTables() : List.of();
+    if (tables.haveResults(csv) || header.filter(FormatDetector::hasFigure).isPresent()) {
+      return ImportFormat.CSV;
+    }
     throw new ImportException(
         name,
         "cannot detect the format: the file contains no summary from etcd's benchmark tool, and "
-            + CsvTables.unknown(name, lines)
+            + header.map(FormatDetector::withoutFigures).orElse(CsvTables.NO_HEADER)
             + "; if the file is in a supported format ("
             + ImportFormat.labels()
-            + "), specify it with --from");
+            + "), specify it with --from",
+        tables.unknownHeadings(csv));
+  }
+
+  private static boolean hasFigure(CsvTables.UnknownHeader header) {
+    return header.headings().stream().map(Headings::of).anyMatch(Column.Figure.class::isInstance);
+  }
+
+  private static String withoutFigures(CsvTables.UnknownHeader header) {
+    return "line "
+        + header.line()
+        + " has no recognized latency or throughput column, such as 'Average latency (ms)' or 'QPS', got: '"
+        + String.join("', '", header.headings())
+        + "'";
+  }
+
+  /** Skips the Markdown tables, with a warning, if only the rest of the file has results. */
+  private boolean skipsMarkdown(boolean toolOutput) {
+    if (!toolOutput && !isCsv()) {
+      return false;
+    }
+    List<TextTable> markdown = MarkdownTables.of(name, lines, new Notes());
+    if (tables.haveResults(markdown) || !(toolOutput || tables.haveResults(csvTables()))) {
+      return false;
+    }
+    markdown.forEach(tables::skip);
+    return true;
+  }
+
+  private boolean isCsv() {
+    return CsvTables.in(name, lines, tables.meanings());
+  }
+
+  private List<TextTable> csvTables() {
+    try {
+      return CsvTables.of(name, lines, tables.meanings());
+    } catch (ImportException e) {
+      // text that is not CSV may have unbalanced quotes
+      return List.of();
+    }
   }
 
   private static String words(ImportFormat format) {
@@ -81,7 +136,7 @@ final class FormatDetector {
     };
   }
 
-  private static ImportFormat json(String name, JsonNode root) throws ImportException {
+  private ImportFormat json(JsonNode root) throws ImportException {
     if (root.has("dataItems")) {
       return ImportFormat.PERFDASH;
     }
@@ -98,18 +153,17 @@ final class FormatDetector {
         name, what + "; only perfdash JSON can be imported, and this file has no dataItems field");
   }
 
-  private static ImportFormat jsonOrCsv(String name, String text, List<String> lines)
-      throws ImportException {
+  private ImportFormat jsonOrCsv() throws ImportException {
     JsonNode root;
     try {
       root = PerfdashJson.parse(name, text);
     } catch (ImportException e) {
       // a CSV file may start with a title in brackets
-      if (CsvTables.in(name, lines)) {
+      if (isCsv()) {
         return ImportFormat.CSV;
       }
       throw e;
     }
-    return json(name, root);
+    return json(root);
   }
 }

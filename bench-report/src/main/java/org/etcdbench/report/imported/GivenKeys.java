@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
@@ -51,6 +52,10 @@ public record GivenKeys(Map<ScenarioKey, String> keys, String etcdVersion) {
       }
     }
     return new GivenKeys(keys, etcdVersion);
+  }
+
+  Optional<Operation> operation() {
+    return Optional.ofNullable(keys.get(ScenarioKey.OPERATION)).flatMap(Synonyms::operationOf);
   }
 
   /** Parses a value like a table cell. One value may set several keys. */

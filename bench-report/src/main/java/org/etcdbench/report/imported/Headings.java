@@ -124,9 +124,9 @@ final class Headings {
    * Whether the cells form a header row: a measurement heading, either alone or with another
    * recognized heading.
    */
-  static boolean in(List<String> cells) {
+  static boolean in(List<String> cells, Meanings meanings) {
     List<Column> columns =
-        cells.stream().filter(cell -> !cell.isBlank()).map(Headings::of).toList();
+        cells.stream().filter(cell -> !cell.isBlank()).map(meanings::column).toList();
     long figures = columns.stream().filter(Column.Figure.class::isInstance).count();
     long known = columns.stream().filter(column -> column != Column.Plain.UNREAD).count();
     return figures > 0 && (known > 1 || columns.size() == 1);

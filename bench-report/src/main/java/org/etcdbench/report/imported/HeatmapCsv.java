@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -84,6 +85,9 @@ final class HeatmapCsv {
         }
       }
     }
+    // the script numbers its files, and each is a separate experiment
+    TableOrigin origin = new TableOrigin(file, Map.of(), OutputTitles.ofNumberedPath(file));
+    rows.forEach(row -> row.tableOrigin(origin));
     return rows;
   }
 

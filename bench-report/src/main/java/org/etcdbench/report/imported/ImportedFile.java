@@ -3,6 +3,8 @@ package org.etcdbench.report.imported;
 import java.util.List;
 import java.util.Objects;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.imported.internal.TableReading;
+import org.etcdbench.report.imported.internal.UnknownWord;
 
 /**
  * The parsed contents of an imported file.
@@ -11,6 +13,8 @@ import org.etcdbench.core.result.ScenarioResult;
  * @param rows one per test, in file order; none if the file only repeats tests of an earlier file
  * @param etcdVersions the distinct etcd versions in the file
  * @param warnings one sentence for each assumption made or part ignored
+ * @param readings how each table with results was read
+ * @param unknownWords the headings and cells that were ignored, or whose meaning was guessed
  */
 public record ImportedFile(
     String name,
@@ -18,7 +22,9 @@ public record ImportedFile(
     ImportFormat format,
     List<ScenarioResult> rows,
     List<String> etcdVersions,
-    List<String> warnings) {
+    List<String> warnings,
+    List<TableReading> readings,
+    List<UnknownWord> unknownWords) {
 
   public ImportedFile {
     Objects.requireNonNull(name, "name is null");
@@ -27,5 +33,18 @@ public record ImportedFile(
     rows = List.copyOf(rows);
     etcdVersions = List.copyOf(etcdVersions);
     warnings = List.copyOf(warnings);
+    readings = List.copyOf(readings);
+    unknownWords = List.copyOf(unknownWords);
+  }
+
+  /** Creates a file without tables. */
+  public ImportedFile(
+      String name,
+      String text,
+      ImportFormat format,
+      List<ScenarioResult> rows,
+      List<String> etcdVersions,
+      List<String> warnings) {
+    this(name, text, format, rows, etcdVersions, warnings, List.of(), List.of());
   }
 }

@@ -5,17 +5,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.text.TextFile;
+import org.etcdbench.report.imported.internal.UnknownWord;
 import org.jspecify.annotations.Nullable;
 
 /** Converts another tool's output into result rows. Thread-safe. */
 public final class Importer {
-  private static final String NO_FIGURES =
-      "no latency or throughput column found, such as 'Average latency (ms)' or 'QPS'; give each figure a column of its own";
-
   private static final String AS_RUNS =
       ". To import them as runs of one test, put their command above them, with values in place of shell variables";
 
@@ -35,6 +34,7 @@ public final class Importer {
 
   private final GivenKeys given;
   private final @Nullable ImportFormat forced;
+  private final Meanings meanings;
 
   /**
    * Creates an importer.
@@ -43,8 +43,24 @@ public final class Importer {
    * @param forced the input format; null to detect it
    */
   public Importer(GivenKeys given, @Nullable ImportFormat forced) {
-    this.given = Objects.requireNonNull(given, "given is null");
+    this(Objects.requireNonNull(given, "given is null"), forced, Meanings.NONE);
+  }
+
+  private Importer(GivenKeys given, @Nullable ImportFormat forced, Meanings meanings) {
+    this.given = given;
     this.forced = forced;
+    this.meanings = meanings;
+  }
+
+  /**
+   * Returns an importer that gives headings and cells of tables these meanings. It refuses files in
+   * which one of the words does not occur.
+   *
+   * @param assignments such as {@code Threads=clients} or {@code Primary=leader}
+   * @throws IllegalArgumentException if an assignment is invalid
+   */
+  public Importer withMeanings(List<String> assignments) {
+    return new Importer(given, forced, Meanings.parse(assignments));
   }
 
   /**
@@ -67,8 +83,17 @@ public final class Importer {
   public List<ImportedFile> read(List<Map.Entry<String, String>> files) throws ImportException {
     List<Parsed> parsed = new ArrayList<>();
     for (Map.Entry<String, String> file : files) {
-      parsed.add(parse(file.getKey(), file.getValue()));
+      Notes notes = new Notes();
+      try {
+        parsed.add(parse(file.getKey(), file.getValue(), notes));
+      } catch (ImportException e) {
+        throw withUnknownWords(e, notes);
+      }
     }
+    meanings.requireApplied(
+        parsed.stream()
+            .flatMap(file -> file.notes().applied().stream())
+            .collect(Collectors.toSet()));
     List<RowDraft> all = parsed.stream().flatMap(file -> file.drafts().stream()).toList();
     OutputVariants.add(all);
     TableVariants.add(all);
@@ -77,9 +102,24 @@ public final class Importer {
     Repetitions.tests(all).forEach(runs -> byFirstRun.put(runs.get(0), runs));
     List<ImportedFile> imported = new ArrayList<>();
     for (Parsed file : parsed) {
-      imported.add(build(file, byFirstRun));
+      try {
+        imported.add(build(file, byFirstRun));
+      } catch (ImportException e) {
+        throw withUnknownWords(e, file.notes());
+      }
     }
     return List.copyOf(imported);
+  }
+
+  /** An unread column can cause almost any error, since its rows lack what it says. */
+  private ImportException withUnknownWords(ImportException error, Notes notes) {
+    return new ImportException(
+        error,
+        spelled(Stream.concat(error.unknownWords().stream(), notes.unknownWords().stream())));
+  }
+
+  private List<UnknownWord> spelled(Stream<UnknownWord> words) {
+    return words.map(meanings::spelled).distinct().toList();
   }
 
   private record Parsed(
@@ -106,10 +146,17 @@ public final class Importer {
     DistinctRows.check(rows, outputs ? AS_RUNS : notes.unread());
     checkVersion(notes);
     return new ImportedFile(
-        file.name(), file.content(), file.format(), rows, notes.etcdVersions(), notes.warnings());
+        file.name(),
+        file.content(),
+        file.format(),
+        rows,
+        notes.etcdVersions(),
+        notes.warnings(),
+        notes.readings(),
+        spelled(notes.unknownWords().stream()));
   }
 
-  private Parsed parse(String name, String content) throws ImportException {
+  private Parsed parse(String name, String content, Notes notes) throws ImportException {
     String text = withoutProgress(FENCE.matcher(TextFile.plain(content)).replaceAll(""));
     if (text.isBlank()) {
       throw new ImportException(name, "the file is empty");
@@ -124,11 +171,12 @@ public final class Importer {
               + MAX_LINES
               + "; each row must describe one test, not one request");
     }
-    Notes notes = new Notes();
     boolean json = text.stripLeading().startsWith("{");
     List<String> lines = LogPrefix.removed(withoutLongLines(name, all, json ? new Notes() : notes));
-    ImportFormat format = forced == null ? FormatDetector.of(name, text, lines) : forced;
-    List<RowDraft> drafts = drafts(format, name, text, lines, notes);
+    Tables tables = new Tables(name, given, meanings, notes);
+    ImportFormat format =
+        forced == null ? new FormatDetector(text, lines, tables).format() : forced;
+    List<RowDraft> drafts = drafts(format, text, lines, tables);
     for (RowDraft draft : drafts) {
       draft.complete(given, notes);
     }
@@ -192,47 +240,19 @@ public final class Importer {
     }
   }
 
-  private List<RowDraft> drafts(
-      ImportFormat format, String name, String text, List<String> lines, Notes notes)
+  private List<RowDraft> drafts(ImportFormat format, String text, List<String> lines, Tables tables)
       throws ImportException {
+    String name = tables.file();
+    Notes notes = tables.notes();
     return switch (format) {
       case BENCHMARK -> BenchmarkText.rows(name, lines, notes);
       case PERFDASH -> PerfdashJson.rows(name, PerfdashJson.parse(name, text), notes);
-      case MARKDOWN -> tables(name, MarkdownTables.of(name, lines, notes), notes);
+      case MARKDOWN -> tables.rows(MarkdownTables.of(name, lines, notes));
       case DBTESTER -> DbtesterText.rows(name, lines, notes);
       case CHECK_PERF -> CheckPerfText.rows(name, lines, notes);
       case GO_YCSB -> YcsbText.rows(name, lines, notes);
       case RW_HEATMAPS -> HeatmapCsv.rows(name, lines);
-      case CSV -> tables(name, CsvTables.of(name, lines), notes);
+      case CSV -> tables.rows(CsvTables.of(name, lines, meanings));
     };
-  }
-
-  private List<RowDraft> tables(String name, List<TextTable> tables, Notes notes)
-      throws ImportException {
-    List<RowDraft> rows = new ArrayList<>();
-    Titles titles = new Titles();
-    boolean any = false;
-    TableContext context = new TableContext(name, given, notes);
-    for (TextTable written : tables) {
-      TextTable upright =
-          TransposedTable.of(written).or(() -> SizeColumns.of(written)).orElse(written);
-      TextTable table = VariantColumns.of(name, upright, notes).orElse(upright);
-      context.read(table.above());
-      TableReader reader = new TableReader(name, table, notes);
-      Optional<Titles.StatedSize> title = titles.of(table);
-      if (reader.hasFigures()) {
-        any = true;
-        List<RowDraft> own = reader.rows(title);
-        context.apply(own);
-        rows.addAll(own);
-      } else {
-        notes.warn(name + ", line " + table.headingLine() + ": table skipped: " + NO_FIGURES);
-      }
-    }
-    if (!any && !tables.isEmpty()) {
-      throw new ImportException(name + ", line " + tables.get(0).headingLine(), NO_FIGURES);
-    }
-    LatencyUnits.infer(rows, given, notes);
-    return rows;
   }
 }

@@ -1,89 +1,183 @@
 package org.etcdbench.report.imported;
 
+import com.google.common.collect.Iterables;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds unrecognized columns that distinguish rows with identical keys. */
+/**
+ * Finds the unrecognized columns that distinguish rows with identical keys, or number their runs.
+ */
 final class LabelColumns {
-  private LabelColumns() {}
+  /** What may tell rows apart besides labels. {@link TableVariants} adds the later ones. */
+  private static final List<Function<RowDraft, Object>> IDENTITIES =
+      List.of(
+          RowDraft::identity,
+          row -> List.of(row.identity(), row.statedVersion(), row.remarks()),
+          row ->
+              List.of(
+                  row.identity(),
+                  row.statedVersion(),
+                  row.remarks(),
+                  row.figures().plannedRequests()));
+
+  private final List<Column> columns;
+  private final List<String> headings;
+  private final List<Labeled> rows;
+  private final int firstFigure;
 
   /** A table row and its parsed form. */
   record Labeled(TextTable.Row row, RowDraft draft) {}
 
-  /**
-   * Sets the rows' variants from the label columns and returns those columns' indexes; empty if
-   * labels are unnecessary or do not make the rows distinct.
-   */
-  static List<Integer> take(List<Column> columns, List<String> headings, List<Labeled> rows)
-      throws ImportException {
-    if (distinct(rows, List.of(), RowDraft::identity)) {
-      return List.of();
+  /** The indexes of the unrecognized columns that were read as variants, and as the run. */
+  record Labels(List<Integer> variants, OptionalInt run) {
+    boolean contains(int column) {
+      return role(column).isPresent();
     }
-    List<Integer> candidates =
-        IntStream.range(0, columns.size()).filter(i -> isLabel(columns, rows, i)).boxed().toList();
-    // TableVariants adds versions and remarks where the labels alone do not suffice
-    List<Integer> chosen =
-        choose(candidates, rows, RowDraft::identity)
-            .or(
-                () ->
-                    choose(
-                        candidates,
-                        rows,
-                        row -> List.of(row.identity(), row.statedVersion(), row.remarks())))
-            .orElse(List.of());
-    for (Labeled one : rows) {
-      for (int column : chosen) {
-        label(one, column, headings.get(column));
+
+    Optional<Column> role(int column) {
+      if (run.equals(OptionalInt.of(column))) {
+        return Optional.of(Column.Plain.RUN);
       }
+      return variants.contains(column) ? Optional.of(Column.VARIANT) : Optional.empty();
     }
-    return chosen;
   }
 
-  /** The fewest of the candidates that make the rows distinct: none, one or all. */
-  private static Optional<List<Integer>> choose(
-      List<Integer> candidates, List<Labeled> rows, Function<RowDraft, Object> identity) {
+  LabelColumns(List<Column> columns, List<String> headings, List<Labeled> rows) {
+    this.columns = columns;
+    this.headings = headings;
+    this.rows = rows;
+    this.firstFigure = Iterables.indexOf(columns, Column.Figure.class::isInstance);
+  }
+
+  /** Sets the rows' variants and runs. Sets none if they are unnecessary or do not suffice. */
+  Labels take() throws ImportException {
+    Labels labels = choose();
+    for (Labeled one : rows) {
+      for (int column : labels.variants()) {
+        label(one, column);
+      }
+      labels.run().ifPresent(column -> one.draft().run(text(one, column)));
+    }
+    return labels;
+  }
+
+  private Labels choose() {
+    if (tests(List.of(), RowDraft::identity) == rows.size()) {
+      return new Labels(List.of(), OptionalInt.empty());
+    }
+    if (columns.contains(Column.Plain.RUN)) {
+      return new Labels(besidesRuns(unread()), OptionalInt.empty());
+    }
+    Optional<Integer> run =
+        unread()
+            .filter(column -> RunNumbers.countFrom(0, cells(column)))
+            .boxed()
+            .min(Comparator.comparing(this::isIndex).thenComparingLong(column -> -changes(column)));
+    if (run.isPresent()) {
+      List<Integer> variants = besidesRuns(unread().filter(column -> column != run.get()));
+      // a column that only numbers the rows repeats no test
+      boolean repeats = tests(variants, RowDraft::identity) < rows.size();
+      return new Labels(variants, repeats ? OptionalInt.of(run.get()) : OptionalInt.empty());
+    }
+    List<Integer> candidates = unread().filter(this::isLabel).boxed().toList();
+    List<Integer> variants =
+        IDENTITIES.stream()
+            .flatMap(identity -> fewest(candidates, identity, rows.size()).stream())
+            .findFirst()
+            .orElse(List.of());
+    return new Labels(variants, OptionalInt.empty());
+  }
+
+  /** Whether a column numbers the rows, as those of a data frame. */
+  private boolean isIndex(int column) {
+    List<String> cells = cells(column);
+    long lines = rows.stream().map(Labeled::row).distinct().count();
+    return RunNumbers.countFrom(0, cells) && cells.stream().distinct().count() == lines;
+  }
+
+  /** Runs are the innermost loop, so their number changes more often than a setting. */
+  private long changes(int column) {
+    List<String> cells = cells(column);
+    return IntStream.range(1, cells.size())
+        .filter(i -> !cells.get(i).equals(cells.get(i - 1)))
+        .count();
+  }
+
+  /** Rows are runs of one test only if they agree in every label other than their time. */
+  private List<Integer> besidesRuns(IntStream unread) {
+    List<Integer> candidates =
+        unread
+            .filter(
+                column ->
+                    isLabel(column)
+                        && !isIndex(column)
+                        && !cells(column).stream().allMatch(OutputTitles::isTimestamp))
+            .boxed()
+            .toList();
+    return fewest(candidates, RowDraft::identity, tests(candidates, RowDraft::identity))
+        .orElseThrow();
+  }
+
+  /** The fewest of the candidates that give this number of tests: none, one or all. */
+  private Optional<List<Integer>> fewest(
+      List<Integer> candidates, Function<RowDraft, Object> identity, long tests) {
     return Stream.of(
             Stream.of(List.<Integer>of()), candidates.stream().map(List::of), Stream.of(candidates))
         .flatMap(choices -> choices)
-        .filter(some -> distinct(rows, some, identity))
+        .filter(some -> tests(some, identity) == tests)
         .findFirst();
   }
 
-  private static void label(Labeled one, int column, String heading) throws ImportException {
-    String cell = text(one, column);
+  private void label(Labeled one, int column) throws ImportException {
+    String heading = headings.get(column);
     try {
-      if (!cell.isEmpty()) {
-        one.draft()
-            .scenario()
-            .addVariant(Numeral.of(cell).isPresent() ? (heading + " " + cell).strip() : cell);
+      if (!text(one, column).isEmpty()) {
+        one.draft().scenario().addVariant(variant(heading, text(one, column)));
       }
     } catch (IllegalArgumentException e) {
       throw new ImportException(
-          one.draft().source() + ", column '" + heading + "'", String.valueOf(e.getMessage()));
+          new Place(one.draft().source(), heading).text(), String.valueOf(e.getMessage()));
     }
   }
 
-  /** Numeric columns after the first measurement are not labels but other data, such as CPU use. */
-  private static boolean isLabel(List<Column> columns, List<Labeled> rows, int column) {
-    return columns.get(column) == Column.Plain.UNREAD
-        && (columns.subList(0, column).stream().noneMatch(Column.Figure.class::isInstance)
-            || rows.stream().allMatch(one -> Numeral.of(text(one, column)).isEmpty()));
+  /** A number means nothing without its heading, as in {@code Disks 2}. */
+  static String variant(String heading, String cell) {
+    return Numeral.of(cell).isPresent() && !TranslatedTable.isPosition(heading)
+        ? heading.strip() + " " + cell
+        : cell;
   }
 
-  private static boolean distinct(
-      List<Labeled> rows, List<Integer> labels, Function<RowDraft, Object> identity) {
+  private IntStream unread() {
+    return IntStream.range(0, columns.size()).filter(i -> columns.get(i) == Column.Plain.UNREAD);
+  }
+
+  /** Numeric columns after the first measurement are not labels but other data, such as CPU use. */
+  private boolean isLabel(int column) {
+    List<String> cells = cells(column);
+    return column < firstFigure
+        ? !MeasuredNumbers.in(
+            headings.get(column), cells.stream().filter(cell -> !CellText.isEmpty(cell)).toList())
+        : cells.stream().allMatch(cell -> Numeral.of(cell).isEmpty());
+  }
+
+  private long tests(List<Integer> labels, Function<RowDraft, Object> identity) {
     return rows.stream()
-            .map(
-                one ->
-                    List.of(
-                        identity.apply(one.draft()),
-                        labels.stream().map(column -> text(one, column)).toList()))
-            .distinct()
-            .count()
-        == rows.size();
+        .map(
+            one ->
+                List.of(
+                    identity.apply(one.draft()),
+                    labels.stream().map(column -> text(one, column)).toList()))
+        .distinct()
+        .count();
+  }
+
+  private List<String> cells(int column) {
+    return rows.stream().map(one -> text(one, column)).toList();
   }
 
   private static String text(Labeled one, int column) {

@@ -40,16 +40,23 @@ final class LatencyUnits {
       unit(row, given)
           .ifPresent(unit -> fitting.computeIfAbsent(unit, u -> new ArrayList<>()).add(row));
     }
+    String place = open.get(0).figures().placesWithoutUnit().get(0).text();
     if (fitting.isEmpty()) {
       throw new ImportException(
-          open.get(0).figures().placeWithoutUnit(),
+          place,
           "the latency has no unit; add it to the column header, like 'Average latency (ms)', or"
               + " to each cell,"
-              + " like '31.9 ms'");
+              + " like '31.9 ms'",
+          open.stream()
+              .flatMap(row -> row.figures().placesWithoutUnit().stream())
+              .map(Place::heading)
+              .distinct()
+              .map(Notes::heading)
+              .toList());
     }
     if (fitting.size() > 1) {
       throw new ImportException(
-          open.get(0).figures().placeWithoutUnit(),
+          place,
           "the latency has no unit, and the rows imply different units: throughput x latency /"
               + " clients suggests "
               + fitting.entrySet().stream()
@@ -61,13 +68,22 @@ final class LatencyUnits {
     String unit = found.getKey();
     open.forEach(row -> row.figures().unit(UNITS.getOrDefault(unit, 1.0)));
     notes.warn(
-        open.get(0).figures().placeWithoutUnit()
+        place
             + ": the latency has no unit; assuming "
             + unit
             + ", because throughput x latency then roughly matches the number of clients in "
             + found.getValue().size()
             + " of "
             + Units.count(open.size(), "row"));
+  }
+
+  /** The symbol of a unit that has this length in nanoseconds. */
+  static String symbol(double ns) {
+    return UNITS.entrySet().stream()
+        .filter(unit -> unit.getValue() == ns)
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static Optional<String> unit(RowDraft row, GivenKeys given) {

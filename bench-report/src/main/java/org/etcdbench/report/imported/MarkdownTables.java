@@ -70,6 +70,7 @@ final class MarkdownTables {
       } else if (row && line.startsWith("|")) {
         notes.warn(
             file + ", line " + (i + 1) + ": row skipped because there is no header row above it");
+        row = false;
       } else {
         tables.text(i + 1, lines.get(i));
         row = false;

@@ -2,16 +2,23 @@ package org.etcdbench.report.imported;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.imported.internal.TableReading;
+import org.etcdbench.report.imported.internal.UnknownWord;
 
 /** Collects warnings and metadata while parsing one file. Not thread-safe. */
 final class Notes {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> unread = new LinkedHashSet<>();
+  private final Set<String> treated = new HashSet<>();
+  private final Set<UnknownWord> unknownWords = new LinkedHashSet<>();
+  private final Set<String> applied = new HashSet<>();
+  private final List<TableReading> readings = new ArrayList<>();
   private final Set<String> etcdVersions = new LinkedHashSet<>();
   private final Map<ScenarioKey, Integer> contradicted = new EnumMap<>(ScenarioKey.class);
 
@@ -19,10 +26,47 @@ final class Notes {
     warnings.add(sentence);
   }
 
-  /** Records columns with unrecognized headings. */
-  void unread(String place, List<String> headings) {
+  static UnknownWord heading(String text) {
+    return new UnknownWord(Meanings.typable(text), UnknownWord.Kind.HEADING);
+  }
+
+  static UnknownWord cell(String text) {
+    return new UnknownWord(Meanings.typable(text), UnknownWord.Kind.CELL);
+  }
+
+  /** Warns about what was done with unrecognized columns, once for all tables that have them. */
+  void unread(String place, String treatment, List<String> headings) {
     unread.addAll(headings);
-    warn(place + ": ignored unrecognized columns: " + String.join(", ", headings));
+    String sentence = treatment + ": " + String.join(", ", headings);
+    if (!headings.isEmpty() && treated.add(sentence)) {
+      warn(place + ": " + sentence);
+    }
+  }
+
+  /** Records a word whose meaning the user may want to give. */
+  void unknown(UnknownWord word) {
+    unknownWords.add(word);
+  }
+
+  List<UnknownWord> unknownWords() {
+    return List.copyOf(unknownWords);
+  }
+
+  /** Records that a heading or a cell was read with the user's meaning. */
+  void applied(String word) {
+    applied.add(word);
+  }
+
+  Set<String> applied() {
+    return Set.copyOf(applied);
+  }
+
+  void reading(TableReading reading) {
+    readings.add(reading);
+  }
+
+  List<TableReading> readings() {
+    return List.copyOf(readings);
   }
 
   /** Returns a message suffix that lists the unrecognized columns, if any. */

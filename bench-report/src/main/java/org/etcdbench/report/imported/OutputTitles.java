@@ -24,13 +24,23 @@ final class OutputTitles {
           "(?i)(?:#(?!!)|//|==|--\\s|---|\\*\\*).*|[\\p{L}\\p{N} .,'()-]+[:：]"
               + "|(?:before|after|old|new|with|without|baseline|etcd v?\\d|v\\d)[\\p{L}\\p{N} .,'()-]*");
 
+  private static final String DATE =
+      "\\d{4}-?\\d\\d-?\\d\\d(?:[T _-]?\\d\\d[:-]?\\d\\d(?:[:-]?\\d\\d)?Z?)?";
+
+  private static final Pattern TIMESTAMP =
+      Pattern.compile(
+          "(?:"
+              + DATE
+              + "|(?:\\d{1,4}[/.]\\d\\d?[/.]\\d{1,4} )?\\d\\d?:\\d\\d|\\d{1,4}/\\d\\d?/\\d{1,4})[\\d:.+Z]*");
+
   private static final Pattern REPETITION =
       Pattern.compile(
           "(?i)(?<![a-z])(?:run|repetition|repeat|rep|round|iteration|iter|attempt|trial|try|pass|test)"
               + "[ _#-]{0,2}\\d+(?: ?(?:/|of) ?\\d+)?(?![.\\w])"
               + "|\\b(?:\\d+(?:st|nd|rd|th)|first|second|third|fourth|fifth) (?:run|round|attempt|try)"
               + "|第.{1,3}[次轮]|^\\d+[.)]?$"
-              + "|\\d{4}-?\\d\\d-?\\d\\d(?:[T _-]?\\d\\d[:-]?\\d\\d(?:[:-]?\\d\\d)?Z?)?");
+              + "|"
+              + DATE);
 
   /** The number in {@code put-2}, but not the one in {@code 3.5} or {@code v2}. */
   private static final Pattern FILE_NUMBER = Pattern.compile("(?<!\\d|\\d\\.|\\bv)\\d+$");
@@ -46,16 +56,30 @@ final class OutputTitles {
 
   /** The parts of a file's path as titles, by level. */
   static Map<Integer, String> ofPath(String file) {
+    Map<Integer, String> byLevel = ofNumberedPath(file);
+    byLevel.replaceAll((level, part) -> withoutNumber(withoutRepetition(part)));
+    return byLevel;
+  }
+
+  /** Like {@link #ofPath}, but with the numbers and timestamps in the names. */
+  static Map<Integer, String> ofNumberedPath(String file) {
     Map<Integer, String> byLevel = new HashMap<>();
     List<String> parts =
         Lists.reverse(Splitter.on('/').splitToList(EXTENSION.matcher(file).replaceFirst("")));
     for (int i = 0; i < parts.size(); i++) {
-      String name = withoutRepetition(parts.get(i));
-      boolean size = Titles.statesSize(name.replaceAll("[_-]", " "));
-      byLevel.put(
-          -1 - i, size ? name : DECORATION.trimFrom(FILE_NUMBER.matcher(name).replaceFirst("")));
+      byLevel.put(-1 - i, parts.get(i));
     }
     return byLevel;
+  }
+
+  private static String withoutNumber(String name) {
+    return Titles.statesSize(name.replaceAll("[_-]", " "))
+        ? name
+        : DECORATION.trimFrom(FILE_NUMBER.matcher(name).replaceFirst(""));
+  }
+
+  static boolean isTimestamp(String text) {
+    return TIMESTAMP.matcher(text).matches();
   }
 
   static boolean isTitle(String line) {

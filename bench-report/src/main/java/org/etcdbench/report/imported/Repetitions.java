@@ -15,7 +15,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.jspecify.annotations.Nullable;
 
-/** Combines repeated outputs of one command into the runs of one test. */
+/** Combines repeated outputs of one command, or numbered rows, into the runs of one test. */
 final class Repetitions {
   private Repetitions() {}
 
@@ -26,10 +26,9 @@ final class Repetitions {
         .toList();
   }
 
-  /** Whether an output occurs twice, which would make the interval of its test too narrow. */
+  /** Whether a run occurs twice, which would make the interval of its test too narrow. */
   static boolean hasCopies(List<RowDraft> rows) {
-    List<List<Object>> outputs =
-        rows.stream().flatMap(row -> row.figures().signature().stream()).toList();
+    List<Object> outputs = rows.stream().flatMap(row -> row.runIdentity().stream()).toList();
     return outputs.stream().distinct().count() < outputs.size();
   }
 
@@ -79,6 +78,9 @@ final class Repetitions {
 
   /** Weighted by throughput, so that the test obeys Little's law if its runs do. */
   private static Optional<Double> meanNs(List<ImportedFigures> runs) {
+    if (mean(runs, ImportedFigures::okPerSec).isEmpty()) {
+      return mean(runs, ImportedFigures::meanNs);
+    }
     return mean(runs, ImportedFigures::okPerSec)
         .flatMap(
             perSec ->

@@ -3,11 +3,13 @@ package org.etcdbench.report.imported;
 import com.google.common.base.Enums;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.imported.NumberSeparators.Kind;
 
@@ -30,6 +32,11 @@ final class RowCells {
   /** Uses a cell as evidence of the table's number format. */
   void learn(String cell, Column column) {
     kind(column).ifPresent(kind -> cells.learn(CellText.withoutChange(cell.strip()), kind));
+  }
+
+  /** Whether the cells of a column must be counts or sizes. */
+  static boolean holdsCounts(Column column) {
+    return kind(column).filter(Kind.COUNT::equals).isPresent();
   }
 
   private static Optional<Kind> kind(Column column) {
@@ -77,7 +84,7 @@ final class RowCells {
    * @param place the cell's location, for messages
    * @throws IllegalArgumentException if the cell is invalid
    */
-  void take(String cell, Column column, RowDraft draft, String place) {
+  void take(String cell, Column column, RowDraft draft, Place place) {
     Optional<String> said = CellText.of(cell);
     if (said.isEmpty()) {
       return;
@@ -92,11 +99,9 @@ final class RowCells {
   }
 
   /** Parses a cell that has more than a value. Returns false if it is invalid even so. */
-  private boolean takeAnnotated(String text, Column column, RowDraft draft, String place) {
-    if (column.equals(new Column.Key(ScenarioKey.OPERATION))) {
-      Description description = Description.ofCell(text);
-      describe(description, draft);
-      return description.keys().containsKey(ScenarioKey.OPERATION);
+  private boolean takeAnnotated(String text, Column column, RowDraft draft, Place place) {
+    if (column.equals(Column.OPERATION)) {
+      return takeTestName(text, column, draft, place);
     }
     Remark remark = Remark.of(text).orElse(null);
     if (remark == null) {
@@ -113,12 +118,47 @@ final class RowCells {
     }
     if (remarked.add(column)) {
       notes.warn(
-          place + ": '" + text + "' is read as '" + remark.value() + "', without its remark");
+          place.text()
+              + ": '"
+              + text
+              + "' is read as '"
+              + remark.value()
+              + "', without its remark");
     }
     return true;
   }
 
-  private boolean tryText(String text, Column column, RowDraft draft, String place) {
+  /** Parses the name of a test, such as {@code Put 4 KB}. Returns false if it has no operation. */
+  private boolean takeTestName(String text, Column column, RowDraft draft, Place place) {
+    Description description = Description.ofCell(text);
+    if (description.keys().containsKey(ScenarioKey.OPERATION)) {
+      describe(description, draft);
+      return true;
+    }
+    Set<Operation> mentioned = OperationWords.mentioned(description.rest());
+    if (mentioned.size() != 1) {
+      return false;
+    }
+    Operation operation = mentioned.iterator().next();
+    draft.describe(description.keys());
+    draft.describe(Map.of(ScenarioKey.OPERATION, operation.label()));
+    OperationWords.consistency(description.rest())
+        .ifPresent(read -> draft.describe(Map.of(ScenarioKey.CONSISTENCY, read.label())));
+    draft.remark(description.rest());
+    notes.unknown(Notes.cell(text));
+    if (remarked.add(column)) {
+      notes.warn(
+          place.text()
+              + ": '"
+              + description.rest()
+              + "' is read as "
+              + operation.label()
+              + ", without its other words");
+    }
+    return true;
+  }
+
+  private boolean tryText(String text, Column column, RowDraft draft, Place place) {
     try {
       takeText(text, column, draft, place);
       return true;
@@ -134,8 +174,12 @@ final class RowCells {
     }
   }
 
-  private void takeText(String text, Column column, RowDraft draft, String place) {
-    if (column instanceof Column.Key key) {
+  private void takeText(String text, Column column, RowDraft draft, Place place) {
+    if (column.equals(Column.VARIANT)) {
+      // only a heading that the user gave this role says what its numbers count
+      boolean own = Headings.of(place.heading()).equals(column);
+      draft.scenario().addVariant(own ? text : LabelColumns.variant(place.heading(), text));
+    } else if (column instanceof Column.Key key) {
       take(text, key.key(), draft.scenario());
     } else if (column instanceof Column.Latency latency) {
       takeLatency(cells.latency(CellText.withoutChange(text)), latency, draft.figures(), place);
@@ -166,7 +210,7 @@ final class RowCells {
   }
 
   private static void takeLatency(
-      Cells.Latency latency, Column.Latency column, FiguresDraft figures, String place) {
+      Cells.Latency latency, Column.Latency column, FiguresDraft figures, Place place) {
     Optional<Double> unit = latency.unitNs().or(() -> Optional.ofNullable(column.unit()));
     if (unit.isPresent()) {
       figures.latency(column.kind(), Quantity.of(latency.number(), unit.get()));
@@ -180,6 +224,7 @@ final class RowCells {
       case REQUESTS -> draft.figures().requestsPerRun(cells.whole(text, Kind.COUNT));
       case ERRORS -> draft.figures().errors(cells.whole(text, Kind.COUNT));
       case RUNS -> runs(text, draft);
+      case RUN -> run(text, draft);
       case ETCD_VERSION -> version(text, draft);
       case VERDICT -> verdict(text, draft);
       case LATENCY_THROTTLED -> {
@@ -188,7 +233,7 @@ final class RowCells {
         }
       }
       case FORMER_HEADING -> describe(Description.ofCell(text), draft);
-      case UNREAD -> {}
+      case IGNORED, UNREAD -> {}
     }
   }
 
@@ -202,6 +247,13 @@ final class RowCells {
     String version = matcher.matches() ? matcher.group(1) : text;
     notes.etcdVersion(version);
     draft.etcdVersion(version);
+  }
+
+  private static void run(String text, RowDraft draft) {
+    if (!RunNumbers.isNumbered(text)) {
+      throw new IllegalArgumentException("must be the number of a run, got: '" + text + "'");
+    }
+    draft.run(text);
   }
 
   /** Ignores 0, which etcd-bench writes for a row without measurements. */

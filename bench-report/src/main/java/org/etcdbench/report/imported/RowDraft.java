@@ -39,6 +39,8 @@ final class RowDraft {
   private @Nullable Origin origin;
   private @Nullable TableOrigin tableOrigin;
   private boolean runOfSource;
+  private @Nullable String run;
+  private final List<UnreadOperation> unreadOperations = new ArrayList<>();
   private Titles.@Nullable StatedSize titledSize;
 
   /** A blank cell that may have been merged with the value above it. */
@@ -161,8 +163,25 @@ final class RowDraft {
     runOfSource = true;
   }
 
+  /** Marks this row of a table as the run with this number. */
+  void run(String number) {
+    run = number;
+  }
+
+  /** Returns a value that differs between the runs of a test; empty if the row has none. */
+  Optional<Object> runIdentity() {
+    return run != null ? Optional.of(run) : figures.signature().map(Object.class::cast);
+  }
+
+  void add(UnreadOperation cell) {
+    unreadOperations.add(cell);
+  }
+
   /** Returns a value that only the runs of the same test share. */
   Object test() {
+    if (run != null) {
+      return identity();
+    }
     if (runOfSource) {
       return List.of(source, scenario.known());
     }
@@ -185,6 +204,12 @@ final class RowDraft {
    * @throws ImportException if a required key is still missing
    */
   void complete(GivenKeys given, Notes notes) throws ImportException {
+    Optional<Operation> operation = given.operation();
+    if (operation.isPresent() && scenario.get(ScenarioKey.OPERATION).isEmpty()) {
+      for (UnreadOperation cell : unreadOperations) {
+        cell.require(operation.get());
+      }
+    }
     for (Map.Entry<ScenarioKey, String> key : given.keys().entrySet()) {
       refuseMerged(key.getKey(), key.getValue());
       if (!scenario.fill(key.getKey(), key.getValue())) {
@@ -203,7 +228,7 @@ final class RowDraft {
     }
     require(ScenarioKey.OPERATION, "the operation", "operation=put (or range)", notes);
     require(ScenarioKey.MEMBERS, "the number of members", "members=3", notes);
-    if (scenario.presumesRange()) {
+    if (scenario.presumesRange() && tableOrigin == null) {
       notes.warn(
           "reads without their command line are taken to be of one key; for other reads, set -p operation=list, keys or count");
     }
@@ -262,9 +287,10 @@ final class RowDraft {
         source,
         "does not specify "
             + what
-            + "; set it for all rows with -p "
-            + example
             + notes.unread()
+            + (notes.unread().isEmpty() ? "; set" : ". If none of them holds it, set")
+            + " it for all rows with -p "
+            + example
             + mismatch);
   }
 

@@ -62,6 +62,7 @@ final class ScenarioDraft {
       addVariant(bytes + "-byte values");
     } else {
       known.put(key, checked(key, value));
+      presumedRange &= key != ScenarioKey.OPERATION;
     }
   }
 

@@ -7,7 +7,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
  * Completes the headings of a table that has a column for each cluster size, as in {@code |
@@ -23,9 +22,11 @@ final class SizeColumns {
   private SizeColumns() {}
 
   /** Returns the table with a figure in each such heading; empty if it has another layout. */
-  static Optional<TextTable> of(TextTable table) {
+  static Optional<TextTable> of(TextTable table, Meanings meanings) {
     List<String> headings = new ArrayList<>(table.headings());
-    if (headings.stream().anyMatch(one -> Headings.of(one) instanceof Column.Figure)) {
+    if (headings.stream()
+        .anyMatch(
+            one -> meanings.namesFigure(one) || meanings.column(one) instanceof Column.Figure)) {
       return Optional.empty();
     }
     // a corner such as "operation \ members" names the rows and the columns
@@ -34,6 +35,7 @@ final class SizeColumns {
     List<Integer> columns =
         IntStream.range(1, headings.size())
             .filter(column -> size(headings.get(column), bareNumbers).isPresent())
+            .filter(column -> !meanings.has(headings.get(column)))
             .boxed()
             .toList();
     if (columns.size() < 2) {
@@ -43,7 +45,9 @@ final class SizeColumns {
         .or(() -> title(table).flatMap(SizeColumns::figureIn))
         .map(
             figure -> {
-              headings.set(0, corner.get(0).equals(figure) ? "operation" : corner.get(0));
+              if (!meanings.has(headings.get(0))) {
+                headings.set(0, corner.get(0).equals(figure) ? "operation" : corner.get(0));
+              }
               for (int column : columns) {
                 String members = size(headings.get(column), bareNumbers).orElseThrow();
                 headings.set(column, members + " members " + figure);
@@ -54,7 +58,7 @@ final class SizeColumns {
   }
 
   private static boolean isMembers(String heading) {
-    return Headings.of(heading).equals(new Column.Key(ScenarioKey.MEMBERS));
+    return Headings.of(heading).equals(Column.MEMBERS);
   }
 
   private static Optional<String> size(String heading, boolean bareNumbers) {

@@ -25,13 +25,16 @@ final class Synonyms {
       "(?:etcd )?(?:cluster )?(?:members?|nodes?|servers?|endpoints?|peers?|instances?|replicas?)";
   private static final String NODES = " ?(?:的)?(?:节点|成员|服务器|实例|副本)?";
 
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s_-]+");
+
   private static final List<Word<Operation>> OPERATIONS =
       Stream.concat(
               Stream.of(
                   new Word<>(Operation.PUT, "(?:txn )?puts?|writes?|writing|w|写入?(?:操作|请求)?"),
                   new Word<>(Operation.RANGE, "ranges?|reads?|reading|gets?|r|读取?(?:操作|请求)?"),
                   new Word<>(Operation.TXN, "txns?|transactions?"),
-                  new Word<>(Operation.LIST, "lists?|listing")),
+                  new Word<>(Operation.LIST, "lists?|listing"),
+                  new Word<>(Operation.DELETE, "deletes?|删除")),
               // the names in etcd-bench's own files and tables
               Stream.of(Operation.values())
                   .map(one -> new Word<>(one, lower(one.label()) + "|" + lower(one.noun()))))
@@ -50,7 +53,7 @@ final class Synonyms {
               Target.LEADER,
               "(?:the |only )?leader(?: only)?(?: "
                   + MEMBERS
-                  + ")?|(?:仅|只)?(?:主|领导者?|leader)"
+                  + ")?|(?:仅|只有?)?(?:主|领导者?|leader)"
                   + NODES),
           new Word<>(
               Target.ALL,
@@ -62,7 +65,7 @@ final class Synonyms {
               Target.FOLLOWERS,
               "(?:all |the |only )*followers?(?: only)?(?: "
                   + MEMBERS
-                  + ")?|(?:仅|只)?(?:从|跟随者?|follower)"
+                  + ")?|(?:仅|只有?)?(?:从|跟随者?|follower)"
                   + NODES));
 
   private Synonyms() {}
@@ -78,6 +81,18 @@ final class Synonyms {
         .filter(word -> word.form().matcher(text).matches())
         .map(Word::meaning)
         .findFirst();
+  }
+
+  static Optional<Operation> operationOf(String text) {
+    return meaning(OPERATIONS, lower(text));
+  }
+
+  static Optional<Consistency> consistencyOf(String text) {
+    return meaning(CONSISTENCIES, lower(text));
+  }
+
+  static Optional<Target> targetOf(String text) {
+    return meaning(TARGETS, lower(text));
   }
 
   /** Parses an operation cell, which may also give the consistency. */
@@ -113,7 +128,8 @@ final class Synonyms {
 
   /** Splits text such as {@code 写 (put)} into terms, unless it is a single known term. */
   private static List<String> parts(String text) {
-    String lower = lower(text);
+    // the s of a rate such as reads/s does not stand for serializable
+    String lower = lower(text).replaceFirst("(?<=s)/s$", "");
     if (meaning(OPERATIONS, lower).isPresent() || meaning(CONSISTENCIES, lower).isPresent()) {
       return List.of(lower);
     }
@@ -131,17 +147,17 @@ final class Synonyms {
 
   /** Parses a target cell. Hand-made tables may have a consistency here instead. */
   static void target(String text, ScenarioDraft scenario) {
-    Optional<Consistency> consistency = meaning(CONSISTENCIES, lower(text));
+    Optional<Consistency> consistency = consistencyOf(text);
     if (consistency.isPresent()) {
       read(consistency.get(), scenario);
       return;
     }
-    scenario.put(ScenarioKey.TARGET, meaning(TARGETS, lower(text)).map(Target::label).orElse(text));
+    scenario.put(ScenarioKey.TARGET, targetOf(text).map(Target::label).orElse(text));
   }
 
   /** Sets the target if the text names a role, and returns whether it does. */
   static boolean role(String text, ScenarioDraft scenario) {
-    Optional<Target> target = meaning(TARGETS, lower(text));
+    Optional<Target> target = targetOf(text);
     target.ifPresent(role -> scenario.put(ScenarioKey.TARGET, role.label()));
     return target.isPresent();
   }
@@ -152,7 +168,7 @@ final class Synonyms {
       return;
     }
     read(
-        meaning(CONSISTENCIES, lower(text))
+        consistencyOf(text)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
@@ -161,14 +177,14 @@ final class Synonyms {
   }
 
   private static void read(Consistency consistency, ScenarioDraft scenario) {
-    scenario.fill(ScenarioKey.OPERATION, Operation.RANGE.label());
+    if (scenario.get(ScenarioKey.OPERATION).isEmpty()) {
+      scenario.presumeRange();
+    }
     scenario.put(ScenarioKey.CONSISTENCY, consistency.label());
   }
 
   private static String lower(String text) {
-    return text.toLowerCase(Locale.ROOT)
-        .replaceAll("[\\s_-]+", " ")
-        .strip()
-        .replaceFirst("\\.$", "");
+    String words = BETWEEN_WORDS.matcher(text.toLowerCase(Locale.ROOT)).replaceAll(" ").strip();
+    return words.endsWith(".") ? words.substring(0, words.length() - 1) : words;
   }
 }

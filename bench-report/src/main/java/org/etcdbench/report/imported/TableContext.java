@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 
 /**
@@ -180,10 +181,33 @@ final class TableContext {
                     place(line)
                         + ": assuming that the table below has "
                         + String.join(", ", settings)));
+    if (rows.stream().anyMatch(row -> row.scenario().get(ScenarioKey.OPERATION).isEmpty())) {
+      given.operation().ifPresent(this::checkTitle);
+    }
     if (!commands.isEmpty() && unused.size() == commands.size()) {
       notes.warn(
           place(commands.get(0).line())
               + ": the settings of this command are not used for the table below, which has another operation");
+    }
+  }
+
+  /** Warns if the nearest title that mentions operations does not mention the user's. */
+  private void checkTitle(Operation operation) {
+    for (Title title : Lists.reverse(titles.values().stream().flatMap(List::stream).toList())) {
+      Set<Operation> mentioned = OperationWords.mentioned(title.description().rest());
+      if (mentioned.isEmpty()) {
+        continue;
+      }
+      if (mentioned.stream().noneMatch(name -> OperationWords.mayCall(operation, name))) {
+        notes.warn(
+            place(title.line())
+                + ": -p operation="
+                + operation.label()
+                + " applies to the table below, although its title '"
+                + title.description().rest()
+                + "' names another operation");
+      }
+      return;
     }
   }
 
@@ -229,7 +253,6 @@ final class TableContext {
 
   private void fill(RowDraft row, int line, Map<ScenarioKey, String> keys) {
     ScenarioDraft scenario = row.scenario();
-    String givenOperation = given.keys().get(ScenarioKey.OPERATION);
     new TreeMap<>(keys)
         .forEach(
             (key, value) -> {
@@ -241,12 +264,19 @@ final class TableContext {
                 return;
               }
               // a title says Reads also for the lists that the user names
-              boolean overruled =
-                  key == ScenarioKey.OPERATION
-                      && givenOperation != null
-                      && commands.stream().noneMatch(command -> command.line() == line);
-              scenario.fill(key, overruled ? Objects.requireNonNull(givenOperation) : value);
-              if (!overruled && scenario.get(key).isPresent()) {
+              Optional<Operation> precise =
+                  given
+                      .operation()
+                      .filter(operation -> key == ScenarioKey.OPERATION)
+                      .filter(
+                          operation ->
+                              OperationWords.mayCall(
+                                  operation, Synonyms.operationOf(value).orElseThrow()))
+                      .filter(
+                          operation ->
+                              commands.stream().noneMatch(command -> command.line() == line));
+              scenario.fill(key, precise.map(Operation::label).orElse(value));
+              if (precise.isEmpty() && scenario.get(key).isPresent()) {
                 taken.put(line, key.label() + " " + value);
               }
             });

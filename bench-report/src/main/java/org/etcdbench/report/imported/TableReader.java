@@ -1,38 +1,44 @@
 package org.etcdbench.report.imported;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.imported.Column.Subject;
+import org.etcdbench.report.imported.internal.UnknownWord;
 import org.jspecify.annotations.Nullable;
 
-/** Converts one table to result rows, using its headings. Not thread-safe. */
+/** Converts one table to result rows, using the roles of its columns. Not thread-safe. */
 final class TableReader {
-  private static final Pattern SIZE = Pattern.compile(Synonyms.NUMBER_OF_MEMBERS);
-
-  /** The headings of a column that may describe each test, as in {@code Put 64 B}. */
-  private static final Pattern TEST =
-      Pattern.compile(
-          "|scenarios?|tests?(?: case| name)?|cases?|benchmarks?|name|load|(?:测试)?(?:场景|用例|项目?)");
-
   private final String file;
+  private final TranslatedTable translated;
   private final TextTable table;
+  private final GivenKeys given;
   private final Notes notes;
   private final List<Column> columns;
+  private final ColumnNotes columnNotes;
   private final RowCells cells;
   private final Set<Subject> subjects = new LinkedHashSet<>();
 
-  TableReader(String file, TextTable table, Notes notes) {
+  /** The operations that each unread cell names. Such cells tend to repeat. */
+  private final Map<String, Set<Operation>> operationsByCell = new HashMap<>();
+
+  TableReader(String file, TranslatedTable translated, GivenKeys given, Notes notes) {
     this.file = file;
-    this.table = table;
+    this.translated = translated;
+    this.table = translated.table();
+    this.given = given;
     this.notes = notes;
-    this.columns = columns(table);
+    this.columns = ColumnRoles.of(translated, given);
+    this.columnNotes = new ColumnNotes(line(table.headingLine()), table, columns);
     this.cells = new RowCells(new Cells(new NumberSeparators(table.separator())), notes);
     columns.stream()
         .filter(Column.Figure.class::isInstance)
@@ -41,50 +47,26 @@ final class TableReader {
         .forEach(subjects::add);
   }
 
-  /** Classifies columns by heading, or else by what all of their cells say. */
-  private static List<Column> columns(TextTable table) {
-    Column members = new Column.Key(ScenarioKey.MEMBERS);
-    Column operation = new Column.Key(ScenarioKey.OPERATION);
-    List<Column> columns = new ArrayList<>(table.headings().stream().map(Headings::of).toList());
-    for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i) != Column.Plain.UNREAD) {
-        continue;
-      }
-      List<String> cells =
-          table.column(i).stream().filter(cell -> !CellText.heading(cell).isEmpty()).toList();
-      if (cells.isEmpty()) {
-        continue;
-      }
-      if (!columns.contains(members) && cells.stream().allMatch(TableReader::isSize)) {
-        columns.set(i, members);
-      } else if (!columns.contains(operation)
-          && TEST.matcher(CellText.heading(table.headings().get(i))).matches()
-          && nameOperations(cells)) {
-        columns.set(i, operation);
-      }
-    }
-    return List.copyOf(columns);
-  }
-
-  /** With several operations, the cells are no mere labels, even if some name none. */
-  private static boolean nameOperations(List<String> cells) {
-    List<String> operations =
-        cells.stream()
-            .flatMap(
-                cell ->
-                    Stream.ofNullable(Description.ofCell(cell).keys().get(ScenarioKey.OPERATION)))
-            .toList();
-    return operations.size() == cells.size() || Set.copyOf(operations).size() > 1;
-  }
-
-  private static boolean isSize(String cell) {
-    String text = CellText.heading(cell);
-    return SIZE.matcher(Remark.of(text).map(Remark::value).orElse(text)).matches();
-  }
-
   /** Whether the table has a latency or throughput column. */
   boolean hasFigures() {
     return columns.stream().anyMatch(Column.Figure.class::isInstance);
+  }
+
+  /** Whether such a column has a number, unlike that of a table of limits or ratings. */
+  boolean hasResults() {
+    return hasNumbers(Column.Figure.class::isInstance);
+  }
+
+  /** The unrecognized headings, if one of them may stand above results. */
+  List<UnknownWord> possibleResults() {
+    return hasNumbers(Column.Plain.UNREAD::equals) ? columnNotes.unknownWords() : List.of();
+  }
+
+  private boolean hasNumbers(Predicate<Column> role) {
+    return IntStream.range(0, columns.size())
+        .filter(column -> role.test(columns.get(column)))
+        .anyMatch(
+            column -> table.values(column).stream().anyMatch(cell -> Numeral.of(cell).isPresent()));
   }
 
   /**
@@ -94,38 +76,66 @@ final class TableReader {
    * @throws ImportException with the file, line and column of the error
    */
   List<RowDraft> rows(Optional<Titles.StatedSize> title) throws ImportException {
+    columnNotes.unknownWords().forEach(notes::unknown);
     checkHeadings();
-    List<TextTable.Row> whole = new MergedCells(file, table, columns, notes).filled();
-    for (TextTable.Row row : whole) {
-      table.checkCells(file, row);
+    List<IncludedRow> included = includedRows();
+    for (IncludedRow row : included) {
+      table.checkCells(file, row.translated());
       for (int i = 0; i < columns.size(); i++) {
-        cells.learn(row.cells().get(i), columns.get(i));
+        cells.learn(row.translated().cells().get(i), columns.get(i));
       }
     }
+    List<LabelColumns.Labeled> labeled = drafts(included);
+    LabelColumns.Labels labels = new LabelColumns(columns, table.headings(), labeled).take();
+    columnNotes.report(labels, translated.written().rows().size() - included.size(), notes);
+    List<RowDraft> rows = labeled.stream().map(LabelColumns.Labeled::draft).toList();
+    title.ifPresent(said -> takeTitle(said, rows));
+    return rows;
+  }
+
+  /** A row as it is written, with its merged cells filled, and then in the user's meanings. */
+  private record IncludedRow(
+      TextTable.Row written, TextTable.Row filled, TextTable.Row translated) {}
+
+  /** Fills merged cells first, since those of an excluded row may extend to other rows. */
+  private List<IncludedRow> includedRows() {
+    TextTable written = translated.written();
+    List<TextTable.Row> filled = new MergedCells(file, written, columns, notes).filled();
+    return IntStream.range(0, filled.size())
+        .filter(i -> translated.includes(filled.get(i)))
+        .mapToObj(
+            i ->
+                new IncludedRow(
+                    written.rows().get(i), filled.get(i), translated.translated(filled.get(i))))
+        .toList();
+  }
+
+  private List<LabelColumns.Labeled> drafts(List<IncludedRow> included) throws ImportException {
+    int operation = columns.indexOf(Column.OPERATION);
+    Set<String> synonyms = operation < 0 ? Set.of() : translated.synonyms(operation);
     List<LabelColumns.Labeled> labeled = new ArrayList<>();
     @Nullable RowDraft above = null;
-    for (int i = 0; i < whole.size(); i++) {
-      TextTable.Row row = whole.get(i);
+    for (IncludedRow row : included) {
       for (Subject subject : subjects.size() > 1 ? subjects : Set.of(Subject.ANY)) {
-        RowDraft draft = row(row, subject);
-        markBlanks(table.rows().get(i), draft, above);
+        RowDraft draft = row(row.translated(), subject);
+        if (operation >= 0 && synonyms.contains(row.filled().cells().get(operation))) {
+          draft.remark(CellText.lenient(row.filled().cells().get(operation)));
+        }
+        markBlanks(row.written(), draft, above);
         if (subjects.size() < 2 || draft.figures().any()) {
-          labeled.add(new LabelColumns.Labeled(row, draft));
+          labeled.add(new LabelColumns.Labeled(row.translated(), draft));
         }
         above = draft;
       }
     }
-    noteUnread(LabelColumns.take(columns, table.headings(), labeled));
-    List<RowDraft> rows = labeled.stream().map(LabelColumns.Labeled::draft).toList();
-    title.ifPresent(said -> takeTitle(said, rows));
-    return rows;
+    return labeled;
   }
 
   private void takeTitle(Titles.StatedSize said, List<RowDraft> rows) {
     String members = Integer.toString(said.members());
     long silent =
         rows.stream().filter(row -> row.scenario().get(ScenarioKey.MEMBERS).isEmpty()).count();
-    boolean column = columns.contains(new Column.Key(ScenarioKey.MEMBERS));
+    boolean column = columns.contains(Column.MEMBERS);
     if (silent > 0 && !column) {
       rows.forEach(row -> row.scenario().fill(ScenarioKey.MEMBERS, members));
       notes.warn(
@@ -140,34 +150,24 @@ final class TableReader {
     }
   }
 
+  /** Several columns may make up the variant. */
   private void checkHeadings() throws ImportException {
-    Set<Object> seen = new LinkedHashSet<>();
+    Map<Object, Integer> seen = new HashMap<>();
     for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i) != Column.Plain.UNREAD && !seen.add(meaning(columns.get(i)))) {
+      Column column = columns.get(i);
+      if (Column.isSkipped(column) || column.equals(Column.VARIANT)) {
+        continue;
+      }
+      Integer first = seen.putIfAbsent(meaning(column), i);
+      if (first != null) {
         throw new ImportException(
-            place(table.headingLine(), i),
-            "another column has the same meaning; remove one of them");
+            place(table.headingLine(), i).text(),
+            "has the same role as the column '"
+                + table.headings().get(first)
+                + "'; give one of them another role, or ignore it",
+            List.of(columnNotes.word(first), columnNotes.word(i)));
       }
     }
-  }
-
-  private void noteUnread(List<Integer> labels) {
-    List<String> unread = new ArrayList<>();
-    for (int i = 0; i < columns.size(); i++) {
-      String heading = table.headings().get(i);
-      if (columns.get(i) == Column.Plain.UNREAD
-          && !labels.contains(i)
-          && (!heading.isBlank() || hasValues(i))) {
-        unread.add(heading.isBlank() ? "column " + (i + 1) + " (no header)" : "'" + heading + "'");
-      }
-    }
-    if (!unread.isEmpty()) {
-      notes.unread(file + ", line " + table.headingLine(), unread);
-    }
-  }
-
-  private boolean hasValues(int column) {
-    return table.column(column).stream().anyMatch(cell -> !cell.isBlank());
   }
 
   /** Returns a key for detecting duplicate columns, which ignores their units. */
@@ -178,40 +178,62 @@ final class TableReader {
     return column instanceof Column.Qps qps ? qps.subject() : column;
   }
 
-  private String place(int line, int column) {
-    return file + ", line " + line + ", column '" + table.headings().get(column) + "'";
+  private String line(int line) {
+    return file + ", line " + line;
+  }
+
+  private Place place(int line, int column) {
+    return new Place(line(line), table.headings().get(column));
   }
 
   /** Parses the row's figures for one subject, or all of them for {@code Subject.ANY}. */
   private RowDraft row(TextTable.Row row, Subject subject) throws ImportException {
-    RowDraft draft = new RowDraft(file + ", line " + row.line());
+    RowDraft draft = new RowDraft(line(row.line()));
     boolean one = subject.equals(Subject.ANY);
     for (int i = 0; i < columns.size(); i++) {
       Column column = columns.get(i);
       String cell = row.cells().get(i);
-      if (column == Column.Plain.UNREAD || cell.isBlank()) {
+      if (column == Column.Plain.UNREAD || column == Column.Plain.FORMER_HEADING) {
+        noteOperations(cell, place(row.line(), i), draft);
+      }
+      if (Column.isSkipped(column) || cell.isBlank()) {
         continue;
       }
       if (!one && column instanceof Column.Figure figure && !figure.subject().equals(subject)) {
         if (figure.subject().equals(Subject.ANY)) {
           throw new ImportException(
-              place(table.headingLine(), i),
+              place(table.headingLine(), i).text(),
               "other columns refer to "
                   + words()
                   + ", but it is unclear which of them this column refers to; specify that in the"
-                  + " header, or use a separate row for each");
+                  + " header, or use a separate row for each",
+              List.of(columnNotes.word(i)));
         }
         continue;
       }
       try {
         cells.take(cell, column, draft, place(row.line(), i));
       } catch (IllegalArgumentException | ArithmeticException e) {
-        throw new ImportException(place(row.line(), i), String.valueOf(e.getMessage()));
+        throw new ImportException(
+            place(row.line(), i).text(),
+            String.valueOf(e.getMessage()),
+            new UnreadableColumn(translated, i, columns.get(i), cells).words(columnNotes.word(i)));
       }
     }
     draft.applyDescription();
     applySubject(one && !subjects.isEmpty() ? subjects.iterator().next() : subject, draft);
     return draft;
+  }
+
+  /** Records the operations in an unread cell, which the user's operation must not contradict. */
+  private void noteOperations(String cell, Place place, RowDraft draft) {
+    if (given.operation().isEmpty() || Synonyms.consistencyOf(cell).isPresent()) {
+      return;
+    }
+    Set<Operation> named = operationsByCell.computeIfAbsent(cell, OperationWords::named);
+    if (!named.isEmpty()) {
+      draft.add(new UnreadOperation(place, cell, named));
+    }
   }
 
   private String words() {
@@ -257,7 +279,7 @@ final class TableReader {
       if (above != null
           && columns.get(i) instanceof Column.Key key
           && row.cells().get(i).isBlank()) {
-        String place = place(row.line(), i);
+        String place = place(row.line(), i).text();
         above.known(key.key()).ifPresent(value -> draft.blank(key.key(), place, value));
       }
     }

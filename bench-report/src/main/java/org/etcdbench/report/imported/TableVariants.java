@@ -1,16 +1,19 @@
 package org.etcdbench.report.imported;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 
 /**
- * Distinguishes rows of tables that have equal keys, by their remarks, etcd versions, commands or
- * titles. Whatever is needed for one row is given to all rows of its table, so that a variant means
- * the same for every test.
+ * Distinguishes rows of tables that have equal keys, by their remarks, etcd versions, commands,
+ * titles or requests. Whatever is needed for one row is given to all rows of its table, so that a
+ * variant means the same for every test.
  */
 final class TableVariants {
   private TableVariants() {}
@@ -25,15 +28,38 @@ final class TableVariants {
         one -> (one.getKey() + " " + one.getValue()).strip(),
         "command");
     add(rows, row -> origin(row).titles(), Map.Entry::getValue, "section");
+    addRequests(rows);
+  }
+
+  /** A test of fixed duration measures its requests, so a table must have only round counts. */
+  private static void addRequests(List<RowDraft> rows) {
+    List<RowDraft> planned =
+        OutputVariants.groups(rows, row -> origin(row).table()).stream()
+            .filter(
+                table ->
+                    table.stream().allMatch(row -> row.figures().plannedRequests().isPresent()))
+            .flatMap(List::stream)
+            .toList();
+    add(
+        planned,
+        row -> Map.of(0, Units.count(row.figures().plannedRequests().orElseThrow(), "request")),
+        Map.Entry::getValue,
+        "length");
   }
 
   /** Rows with equal cells are not other tests, whatever their titles or files are called. */
   private static boolean isCopy(List<RowDraft> alike) {
-    return alike.stream()
-            .map(row -> List.of(row.figures().values(), row.remarks(), row.statedVersion()))
-            .distinct()
-            .count()
-        == 1;
+    Collection<List<RowDraft>> tables = OutputVariants.groups(alike, row -> origin(row).table());
+    // a table may have several runs of a test
+    Stream<?> contents =
+        tables.size() > 1
+            ? tables.stream().map(runs -> runs.stream().map(TableVariants::cells).toList())
+            : alike.stream().map(TableVariants::cells);
+    return contents.distinct().count() == 1;
+  }
+
+  private static Object cells(RowDraft row) {
+    return List.of(row.figures().values(), row.remarks(), row.statedVersion());
   }
 
   private static TableOrigin origin(RowDraft row) {

@@ -25,6 +25,18 @@ record TextTable(
         .toList();
   }
 
+  /** The cells of a column that have a value, without markup. */
+  List<String> values(int index) {
+    return column(index).stream()
+        .map(CellText::lenient)
+        .filter(cell -> !CellText.isEmpty(cell))
+        .toList();
+  }
+
+  TextTable withRows(List<Row> other) {
+    return new TextTable(above, headingLine, headings, other, separator);
+  }
+
   /**
    * Checks that a row has a cell for each heading.
    *

@@ -15,15 +15,15 @@ final class TransposedTable {
   private TransposedTable() {}
 
   /** Returns the transposed table; empty if the table needs no transposing. */
-  static Optional<TextTable> of(TextTable table) {
+  static Optional<TextTable> of(TextTable table, Meanings meanings) {
     int columns = table.headings().size();
     if (columns < 2 || table.rows().stream().anyMatch(row -> row.cells().size() != columns)) {
       return Optional.empty();
     }
     List<String> headings = new ArrayList<>();
-    headings.add(corner(table));
+    headings.add(meanings.has(table.headings().get(0)) ? table.headings().get(0) : corner(table));
     table.rows().forEach(row -> headings.add(row.cells().get(0)));
-    if (Headings.in(table.headings()) || !Headings.in(headings)) {
+    if (areHeadings(table.headings(), meanings) || !areHeadings(headings, meanings)) {
       return Optional.empty();
     }
     List<TextTable.Row> rows = new ArrayList<>();
@@ -37,6 +37,10 @@ final class TransposedTable {
     }
     return Optional.of(
         new TextTable(table.above(), table.headingLine(), headings, rows, table.separator()));
+  }
+
+  private static boolean areHeadings(List<String> cells, Meanings meanings) {
+    return Headings.in(cells, meanings) || cells.stream().anyMatch(meanings::namesFigure);
   }
 
   /** Returns the first row's heading, which is often blank if that row lists cluster sizes. */

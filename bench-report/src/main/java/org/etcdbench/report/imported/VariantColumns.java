@@ -2,6 +2,7 @@ package org.etcdbench.report.imported;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.etcdbench.report.internal.Groups;
 
 /**
@@ -23,6 +25,7 @@ final class VariantColumns {
   private static final int MAX_VARIANTS = 50;
 
   private final TextTable table;
+  private final Meanings meanings;
 
   /** The label of each column with figures, by index. */
   private final Map<Integer, String> labels = new LinkedHashMap<>();
@@ -33,8 +36,9 @@ final class VariantColumns {
   /** The heading of each figure in the new table. */
   private final Map<Column, String> figures = new LinkedHashMap<>();
 
-  private VariantColumns(TextTable table) {
+  private VariantColumns(TextTable table, Meanings meanings) {
     this.table = table;
+    this.meanings = meanings;
   }
 
   /**
@@ -43,16 +47,28 @@ final class VariantColumns {
    *
    * @throws ImportException if a row has too few or too many cells
    */
-  static Optional<TextTable> of(String file, TextTable table, Notes notes) throws ImportException {
-    if (table.headings().stream().anyMatch(VariantColumns::isPlainFigure)) {
-      return Optional.empty();
-    }
-    VariantColumns columns = new VariantColumns(table);
-    if (!columns.findInHeadings() && !columns.findInCells()) {
-      return Optional.empty();
-    }
-    List<String> variants = columns.labels.values().stream().distinct().toList();
+  static Optional<TextTable> of(String file, TextTable table, Meanings meanings, Notes notes)
+      throws ImportException {
     String place = file + ", line " + table.headingLine();
+    VariantColumns columns = new VariantColumns(table, meanings);
+    Map<Integer, LabeledFigure> given = columns.labeledByUser();
+    List<String> plain =
+        IntStream.range(0, table.headings().size())
+            .filter(column -> !given.containsKey(column))
+            .mapToObj(table.headings()::get)
+            .filter(columns::isPlainFigure)
+            .toList();
+    if (!plain.isEmpty() && !given.isEmpty()) {
+      throw new ImportException(
+          new Place(place, plain.get(0)).text(),
+          "other figures belong to variants, so this one needs a variant too, as in old:qps",
+          plain.stream().map(Notes::heading).toList());
+    }
+    if (!plain.isEmpty() || (!columns.findInHeadings(given) && !columns.findInCells())) {
+      return Optional.empty();
+    }
+    given.keySet().forEach(column -> notes.applied(table.headings().get(column)));
+    List<String> variants = columns.labels.values().stream().distinct().toList();
     if (variants.size() > MAX_VARIANTS) {
       throw new ImportException(
           place,
@@ -61,7 +77,7 @@ final class VariantColumns {
     for (TextTable.Row row : table.rows()) {
       table.checkCells(file, row);
     }
-    if (variants.size() > 1) {
+    if (variants.size() > 1 && !areRuns(variants)) {
       notes.warn(
           place
               + ": the columns for '"
@@ -74,24 +90,53 @@ final class VariantColumns {
   /** Whether the cells form a header row that names a figure for several variants. */
   static boolean inHeadings(List<String> cells) {
     return cells.size() > 1
-        && new VariantColumns(new TextTable(List.of(), 1, cells, List.of(), ',')).findInHeadings();
+        && new VariantColumns(new TextTable(List.of(), 1, cells, List.of(), ','), Meanings.NONE)
+            .findInHeadings(Map.of());
   }
 
   /** The article in {@code QPS (A)} is a label. */
-  private static boolean isPlainFigure(String heading) {
-    return Headings.of(heading) instanceof Column.Figure && !heading.matches(".*\\bA\\b.*");
+  private boolean isPlainFigure(String heading) {
+    return meanings.column(heading) instanceof Column.Figure
+        && (meanings.has(heading) || !heading.matches(".*\\bA\\b.*"));
+  }
+
+  private static boolean areRuns(List<String> labels) {
+    return labels.stream().allMatch(RunNumbers::isLabel);
+  }
+
+  /** The user can name the variant of a column, or give several columns the same figure. */
+  private Map<Integer, LabeledFigure> labeledByUser() {
+    List<String> headings = table.headings();
+    Map<Column, Long> counts =
+        headings.stream()
+            .flatMap(heading -> meanings.role(heading).stream())
+            .collect(Collectors.groupingBy(role -> role, Collectors.counting()));
+    Map<Integer, LabeledFigure> given = new HashMap<>();
+    for (int i = 0; i < headings.size(); i++) {
+      int column = i;
+      String heading = headings.get(i);
+      meanings
+          .role(heading)
+          .filter(role -> role instanceof Column.Figure && counts.getOrDefault(role, 0L) > 1)
+          .map(role -> new LabeledFigure(RoleNames.of(role), CellText.lenient(heading)))
+          .or(() -> meanings.labeledFigure(heading))
+          .ifPresent(figure -> given.put(column, figure));
+    }
+    return given;
   }
 
   /** A single labeled column could measure anything, so two labels must share a figure. */
-  private boolean findInHeadings() {
+  private boolean findInHeadings(Map<Integer, LabeledFigure> given) {
     for (int i = 0; i < table.headings().size(); i++) {
       int column = i;
       String heading = table.headings().get(i);
-      if (Headings.of(heading) == Column.Plain.UNREAD
-          || Headings.of(heading) instanceof Column.Figure) {
+      Column role = Headings.of(heading);
+      if (!meanings.has(heading)
+          && (role == Column.Plain.UNREAD || role instanceof Column.Figure)) {
         LabeledFigure.inHeading(heading).ifPresent(figure -> named.put(column, figure));
       }
     }
+    named.putAll(given);
     Set<String> variants =
         Groups.by(List.copyOf(named.values()), LabeledFigure::column).values().stream()
             .filter(
@@ -99,7 +144,8 @@ final class VariantColumns {
                     alike.stream().map(LabeledFigure::rest).distinct().count() == alike.size()
                         && alike.size() > 1)
             .flatMap(alike -> alike.stream().map(LabeledFigure::rest))
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    given.values().forEach(figure -> variants.add(figure.rest()));
     named.values().removeIf(figure -> !variants.contains(figure.rest()));
     new TreeMap<>(named)
         .forEach(
@@ -118,7 +164,7 @@ final class VariantColumns {
               .map(LabeledFigure::inCell)
               .toList();
       String heading = table.headings().get(i);
-      if (Headings.of(heading) == Column.Plain.UNREAD
+      if (meanings.column(heading) == Column.Plain.UNREAD
           && !LabeledFigure.isOtherQuantity(heading)
           && !cells.isEmpty()
           && cells.stream().noneMatch(List::isEmpty)) {
@@ -135,19 +181,23 @@ final class VariantColumns {
     boolean versions =
         variants.stream().allMatch(RowCells::isVersion)
             && table.headings().stream()
-                .noneMatch(one -> Headings.of(one) == Column.Plain.ETCD_VERSION);
+                .noneMatch(one -> meanings.column(one) == Column.Plain.ETCD_VERSION);
     List<String> headings =
-        cells(table.headings(), List.copyOf(figures.values()), HEADING, "etcd version", versions);
+        cells(
+            table.headings(),
+            List.copyOf(figures.values()),
+            areRuns(variants) ? "run" : HEADING,
+            "etcd version",
+            versions);
     List<TextTable.Row> rows = new ArrayList<>();
     for (TextTable.Row row : table.rows()) {
       for (String variant : variants) {
         List<String> own = figures(row, variant);
         if (!own.stream().allMatch(CellText::isEmpty)) {
           // the heading of a lone column, such as Result, names no variant
+          String label = variants.size() > 1 || !named.isEmpty() ? variant : "";
           rows.add(
-              new TextTable.Row(
-                  row.line(),
-                  cells(row.cells(), own, variants.size() > 1 ? variant : "", variant, versions)));
+              new TextTable.Row(row.line(), cells(row.cells(), own, label, variant, versions)));
         }
       }
     }

@@ -330,7 +330,7 @@ class BenchmarkImportTest {
 
   @Test
   void asksWhichOfTwoFormatsIsMeant() {
-    String both = Fixtures.text("put-1-1.txt") + "\n|a|b|\n|--|--|\n|1|2|\n";
+    String both = Fixtures.text("put-1-1.txt") + "\n|clients|qps|\n|--|--|\n|1|2|\n";
 
     assertThatThrownBy(() -> Fixtures.read("f", both))
         .hasMessageContaining("select one with --from benchmark or --from markdown");

@@ -315,9 +315,8 @@ class TableImportTest {
   @Test
   void refusesTwoColumnsOfOneMeaning() {
     assertThatThrownBy(() -> Fixtures.read("t.csv", "members,nodes,op,qps\n3,3,put,5\n"))
-        .hasMessage(
-            "t.csv, line 1, column 'nodes': another column has the same meaning; remove one of"
-                + " them");
+        .hasMessageStartingWith("t.csv, line 1, column 'nodes':")
+        .hasMessageContaining("'members'");
   }
 
   @Test

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.result.ImportedFigures;
-import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.ScenarioKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,45 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the tables, a tilde ends a line, and the rule below the headings is left out. */
 class TableLayoutsTest {
-  private static String markdown(String text) {
-    StringBuilder file = new StringBuilder();
-    boolean within = false;
-    for (String line : text.split(" ?~ ?", -1)) {
-      boolean row = line.startsWith("|");
-      file.append(line).append(row && !within ? "\n|--|--|\n" : "\n");
-      within = row;
-    }
-    return file.toString();
-  }
-
   private static List<String> read(String text, String... settings) throws ImportException {
-    return Fixtures.read("t.md", markdown(text), settings).rows().stream()
-        .map(TableLayoutsTest::said)
+    return Fixtures.read("t.md", SampleTables.markdown(text), settings).rows().stream()
+        .map(SampleTables::said)
         .toList();
-  }
-
-  /** The keys other than the size, then the throughput and the latencies in milliseconds. */
-  private static String said(ScenarioResult row) {
-    ImportedFigures figures = Fixtures.figures(row);
-    return Stream.of(
-            Stream.of(ScenarioKey.values())
-                .filter(key -> key != ScenarioKey.DRIVER && key != ScenarioKey.MEMBERS)
-                .flatMap(
-                    key ->
-                        row
-                            .key(key)
-                            .map(
-                                value ->
-                                    key == ScenarioKey.OPERATION
-                                        ? value
-                                        : key.label() + "=" + value)
-                            .stream()),
-            Stream.ofNullable(figures.okPerSec()).map(perSec -> Math.round(perSec) + "/s"),
-            Stream.ofNullable(figures.meanNs()).map(ns -> "mean " + ns / 1e6),
-            figures.quantilesNs().entrySet().stream()
-                .map(one -> "p" + one.getKey() + " " + one.getValue() / 1e6))
-        .flatMap(parts -> parts)
-        .collect(Collectors.joining(" "));
   }
 
   @ParameterizedTest
@@ -156,7 +118,7 @@ class TableLayoutsTest {
     String text = "benchmark --clients=4 put\nScenario|Stock (req/s)|Tuned (req/s)\nPut 64 B|10|12";
 
     assertThat(Fixtures.read("t.csv", text.replace("|", separator), "members=3").rows())
-        .extracting(TableLayoutsTest::said)
+        .extracting(SampleTables::said)
         .containsExactly(
             "put value_size=64 clients=4 variant=Stock 10/s",
             "put value_size=64 clients=4 variant=Tuned 12/s");

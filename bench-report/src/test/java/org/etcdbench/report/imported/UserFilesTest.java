@@ -275,7 +275,7 @@ class UserFilesTest {
           """
           members,op,requests,qps/3,put,10.000,46.9 ! line 2, column 'requests': a point could be a decimal separator or a thousands separator here
           members,op,qps/3,put,21¹ ! column 'qps': '¹' could be an exponent, a fraction or a footnote marker
-          cluster,op,qps/a,put,21 ! does not specify the number of members; set it for all rows with -p members=3; unrecognized columns: 'cluster'
+          cluster,op,qps/a,put,21 ! does not specify the number of members; unrecognized columns: 'cluster'. If none of them holds it, set it for all rows with -p members=3
           nodes,op,total (s)/3,put,21 ! line 1 has no recognized latency or throughput column
           members,op,clients,latency,qps/3,put,1,5,200/5,put,1,0.005,200 ! throughput x latency / clients suggests ms in t, line 2, and s in t, line 3
           members,op,latency,qps/3,put,5,200 ! column 'latency': the latency has no unit;
