@@ -101,7 +101,8 @@ class DocsTest {
         .endsWith(ExitCode.OK);
     Files.writeString(
         directory.resolve("cell.yaml"),
-        CliRun.runBare("benchmark", "--members=1", "--print-profile", "--clients=32", "txn-mixed").out());
+        CliRun.runBare("benchmark", "--members=1", "--print-profile", "--clients=32", "txn-mixed")
+            .out());
   }
 
   private static Path withAnotherEtcd(Path result) throws IOException {
