@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Finds the unrecognized columns that distinguish rows with identical keys, or number their runs.
  */
 final class LabelColumns {
-  /** What may tell rows apart besides labels. {@link TableVariants} adds the later ones. */
+  /** Other traits that can distinguish rows. {@link TableVariants} adds the later ones. */
   private static final List<Function<RowDraft, Object>> IDENTITIES =
       List.of(
           RowDraft::identity,

@@ -2,7 +2,7 @@ package org.etcdbench.report.internal.benchmark;
 
 import java.util.function.Function;
 
-/** What {@code import} and {@code benchmark} share for {@code txn-mixed}. */
+/** Names a test of {@code txn-mixed}, so that measured and imported results match. */
 public final class TxnMixed {
   private TxnMixed() {}
 
