@@ -1,6 +1,10 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,29 +28,62 @@ final class ClientErrors {
   /** A client's own log may have errors for any number of addresses. */
   private static final int MAX_ADDRESSES = 200;
 
-  private static final Pattern RETRY_LINE =
-      Pattern.compile(
-          "\\{\"level\":\"\\w{1,9}\",\"ts\":\"([^\"]{1,40})\".{0,300}\"target\":\"[^\"]{0,300}/([^\"/]{1,300})\".{0,100}\"error\":\"(.{1,2000})\"\\}");
+  private static final JsonMapper MAPPER = new JsonMapper();
 
-  private static final Pattern TRANSPORT_ERROR = Pattern.compile("transport: ([^\"]*[^\"\\\\])");
+  /** The forms in which gRPC reports why it has no connection. */
+  private static final Pattern CONNECTION_ERROR =
+      Pattern.compile(
+          "(?:transport: |(?=error reading server preface|connection closed|remote error: tls))([^\"]+)");
+
+  private static final String TIMEOUT = "deadline exceeded";
   private static final String FOR_LEARNER = "rpc not supported for learner";
 
-  /** The reasons by host and port, until a failure takes them. */
+  /** The reasons by host and port. */
   private final Map<String, String> reasons = new HashMap<>();
+
+  /**
+   * The reason that has no endpoint yet. etcdctl requests one status or hash at a time, and prints
+   * its failure at once ({@code ep_command.go}). The logged address cannot identify it: 3.5 names
+   * the first endpoint as the target of all, and an error has a resolved address or none.
+   */
+  private Optional<Logged> last = Optional.empty();
+
+  private record Logged(String target, String reason) {}
 
   /** Reads a line of etcdctl's own log, and returns its time. */
   Optional<Instant> read(String line) {
-    Matcher retry = RETRY_LINE.matcher(line);
-    if (!retry.matches() || reasons.size() > MAX_ADDRESSES) {
+    assignToTarget();
+    if (!line.startsWith("{") || reasons.size() > MAX_ADDRESSES) {
       return Optional.empty();
     }
-    Matcher transport = TRANSPORT_ERROR.matcher(retry.group(3).replace("\\\\\\\"", "'"));
-    if (retry.group(3).contains(FOR_LEARNER)) {
-      reasons.put(retry.group(2), FOR_LEARNER);
-    } else if (transport.find()) {
-      reasons.put(retry.group(2), transport.group(1));
+    JsonNode entry;
+    try {
+      entry = MAPPER.readTree(line);
+    } catch (JsonProcessingException e) {
+      // the failure itself is on another line
+      return Optional.empty();
     }
-    return DateLines.parse(retry.group(1));
+    if (!entry.has("target") || !entry.has("error")) {
+      return Optional.empty();
+    }
+    last = reason(entry).map(reason -> new Logged(entry.path("target").asText(), reason));
+    return DateLines.parse(entry.path("ts").asText());
+  }
+
+  private static Optional<String> reason(JsonNode entry) {
+    String error = Ascii.truncate(entry.path("error").asText(), MAX_ERROR_CHARS, "...");
+    if (error.contains(FOR_LEARNER)) {
+      return Optional.of(FOR_LEARNER);
+    }
+    Matcher connection = CONNECTION_ERROR.matcher(error.replace("\\\"", "'"));
+    if (connection.find()) {
+      // JSON can encode line breaks and terminal escapes
+      return Optional.of(CharMatcher.javaIsoControl().replaceFrom(connection.group(1), ' '));
+    }
+    // the peer is logged from 3.6.9, with an address only if there was a connection
+    return error.contains(TIMEOUT) && entry.path("peer").asText().startsWith("Peer{Addr: '")
+        ? Optional.of("context " + TIMEOUT + " after connecting")
+        : Optional.empty();
   }
 
   /** The result of a health check. */
@@ -54,21 +91,38 @@ final class ClientErrors {
     if (!healthy) {
       return failure(endpoint, Request.HEALTH, error);
     }
+    assignToTarget();
     reasons.remove(address(endpoint));
     return new HealthPass(endpoint, GoDuration.parseNs(took).map(Duration::ofNanos).orElse(null));
   }
 
   /** A failed request, with the logged reason unless the error has one of its own. */
   Failure failure(String endpoint, Request request, String error) {
+    if (request == Request.HEALTH) {
+      assignToTarget();
+    } else {
+      assignTo(endpoint);
+    }
     String logged = reasons.get(address(endpoint));
-    boolean vague = error.isEmpty() || error.contains("deadline exceeded");
+    boolean vague = error.isEmpty() || error.contains(TIMEOUT);
     String reason = logged != null && vague ? logged : error.isEmpty() ? "unhealthy" : error;
     return new Failure(endpoint, request, Ascii.truncate(reason, MAX_ERROR_CHARS, "..."));
+  }
+
+  /** Health checks run at the same time, each with its own target. */
+  private void assignToTarget() {
+    last.map(Logged::target).ifPresent(this::assignTo);
+  }
+
+  private void assignTo(String endpoint) {
+    last.ifPresent(one -> reasons.put(address(endpoint), one.reason()));
+    last = Optional.empty();
   }
 
   /** Forgets the reasons, which concern only the outputs of one command. */
   void clear() {
     reasons.clear();
+    last = Optional.empty();
   }
 
   private static String address(String endpoint) {
