@@ -57,6 +57,8 @@ record Prompt(String command, String shellHost, boolean prompted) {
   private static final Pattern CAT = Pattern.compile("(?:sudo )?cat ([^\\s|*$<>]{1,300})");
   private static final Pattern REVISION = Pattern.compile("--rev[= ](\\d{1,18})\\b");
 
+  private static final Pattern CERTIFICATE =
+      Pattern.compile("--(?:ca)?cert\\b|ETCDCTL_(?:CA)?CERT=");
   private static final Pattern ACTION =
       Pattern.compile(
           "\\b(?:start|stop|restart|p?kill|reboot|delete|drain|rollout|sleep|mv|defrag|compact(?:ion)?|disarm|move-leader|member (?:add|remove|promote))\\b");
@@ -140,6 +142,10 @@ record Prompt(String command, String shellHost, boolean prompted) {
   /** Whether the command may change the cluster, or lets time pass. */
   boolean isAction() {
     return ACTION.matcher(command).find();
+  }
+
+  boolean namesCertificate() {
+    return CERTIFICATE.matcher(command).find();
   }
 
   /** Whether the command resets the terms and indexes. */

@@ -40,6 +40,7 @@ final class Transcript {
 
   private boolean hasRows;
   private boolean disarming;
+  private boolean exportedCertificate;
 
   Transcript(String file, Outputs outputs) {
     this.outputs = outputs;
@@ -75,6 +76,7 @@ final class Transcript {
   void command(Prompt next) {
     endOutput();
     disarming = next.disarms();
+    exportedCertificate |= next.has("export ") && next.namesCertificate();
     prompt = next;
     host = next.host();
     logged = null;
@@ -117,6 +119,7 @@ final class Transcript {
         restores,
         host,
         prompt.has("--cluster"),
+        exportedCertificate || prompt.namesCertificate(),
         date == null ? logged : date);
   }
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param restores counts those that reset terms and indexes, such as restoring a snapshot
  * @param host the pod or host that ran the command; empty if the prompt does not show it
  * @param allMembers whether the command had {@code --cluster}
+ * @param certificates whether the command or an earlier {@code export} names a certificate
  * @param at when the command ran; null if nothing states that
  */
 public record Context(
@@ -23,10 +24,11 @@ public record Context(
     int restores,
     String host,
     boolean allMembers,
+    boolean certificates,
     @Nullable Instant at) {
   /** The context of what is read from running members, and so is later than any file. */
   public static Context live(Instant now) {
-    return new Context("", -1, 0, 0, 0, "", false, now);
+    return new Context("", -1, 0, 0, 0, "", false, false, now);
   }
 
   boolean isLive() {

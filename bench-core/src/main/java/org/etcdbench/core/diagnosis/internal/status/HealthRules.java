@@ -39,8 +39,12 @@ record HealthRules(Conclusions found) {
             && members.stream()
                 .flatMap(MemberCondition::answers)
                 .allMatch(answer -> precedesAllFailures(answer, failed));
+    boolean mayLackTls = TlsAdvice.appliesTo(members);
     for (MemberCondition member : members) {
-      member.failures().forEach(one -> failure(member, one.what().error(), none));
+      for (Seen<Failure> one : member.failures()) {
+        Problem problem = failure(member, one.what().error(), none);
+        found.add(mayLackTls ? TlsAdvice.addTo(problem) : problem);
+      }
       member.refusals().forEach(one -> refusal(member, one.what()));
       if (member.hasUnorderedFailure()) {
         found.unordered(member.name());
@@ -74,12 +78,11 @@ record HealthRules(Conclusions found) {
         .shownBy(Source.STATUS.on(member, Signal.ERRORS, 1, member + ": " + error + "."));
   }
 
-  private void failure(MemberCondition member, String error, boolean noneServed) {
+  private static Problem failure(MemberCondition member, String error, boolean noneServed) {
     Problem problem = problem(member.name(), error);
-    found.add(
-        noneServed && problem.fault() == Fault.MEMBER_DOWN
-            ? problem.as(Severity.CRITICAL).titled("no member served a request")
-            : problem);
+    return noneServed && problem.fault() == Fault.MEMBER_DOWN
+        ? problem.as(Severity.CRITICAL).titled("no member served a request")
+        : problem;
   }
 
   private void refusal(MemberCondition member, Failure failure) {

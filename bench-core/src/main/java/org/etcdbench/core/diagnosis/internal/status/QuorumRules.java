@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
 import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Quorum;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
@@ -65,8 +66,9 @@ final class QuorumRules {
     if (!hasLeader()) {
       if (complete && down > 0 && 2 * down >= voters.size()) {
         String sentence = down + " of " + voters.size() + " voters do not serve requests.";
-        found.add(
-            Fault.QUORUM_LOST.shownBy(Source.STATUS.onCluster(Signal.VOTERS_DOWN, down, sentence)));
+        Problem lost =
+            Fault.QUORUM_LOST.shownBy(Source.STATUS.onCluster(Signal.VOTERS_DOWN, down, sentence));
+        found.add(TlsAdvice.appliesTo(members) ? TlsAdvice.addTo(lost) : lost);
         found.quorum(new Quorum(voters.size(), states.count(State.UP), down, true));
       }
     } else if (complete || voters.size() > 2) {
