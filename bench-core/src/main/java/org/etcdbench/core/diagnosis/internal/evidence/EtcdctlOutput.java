@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -23,6 +24,7 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Request;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads {@code endpoint status}, {@code health} and {@code hashkv}, {@code member list} and {@code
@@ -63,6 +65,8 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
   private static final List<String> MEMBERS =
       List.of("id", "status", "name", "peer addrs", "client addrs", "is learner");
 
+  private static final String HASH_REVISION = "hash revision";
+
   private static final Pattern SIZE =
       Pattern.compile("(\\d{1,4}(?:\\.\\d)?) ?([kMGTPE]?)B", Pattern.CASE_INSENSITIVE);
 
@@ -70,7 +74,7 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
       Pattern.compile("\\S{1,300}, [0-9a-f]{1,16}, v?\\d\\.\\d.*");
   private static final Pattern MEMBER_LINE = Pattern.compile("[0-9a-f]{1,16}, (?:un)?started, .*");
   private static final Pattern HASH_LINE =
-      Pattern.compile("(\\S{1,300}:\\d{1,5}), (\\d{1,10})(?:, \\d{1,19})?");
+      Pattern.compile("(\\S{1,300}:\\d{1,5}), (\\d{1,10})(?:, (\\d{1,18}))?");
   private static final Pattern HEALTH_LINE =
       Pattern.compile(
           "(\\S{1,300}) is (un)?healthy: (failed to commit proposal: |successfully committed proposal: )?(?:took = )?(.*)");
@@ -136,7 +140,9 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
   private boolean commaSeparated(String line) throws EvidenceException {
     Matcher hash = HASH_LINE.matcher(line);
     if (hash.matches() && (isEtcd(hash.group(1)) || transcript.prompt().has("hashkv"))) {
-      row(List.of("endpoint", "hash"), List.of(hash.group(1), hash.group(2)));
+      row(
+          List.of("endpoint", "hash", HASH_REVISION),
+          List.of(hash.group(1), hash.group(2), Strings.nullToEmpty(hash.group(3))));
     } else if (MEMBER_LINE.matcher(line).matches()) {
       row(MEMBERS, Splitter.onPattern(", |,$").limit(MEMBERS.size()).splitToList(line));
     } else if (STATUS_LINE.matcher(line).matches()) {
@@ -275,12 +281,22 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
       transcript.add(
           cell.apply("hash").isEmpty()
               ? errors.failure(endpoint, Request.HASH, cell.apply("error"))
-              : new Hash(endpoint, null, null, whole("hash", cell), null));
+              : new Hash(endpoint, null, null, whole("hash", cell), hashedRevisions(cell)));
     } else if (cell.apply("id").isEmpty()) {
       transcript.add(errors.failure(endpoint, Request.STATUS, cell.apply("errors")));
     } else {
       transcript.add(new Status(state(cell, row.keySet()), null));
     }
+  }
+
+  /** etcdctl prints the revision from 3.6, and 0 for a member that does not report it. */
+  private Observation.@Nullable Revisions hashedRevisions(UnaryOperator<String> cell) {
+    Long printed =
+        cell.apply(HASH_REVISION).isEmpty() ? null : MemberState.ifSet(whole(HASH_REVISION, cell));
+    return Optional.ofNullable(printed)
+        .or(transcript.prompt()::revision)
+        .map(last -> new Observation.Revisions(null, last))
+        .orElse(null);
   }
 
   private static Observation member(UnaryOperator<String> cell) {

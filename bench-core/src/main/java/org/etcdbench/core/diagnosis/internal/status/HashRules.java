@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,6 +31,14 @@ import org.etcdbench.core.result.member.SlowMembers;
 final class HashRules {
   private static final String COMMAND = "etcd-bench cluster hashkv --endpoints URLS";
   private static final String COMPARE = "Compare them at one revision: " + COMMAND;
+
+  /**
+   * A difference with a known compaction outweighs any without one, and a later one an earlier one.
+   */
+  private static final Comparator<Revisions> BY_STRENGTH =
+      Comparator.comparing((Revisions history) -> history.compacted() != null)
+          .thenComparingLong(Revisions::last)
+          .thenComparingLong(history -> Objects.requireNonNullElse(history.compacted(), 0L));
 
   private final List<MemberCondition> members;
   private final Conclusions found;
@@ -129,9 +138,7 @@ final class HashRules {
    * Returns whether hashes of the same history differ, and no later comparison has refuted that.
    */
   private boolean checkComparable() {
-    NavigableMap<Revisions, Map<Member, List<Seen<Hash>>>> groups =
-        new TreeMap<>(
-            Comparator.comparingLong(Revisions::last).thenComparingLong(Revisions::compacted));
+    NavigableMap<Revisions, Map<Member, List<Seen<Hash>>>> groups = new TreeMap<>(BY_STRENGTH);
     for (Member member : latest.keySet()) {
       for (Seen<Hash> hash : member.all(Hash.class)) {
         Revisions history = hash.what().history();
@@ -187,10 +194,15 @@ final class HashRules {
         odd.stream()
             .map(name -> Source.STATUS.on(name, Signal.HASHES, byValue.keySet().size(), sentence))
             .toList();
+    Problem problem = Problem.of(Fault.CORRUPTION, evidence);
+    if (history.compacted() == null) {
+      return Optional.of(
+          suspicion(problem)
+              .advising(
+                  "Keep all data. A compaction also changes a hash, and only JSON shows the compacted revision. Pass this output instead: etcdctl endpoint hashkv --cluster -w json"));
+    }
     return Optional.of(
-        Problem.of(Fault.CORRUPTION, evidence)
-            .titled("the members hold different data")
-            .advising(advice(odd, hashes.size())));
+        problem.titled("the members hold different data").advising(advice(odd, hashes.size())));
   }
 
   /** A member that is still compacting has another hash for a while. */

@@ -46,7 +46,7 @@ public sealed interface Observation {
   /**
    * A member's response to {@code endpoint hashkv}. Only JSON has the IDs.
    *
-   * @param history null if etcdctl did not print both revisions
+   * @param history null if etcdctl did not show the hashed revision
    */
   record Hash(
       String address,
@@ -56,8 +56,12 @@ public sealed interface Observation {
       @Nullable Revisions history)
       implements AtAddress {}
 
-  /** The part of the history that a hash covers. Only hashes of the same part are comparable. */
-  record Revisions(long compacted, long last) {}
+  /**
+   * The part of the history that a hash covers. Only hashes of the same part are comparable.
+   *
+   * @param compacted null for a table or text, which lack it
+   */
+  record Revisions(@Nullable Long compacted, long last) {}
 
   /** A row of {@code member list}. */
   record Listed(MemberEntry entry) implements Observation {}
