@@ -19,6 +19,9 @@ import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
 import org.etcdbench.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiagnoseBundlesTest {
   private static final byte[] ALARM = "memberID:7 alarm:NOSPACE\n".getBytes(StandardCharsets.UTF_8);
@@ -72,6 +75,31 @@ class DiagnoseBundlesTest {
         assertThat(run.out() + run.err()).as("%s bytes", cut.length).contains("truncated");
       }
     }
+  }
+
+  /** GNU tar wrote these. The sparse file has 20 GiB. */
+  @ParameterizedTest
+  @CsvSource({"v7, v7", "sparse-gnu, sparse", "sparse-pax, sparse"})
+  void advisesUnpackingAValidTarThatCannotBeRead(String name, String reason) throws IOException {
+    Path tar = Repo.root().resolve("bench-cli/src/test/resources/evidence/" + name + ".tar.gz");
+
+    JsonNode json = json(file("alarms", ALARM), tar.toString());
+
+    assertThat(findings(json)).containsExactly(FOUND);
+    assertThat(json.path("notChecked").findValuesAsText("how"))
+        .anyMatch(how -> how.contains(reason) && how.contains("unpack"))
+        .noneMatch(how -> how.contains("truncated"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(bytes = {12, 14, 20, 93, 95, 98, 120})
+  void advisesUnpackingAStreamedZipWithAnUnknownCompression(byte method) throws IOException {
+    byte[] zip = Archives.zip(Map.of("alarms", ALARM));
+    // the method in the first entry's header
+    zip[8] = method;
+
+    assertThat(CliRun.runBare("diagnose", file("a.zip", zip)).endsWith(ExitCode.USAGE).err())
+        .contains("unknown compression");
   }
 
   @Test

@@ -12,10 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -24,6 +24,8 @@ import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.commons.compress.archivers.tar.TarUtils;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
@@ -44,6 +46,10 @@ final class Bundles {
   private static final String DAMAGED = "is truncated or damaged; copy it again";
 
   private static final String UNREADABLE = "is not readable; check its permissions";
+
+  /** commons-compress rejects the size of a sparse file from 2 GiB (pax) or 8 GiB (GNU). */
+  private static final String UNKNOWN_HEADER =
+      "has a large sparse file or an invalid header; unpack it, and pass the directory";
 
   private final Diagnoser diagnoser;
   private final SnapshotReader snapshots;
@@ -69,10 +75,7 @@ final class Bundles {
   void read(String name, InputStream in) throws IOException, EvidenceException {
     BufferedInputStream content =
         new BufferedInputStream(TextStream.decompressed(in), BUFFER_BYTES);
-    Optional<ArchiveInputStream<?>> archive = archiveIn(content);
-    if (archive.isPresent()) {
-      readArchive(name, archive.get(), 1);
-    } else {
+    if (!readIfArchive(name, content, 1)) {
       diagnoser.read(name, progress.ofPlainFile(content));
     }
   }
@@ -148,31 +151,58 @@ final class Bundles {
     return distinct;
   }
 
+  /** Returns false, with the stream at its start, if it is no archive. */
+  private boolean readIfArchive(String name, BufferedInputStream in, int depth)
+      throws IOException, EvidenceException {
+    byte[] start = peek(in);
+    boolean tar = TarArchiveInputStream.matches(start, start.length);
+    if (tar || ZipArchiveInputStream.matches(start, start.length)) {
+      try {
+        readArchive(
+            name,
+            tar ? new TarArchiveInputStream(in, StandardCharsets.UTF_8.name()) : new ZipStream(in),
+            depth);
+      } catch (EOFException | ZipException e) {
+        diagnoser.unreadable(name, DAMAGED);
+      } catch (IOException | IllegalArgumentException e) {
+        diagnoser.unreadable(name, tar && peek(in).length > 0 ? UNKNOWN_HEADER : DAMAGED);
+      }
+    } else if (isV7Tar(start)) {
+      diagnoser.unreadable(
+          name, "is a tar archive in the v7 format; unpack it, and pass the directory");
+    } else {
+      return false;
+    }
+    return true;
+  }
+
   private void readArchive(String name, ArchiveInputStream<?> archive, int depth)
-      throws EvidenceException {
+      throws IOException, EvidenceException {
     if (depth > MAX_DEPTH) {
       throw new UsageException(
           name + ": archives are nested more than " + MAX_DEPTH + " deep; unpack the outer ones");
     }
-    try {
-      for (ArchiveEntry entry = archive.getNextEntry();
-          entry != null;
-          entry = archive.getNextEntry()) {
-        String path =
-            name + "/" + entry.getName().replace('\\', '/').replaceFirst("^(?:\\.?/)++", "");
-        progress.entry(name, entry.getSize());
-        if (!isFile(entry)) {
-          continue;
-        }
-        if (archive.canReadEntryData(entry)) {
-          readEntry(path, archive, depth);
-        } else {
+    for (ArchiveEntry entry = archive.getNextEntry();
+        entry != null;
+        entry = archive.getNextEntry()) {
+      String path =
+          name + "/" + entry.getName().replace('\\', '/').replaceFirst("^(?:\\.?/)++", "");
+      progress.entry(name, entry.getSize());
+      if (!isFile(entry)) {
+        continue;
+      }
+      if (archive.canReadEntryData(entry)) {
+        readEntry(path, archive, depth);
+      } else {
+        diagnoser.unreadable(
+            path, "is encrypted or has an unknown compression; unpack the archive");
+        // without a size in the header, only a decoder finds the next entry
+        if (entry.getSize() == ArchiveEntry.SIZE_UNKNOWN) {
           diagnoser.unreadable(
-              path, "is encrypted or has an unknown compression; unpack the archive");
+              name, "has an entry that cannot be skipped; unpack it, and pass the directory");
+          return;
         }
       }
-    } catch (IOException | IllegalArgumentException e) {
-      diagnoser.unreadable(name, DAMAGED);
     }
   }
 
@@ -184,9 +214,7 @@ final class Bundles {
   private void readEntry(String path, InputStream in, int depth) throws EvidenceException {
     try {
       BufferedInputStream content = new BufferedInputStream(TextStream.decompressed(in));
-      Optional<ArchiveInputStream<?>> archive = archiveIn(content);
-      if (archive.isPresent()) {
-        readArchive(path, archive.get(), depth + 1);
+      if (readIfArchive(path, content, depth + 1)) {
         return;
       }
       InputStream counted = progress.ofBundledFile(path, content);
@@ -201,8 +229,7 @@ final class Bundles {
   }
 
   /** Leaves the stream at its start. The reader of the content reports a damaged file. */
-  private static Optional<ArchiveInputStream<?>> archiveIn(BufferedInputStream in)
-      throws IOException {
+  private static byte[] peek(BufferedInputStream in) throws IOException {
     byte[] first = new byte[SIGNATURE_BYTES];
     in.mark(SIGNATURE_BYTES);
     int length = 0;
@@ -212,11 +239,17 @@ final class Bundles {
       // the same error occurs again
     }
     in.reset();
-    if (TarArchiveInputStream.matches(first, length)) {
-      return Optional.of(new TarArchiveInputStream(in, StandardCharsets.UTF_8.name()));
+    return Arrays.copyOf(first, length);
+  }
+
+  /** That format has no signature, but its header has a checksum and a name that NULs pad. */
+  private static boolean isV7Tar(byte[] start) {
+    try {
+      return start.length == SIGNATURE_BYTES
+          && start[TarConstants.NAMELEN - 1] == 0
+          && TarUtils.verifyCheckSum(start);
+    } catch (IllegalArgumentException e) {
+      return false;
     }
-    return ZipArchiveInputStream.matches(first, length)
-        ? Optional.of(new ZipArchiveInputStream(in, StandardCharsets.UTF_8.name(), true, true))
-        : Optional.empty();
   }
 }
