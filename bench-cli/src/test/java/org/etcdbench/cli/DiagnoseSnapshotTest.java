@@ -23,6 +23,8 @@ import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotRules;
 import org.etcdbench.core.internal.bolt.DamagedFileException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code diagnose} on files of real members. Every value repeats the word CLASSIFIED.
@@ -241,6 +243,38 @@ class DiagnoseSnapshotTest {
     assertThatThrownBy(() -> new SnapshotReader(400, 0).read("before.db", file))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("-Xmx");
+  }
+
+  private String withZeroedPages(String name, int first, int count) throws IOException {
+    Path file = Path.of(file(name));
+    byte[] bytes = Files.readAllBytes(file);
+    Arrays.fill(bytes, first * PAGE_BYTES, (first + count) * PAGE_BYTES, (byte) 0);
+    return Files.write(file, bytes).toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void readsAMembersFileWithOneDamagedMetaPageAndAddsANote(int page) throws IOException {
+    JsonNode json = json(withZeroedPages("m1.db", page, 1));
+
+    assertThat(DiagnoseEvidenceTest.findings(json)).containsExactly("note damaged-data m1.db");
+    assertThat(json.at("/snapshots/0/revision").asInt()).isEqualTo(145);
+  }
+
+  @Test
+  void refusesAFileWithoutAValidMetaPage() throws IOException {
+    Path file = Path.of(withZeroedPages("m1.db", 0, 2));
+
+    assertThatThrownBy(() -> SnapshotReader.verifying(true).read("m1.db", file))
+        .isInstanceOf(DamagedFileException.class);
+  }
+
+  @Test
+  void refusesASnapshotWithADamagedMetaPageEvenIfItsChecksumIsSkipped() throws IOException {
+    Path file = Path.of(withZeroedPages("snapshot.db", 1, 1));
+
+    assertThatThrownBy(() -> new SnapshotReader(1 << 20, PAGE_BYTES).read("large.db", file))
+        .isInstanceOf(DamagedFileException.class);
   }
 
   @Test

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.member.ActiveAlarm;
 /**
  * What a snapshot, or a copy of a member's database, consists of. It holds no values.
  *
+ * @param damagedMeta whether one of the file's two meta pages is invalid
  * @param entries in all buckets, which {@code etcdutl snapshot status} 3.5 calls total keys
  * @param contents all keys together
  * @param prefixes the largest first
@@ -22,6 +23,7 @@ import org.etcdbench.core.result.member.ActiveAlarm;
 public record Snapshot(
     String file,
     Checksum checksum,
+    boolean damagedMeta,
     Origin origin,
     long entries,
     Space space,

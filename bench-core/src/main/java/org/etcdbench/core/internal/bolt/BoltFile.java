@@ -9,7 +9,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.etcdbench.core.internal.Units;
 
 /**
@@ -53,6 +52,7 @@ public final class BoltFile {
   private static final int SEGMENT_BYTES = 1 << 30;
 
   private final List<ByteBuffer> segments = new ArrayList<>();
+  private final List<BoltMeta> validMetas;
   private final BoltMeta meta;
   private final BitSet visited = new BitSet();
 
@@ -88,7 +88,8 @@ public final class BoltFile {
           channel.map(
               FileChannel.MapMode.READ_ONLY, at, Math.min(Integer.MAX_VALUE, fileBytes - at)));
     }
-    this.meta = BoltMeta.newest(segments.get(0));
+    this.validMetas = BoltMeta.valid(segments.get(0));
+    this.meta = validMetas.get(0);
     if (fileBytes < sizeBytes()) {
       throw new DamagedFileException(
           "it has only "
@@ -105,9 +106,13 @@ public final class BoltFile {
 
   /** Whether a file with this start is a bbolt database, even if one meta page is damaged. */
   public static boolean hasSignature(byte[] start) {
-    return IntStream.iterate(
-            0, at -> at <= BoltMeta.MAX_PAGE_BYTES, at -> Math.max(BoltMeta.MIN_PAGE_BYTES, 2 * at))
+    return BoltMeta.positions()
         .anyMatch(at -> BoltMeta.orderAt(ByteBuffer.wrap(start), at).isPresent());
+  }
+
+  /** Whether only one meta page is valid, which may be that of the transaction before the last. */
+  public boolean hasDamagedMeta() {
+    return validMetas.size() < META_PAGES;
   }
 
   public int pageBytes() {
@@ -126,7 +131,7 @@ public final class BoltFile {
 
   /** Whether a process has committed a transaction since the file was opened. */
   public boolean hasChanged() throws IOException {
-    return !BoltMeta.newest(segments.get(0)).equals(meta);
+    return !BoltMeta.valid(segments.get(0)).equals(validMetas);
   }
 
   /** The top-level buckets, by name. Call once. */

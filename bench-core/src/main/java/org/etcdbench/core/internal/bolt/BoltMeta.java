@@ -2,7 +2,10 @@ package org.etcdbench.core.internal.bolt;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -51,15 +54,35 @@ record BoltMeta(
         .findFirst();
   }
 
-  static BoltMeta newest(ByteBuffer file) throws DamagedFileException {
-    BoltMeta first = at(file, 0);
-    BoltMeta second = at(file, first.pageBytes);
-    return first.transaction > second.transaction ? first : second;
+  /** Where a meta page may begin, since the size of a page is known only from a valid one. */
+  static IntStream positions() {
+    return IntStream.iterate(0, at -> at <= MAX_PAGE_BYTES, at -> Math.max(MIN_PAGE_BYTES, 2 * at));
   }
 
-  private static BoltMeta at(ByteBuffer file, int at) throws DamagedFileException {
+  /**
+   * The valid meta pages, newest first. bbolt needs only one, and so survives a torn write ({@code
+   * DB.meta}).
+   */
+  static List<BoltMeta> valid(ByteBuffer file) throws DamagedFileException {
+    Optional<BoltMeta> first = at(file, 0);
+    Optional<BoltMeta> second =
+        first.isPresent()
+            ? at(file, first.get().pageBytes)
+            : positions()
+                .boxed()
+                .flatMap(at -> at(file, at).filter(meta -> meta.pageBytes == at).stream())
+                .findFirst();
+    if (first.isEmpty() && second.isEmpty()) {
+      throw new DamagedFileException("it has no valid meta page of bbolt format " + VERSION);
+    }
+    return Stream.concat(first.stream(), second.stream())
+        .sorted(Comparator.comparingLong(BoltMeta::transaction).reversed())
+        .toList();
+  }
+
+  private static Optional<BoltMeta> at(ByteBuffer file, int at) {
     if (file.limit() < at + BYTES) {
-      throw new DamagedFileException("it ends within its first two pages");
+      return Optional.empty();
     }
     Optional<ByteOrder> order = orderAt(file, at);
     ByteBuffer page = file.slice(at, BYTES).order(order.orElse(ByteOrder.LITTLE_ENDIAN));
@@ -72,16 +95,16 @@ record BoltMeta(
         || pageBytes > MAX_PAGE_BYTES
         || pages < 0
         || pages > Integer.MAX_VALUE) {
-      throw new DamagedFileException(
-          "the page at byte " + at + " is not a meta page of bbolt format " + VERSION);
+      return Optional.empty();
     }
-    return new BoltMeta(
-        page.order(),
-        pageBytes,
-        page.getLong(ROOT_AT),
-        page.getLong(FREE_LIST_AT),
-        pages,
-        page.getLong(TRANSACTION_AT));
+    return Optional.of(
+        new BoltMeta(
+            page.order(),
+            pageBytes,
+            page.getLong(ROOT_AT),
+            page.getLong(FREE_LIST_AT),
+            pages,
+            page.getLong(TRANSACTION_AT)));
   }
 
   /** FNV-1a. */

@@ -18,6 +18,7 @@ public final class SnapshotSamples {
     return new Snapshot(
         "a.db",
         Snapshot.Checksum.VERIFIED,
+        false,
         new Snapshot.Origin(
             Optional.of("3.5"), Set.of("1"), contents.revisions() + 1, OptionalLong.empty()),
         contents.revisions(),

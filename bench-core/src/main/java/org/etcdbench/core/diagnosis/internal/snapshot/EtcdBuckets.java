@@ -72,6 +72,7 @@ final class EtcdBuckets {
         new Snapshot(
             name,
             checksum,
+            file.hasDamagedMeta(),
             new Snapshot.Origin(version, memberIds, revision, compactedRevision),
             entries,
             new Snapshot.Space(

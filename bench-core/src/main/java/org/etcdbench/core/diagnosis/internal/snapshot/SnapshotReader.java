@@ -68,6 +68,10 @@ public final class SnapshotReader {
       BoltFile file = new BoltFile(channel);
       long fileBytes = channel.size();
       Snapshot.Checksum checksum = checksum(fileBytes, file.pageBytes());
+      // a snapshot is saved with two valid meta pages, so its checksum cannot match
+      if (file.hasDamagedMeta() && checksum != Snapshot.Checksum.ABSENT) {
+        throw new DamagedFileException("one of its meta pages is invalid");
+      }
       // after an error, closing the channel ends the hashing
       CompletableFuture<Boolean> intact =
           CompletableFuture.supplyAsync(

@@ -31,6 +31,9 @@ public final class SnapshotRules {
           .check(
               snapshot.file(), snapshot.space().sizeBytes(), snapshot.space().inUseBytes(), null);
       checkHistory(snapshot, found);
+      if (snapshot.damagedMeta()) {
+        found.add(damagedMeta(snapshot.file()));
+      }
       if (snapshot.checksum() == Snapshot.Checksum.SKIPPED) {
         found.missing("the checksum of " + snapshot.file(), "Add --full, which takes longer.");
       }
@@ -50,6 +53,18 @@ public final class SnapshotRules {
             1,
             "When %s was saved, member %s had the alarm %s."
                 .formatted(snapshot.file(), alarm.memberId(), alarm.kind())));
+  }
+
+  private static Problem damagedMeta(String file) {
+    String sentence =
+        file
+            + " was read from its other meta page, as etcd would read it, and may lack its last transaction.";
+    return Fault.DAMAGED_DATA
+        .shownBy(Source.SNAPSHOT.on(file, Signal.ERRORS, 1, sentence))
+        .as(Severity.NOTE)
+        .titled("a meta page of a database is invalid")
+        .advising(
+            "A power failure or a copy during a write can cause this. " + Fault.KEEP_AND_COMPARE);
   }
 
   private static void checkHistory(Snapshot snapshot, Conclusions found) {
