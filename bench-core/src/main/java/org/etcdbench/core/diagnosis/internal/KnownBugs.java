@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The data inconsistency bugs of etcd's releases, from its {@code CHANGELOG} directory. */
+/** The consistency bugs of etcd's releases, from its {@code CHANGELOG} directory. */
 public final class KnownBugs {
   private static final Pattern VERSION = Pattern.compile("v?3\\.(\\d{1,3})\\.(\\d{1,3}).*");
   private static final String WITH_DEFRAGMENTATION =
@@ -13,40 +13,66 @@ public final class KnownBugs {
 
   private static final String WITH_COMPACTION =
       "can go back to an earlier revision after a crash during compaction (etcd#17780)";
+  private static final String WITH_PAUSE =
+      "can answer a linearizable read with old data after its process was paused";
+
+  /** What a bug means for the user. */
+  private enum Kind {
+    SERIOUS_DAMAGE,
+    RARE_DAMAGE,
+    STALE_READS
+  }
 
   /** A bug in the releases of 3.{@code minor} before the patch {@code fixed}. */
-  private record Bug(int minor, int fixed, Severity severity, String effect) {}
+  private record Bug(int minor, int fixed, Kind kind, String effect) {
+    Problem in(Source source, String member, String version) {
+      String sentence = "etcd %s %s; 3.%s.%s fixes that.".formatted(version, effect, minor, fixed);
+      Problem problem = Fault.DATA_BUG.shownBy(source.on(member, Signal.KNOWN_BUGS, 1, sentence));
+      return switch (kind) {
+        case SERIOUS_DAMAGE -> problem;
+        case RARE_DAMAGE -> problem.as(Severity.NOTE);
+        case STALE_READS ->
+            problem
+                .as(Severity.NOTE)
+                .titled("this etcd version can return stale reads")
+                .advising("Upgrade to the latest patch release.");
+      };
+    }
+  }
 
   /** The worst bug of each minor version comes first. */
   private static final List<Bug> BUGS =
       List.of(
-          new Bug(3, 21, Severity.WARNING, "can corrupt data after a restart (etcd#11652)"),
-          new Bug(4, 8, Severity.WARNING, "can corrupt data after a restart (etcd#11652)"),
+          new Bug(3, 21, Kind.SERIOUS_DAMAGE, "can corrupt data after a restart (etcd#11652)"),
+          new Bug(4, 8, Kind.SERIOUS_DAMAGE, "can corrupt data after a restart (etcd#11652)"),
           new Bug(
               4,
               21,
-              Severity.WARNING,
+              Kind.SERIOUS_DAMAGE,
               "can lose a write when the only member crashes (etcd#14370)"),
           new Bug(
               4,
               22,
-              Severity.WARNING,
+              Kind.SERIOUS_DAMAGE,
               "can leave members inconsistent if authentication is enabled (etcd#14571)"),
-          new Bug(4, 32, Severity.NOTE, WITH_COMPACTION),
-          new Bug(4, 38, Severity.NOTE, WITH_DEFRAGMENTATION + " (etcd#20659)"),
+          new Bug(4, 32, Kind.RARE_DAMAGE, WITH_COMPACTION),
+          new Bug(4, 38, Kind.RARE_DAMAGE, WITH_DEFRAGMENTATION + " (etcd#20659)"),
+          new Bug(4, 42, Kind.STALE_READS, WITH_PAUSE + " (etcd#21423)"),
           new Bug(
               5,
               3,
-              Severity.WARNING,
+              Kind.SERIOUS_DAMAGE,
               "can lose committed writes on a member that is killed under load (etcd#13766)"),
           new Bug(
               5,
               6,
-              Severity.WARNING,
+              Kind.SERIOUS_DAMAGE,
               "can leave members inconsistent after a crash during defragmentation (etcd#14685)"),
-          new Bug(5, 14, Severity.NOTE, WITH_COMPACTION),
-          new Bug(5, 23, Severity.NOTE, WITH_DEFRAGMENTATION + " (etcd#20653)"),
-          new Bug(6, 5, Severity.NOTE, WITH_DEFRAGMENTATION + " (etcd#20650)"));
+          new Bug(5, 14, Kind.RARE_DAMAGE, WITH_COMPACTION),
+          new Bug(5, 23, Kind.RARE_DAMAGE, WITH_DEFRAGMENTATION + " (etcd#20653)"),
+          new Bug(5, 28, Kind.STALE_READS, WITH_PAUSE + " (etcd#21421)"),
+          new Bug(6, 5, Kind.RARE_DAMAGE, WITH_DEFRAGMENTATION + " (etcd#20650)"),
+          new Bug(6, 9, Kind.STALE_READS, WITH_PAUSE + " (etcd#21417)"));
 
   private KnownBugs() {}
 
@@ -59,16 +85,6 @@ public final class KnownBugs {
         .filter(bug -> bug.minor() == Integer.parseInt(parts.group(1)))
         .filter(bug -> Integer.parseInt(parts.group(2)) < bug.fixed())
         .findFirst()
-        .map(
-            bug ->
-                Fault.DATA_BUG
-                    .shownBy(
-                        source.on(
-                            member,
-                            Signal.KNOWN_BUGS,
-                            1,
-                            "etcd %s %s; 3.%s.%s fixes that."
-                                .formatted(version, bug.effect(), bug.minor(), bug.fixed())))
-                    .as(bug.severity()));
+        .map(bug -> bug.in(source, member, version));
   }
 }
