@@ -126,7 +126,7 @@ final class LeaderRules {
         .advising(DECIDE);
   }
 
-  /** Reports the changes of the leader over all statuses, also the replaced ones. */
+  /** Reports the elections over all statuses, also the replaced ones. */
   private void changes() {
     NavigableMap<Long, Claim> byTerm = new TreeMap<>();
     for (MemberCondition one : members) {
@@ -141,11 +141,16 @@ final class LeaderRules {
     }
     Claim last = byTerm.lastEntry().getValue();
     Claim previous = byTerm.lowerEntry(byTerm.lastKey()).getValue();
+    String change =
+        last.member().equals(previous.member())
+            ? "%s was the leader in term %s, and was elected again in term %s."
+                .formatted(
+                    last.member().name(), previous.state().raftTerm(), last.state().raftTerm())
+            : "The leadership moved from %s to %s.".formatted(previous.words(), last.words());
     String sentence =
-        (byTerm.size() == 2
-                ? "The leadership moved"
-                : "The leadership moved at least " + (byTerm.size() - 1) + " times, last")
-            + " from %s to %s.".formatted(previous.words(), last.words());
+        byTerm.size() == 2
+            ? change
+            : change + " That was the last of at least " + (byTerm.size() - 1) + " elections.";
     found.add(
         Fault.ELECTIONS
             .shownBy(Source.STATUS.onCluster(Signal.LEADER_CHANGES, byTerm.size() - 1.0, sentence))

@@ -110,6 +110,19 @@ class TranscriptsTest {
   }
 
   @Test
+  void aLeaderThatIsElectedAgainHasNotMoved() throws Exception {
+    ClusterDiagnosis diagnosis =
+        diagnose(status("a1", 5, 850, "") + status("a1", 6, 900, "") + status("a1", 7, 950, ""));
+
+    assertThat(findings(diagnosis)).containsExactly("NOTE elections");
+    assertThat(diagnosis.problems().get(0).sentences())
+        .singleElement()
+        .asString()
+        .contains("term 6", "term 7", "2 elections")
+        .doesNotContain("moved");
+  }
+
+  @Test
   void indexesOrderAnAlarmAndItsEndWhateverTheirPlace() throws Exception {
     String alarm = status("a1", 6, 900, NOSPACE);
 
