@@ -20,6 +20,8 @@ final class MetricNames {
   /** Derived by etcd-bench: proposals committed but not yet applied, at each scrape. */
   static final String PROPOSALS_UNAPPLIED = "proposals_unapplied";
 
+  static final String HAS_SLOW_WATCHERS = "has_slow_watchers";
+
   /** GOMAXPROCS, reported by etcd 3.6 and later. */
   static final String GO_MAX_PROCS = "go_sched_gomaxprocs_threads";
 

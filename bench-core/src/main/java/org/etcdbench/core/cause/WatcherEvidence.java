@@ -15,6 +15,9 @@ import org.etcdbench.core.result.member.SlowMembers;
 
 /** Finds the members on which a test's requests waited for a lagging watcher. */
 record WatcherEvidence(ScenarioResult result) {
+  /** Healthy watchers under a heavy load are slow only for moments. */
+  private static final double MIN_SHARE_OF_SCRAPES = 0.25;
+
   /** The members that had one in at least half of the runs. */
   List<String> members() {
     // a serializable read does not wait for applies
@@ -51,13 +54,22 @@ record WatcherEvidence(ScenarioResult result) {
   }
 
   private static boolean lagged(MemberMetrics member) {
-    // healthy watchers under a heavy load are slow only for moments
-    return member
-            .gauge(WatcherDelays.SLOW_WATCHERS)
-            .filter(slow -> slow.min() > 0 || slow.mean() > slow.max() / 4)
-            .isPresent()
+    return oftenSlow(member)
         && Stream.of(Threshold.values())
             .anyMatch(threshold -> delays(member, threshold).frequent());
+  }
+
+  /**
+   * A stored result may have only the number of slow watchers. Its mean divided by its maximum is a
+   * lower bound of the share.
+   */
+  private static boolean oftenSlow(MemberMetrics member) {
+    return member
+        .gauge(MetricNames.HAS_SLOW_WATCHERS)
+        .or(() -> member.gauge(WatcherDelays.SLOW_WATCHERS))
+        .filter(slow -> slow.max() > 0)
+        .filter(slow -> slow.min() > 0 || slow.mean() >= MIN_SHARE_OF_SCRAPES * slow.max())
+        .isPresent();
   }
 
   private static WatcherDelays delays(MemberMetrics member, Threshold threshold) {

@@ -31,6 +31,8 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CausesTest {
   private static final Scenario PUT = ResultSamples.put(3);
@@ -71,6 +73,26 @@ class CausesTest {
   void namesASmallBacklogAndALargeOneOnASlowDisk() {
     assertThat(List.of(laggingWatcher(1).applies(1, 30, 40), laggingWatcher(1).commits(1, 30, 40)))
         .allMatch(observed -> cause(PUT, observed).kind() == Kind.LAGGING_WATCHER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.9, true", "0.25, true", "0.2, false"})
+  void namesAWatcherThatLaggedInAQuarterOfTheScrapesWhateverThePeak(double share, boolean named) {
+    ObservationsBuilder observed =
+        laggingWatcher(1)
+            .varyingGauge(1, WatcherDelays.SLOW_WATCHERS, 100, 6)
+            .varyingGauge(1, MetricNames.HAS_SLOW_WATCHERS, 1, share);
+
+    assertThat(cause(PUT, observed).kind() == Kind.LAGGING_WATCHER).isEqualTo(named);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"25, true", "6, false"})
+  void namesAWatcherWithoutAStoredShareOnlyIfTheMeanProvesAQuarter(double mean, boolean named) {
+    ObservationsBuilder observed =
+        laggingWatcher(1).varyingGauge(1, WatcherDelays.SLOW_WATCHERS, 100, mean);
+
+    assertThat(cause(PUT, observed).kind() == Kind.LAGGING_WATCHER).isEqualTo(named);
   }
 
   @Test

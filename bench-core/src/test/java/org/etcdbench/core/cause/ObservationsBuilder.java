@@ -90,6 +90,11 @@ final class ObservationsBuilder {
     return put(member, key, new MetricReading.Gauge(value, value, value, value, value));
   }
 
+  /** A gauge that begins and ends at 0. */
+  ObservationsBuilder varyingGauge(int member, String key, double max, double mean) {
+    return put(member, key, new MetricReading.Gauge(0, 0, 0, max, mean));
+  }
+
   /** Sets the share of throttled scheduler periods, which is not a scraped metric. */
   ObservationsBuilder throttled(int member, double pct) {
     members

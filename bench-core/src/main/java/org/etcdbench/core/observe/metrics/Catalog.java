@@ -16,6 +16,7 @@ final class Catalog {
   static final String COMMITTED = "etcd_server_proposals_committed_total";
   static final String APPLIED = "etcd_server_proposals_applied_total";
   static final String START_TIME = "process_start_time_seconds";
+  static final String SLOW_WATCHERS = "etcd_debugging_mvcc_slow_watcher_total";
 
   private static final String BUCKET = "_bucket";
   private static final String SUM = "_sum";
@@ -88,7 +89,7 @@ final class Catalog {
                   "etcd_debugging_mvcc_keys_total",
                   "etcd_debugging_mvcc_watcher_total",
                   "etcd_debugging_mvcc_watch_stream_total",
-                  "etcd_debugging_mvcc_slow_watcher_total",
+                  SLOW_WATCHERS,
                   "etcd_debugging_mvcc_pending_events_total",
                   "etcd_debugging_mvcc_current_revision",
                   "etcd_debugging_mvcc_compact_revision",

@@ -17,6 +17,9 @@ final class Page {
   /** A derived gauge of committed minus applied proposals. etcd rejects requests above 5000. */
   static final String UNAPPLIED = "proposals_unapplied";
 
+  /** A derived gauge: 1 with any slow watcher, else 0. Its mean is a share of the scrapes. */
+  static final String HAS_SLOW_WATCHERS = "has_slow_watchers";
+
   private static final String ETCD = "etcd_server_";
 
   private final Map<String, Double> counters = new HashMap<>();
@@ -67,6 +70,10 @@ final class Page {
     if (committed != null && applied != null) {
       // The two counters are not read atomically.
       page.gauges.put(UNAPPLIED, Math.max(0, committed - applied));
+    }
+    Double slowWatchers = page.gauges.get(Catalog.SLOW_WATCHERS);
+    if (slowWatchers != null) {
+      page.gauges.put(HAS_SLOW_WATCHERS, slowWatchers > 0 ? 1.0 : 0.0);
     }
     return page;
   }

@@ -8,6 +8,7 @@ public final class KeptMetrics {
   public static boolean keeps(String key) {
     String name = key.contains("{") ? key.substring(0, key.indexOf('{')) : key;
     return name.equals(Page.UNAPPLIED)
+        || name.equals(Page.HAS_SLOW_WATCHERS)
         || Catalog.all().stream().anyMatch(metric -> metric.name().equals(name));
   }
 }

@@ -75,6 +75,15 @@ class MemberSeriesTest {
   }
 
   @Test
+  void recordsTheShareOfScrapesWithASlowWatcher() throws PageFormatException {
+    for (int watchers : List.of(0, 1, 100, 1)) {
+      page("etcd_debugging_mvcc_slow_watcher_total " + watchers + "\n");
+    }
+
+    assertThat(series.metrics().gauge("has_slow_watchers")).contains(new Gauge(0, 1, 0, 1, 0.75));
+  }
+
+  @Test
   void hasNothingForWhatTheMemberDoesNotHave() throws PageFormatException {
     page("etcd_mvcc_put_total 1\n");
     page("etcd_mvcc_put_total 1\n");
