@@ -41,6 +41,9 @@ public final class MetricRules {
   public static final List<String> APPLIED =
       List.of("etcd_mvcc_range_total", "etcd_mvcc_put_total", "etcd_mvcc_delete_total");
 
+  /** A healthy login takes 50 to 200 ms for bcrypt, and a few at once may share a CPU. */
+  private static final int MAX_LOGIN_MS = 1000;
+
   private static final int MIN_SLOW_APPLIES = 5;
   static final double MAX_FAILED_PROPOSALS_PER_SEC = 5;
   static final double MAX_FILES_SHARE = 0.8;
@@ -162,6 +165,8 @@ public final class MetricRules {
     }
     periods.forEach(this::failedProposals);
     periods.forEach(this::slowApplies);
+    periods.forEach(this::slowLogins);
+    fewLogins(last);
     new WatcherRules(member, found).check(ordered);
     leaderChanges(periods);
   }
@@ -201,6 +206,44 @@ public final class MetricRules {
           reported
               ? "Repeat when each member has counted " + LatencyMetric.MIN_SAMPLES + " of them."
               : HOW);
+    }
+  }
+
+  private static boolean isLogin(Map<String, String> labels) {
+    return "Authenticate".equals(labels.get("grpc_method"));
+  }
+
+  private void slowLogins(Period period) {
+    Optional<LatencyMetric.Range> slow =
+        period
+            .counts()
+            .p99(LatencyMetric.REQUEST, MetricRules::isLogin)
+            .filter(p99 -> p99.fromMs() >= MAX_LOGIN_MS);
+    if (slow.isPresent()) {
+      String sentence =
+          "On %s, the p99 of logins was %s %s; the limit is %s ms."
+              .formatted(member, slow.get().text(), period.words(), Units.number(MAX_LOGIN_MS));
+      found.add(
+          Fault.AUTHENTICATION
+              .shownBy(
+                  Source.METRICS.on(member, Signal.LOGIN_P99_MS, slow.get().fromMs(), sentence))
+              .titled("logins were slow"));
+    }
+  }
+
+  /**
+   * Most clusters have few logins, so the lack of a p99 matters only if they were slow on average.
+   */
+  private void fewLogins(MetricsDump dump) {
+    String metric = LatencyMetric.REQUEST.metric();
+    double logins = dump.sum(metric + "_count", MetricRules::isLogin).orElse(0);
+    double totalMs = Units.MS_PER_S * dump.sum(metric + "_sum", MetricRules::isLogin).orElse(0);
+    if (logins > 0
+        && totalMs > MAX_LOGIN_MS * logins
+        && dump.p99(LatencyMetric.REQUEST, MetricRules::isLogin).isEmpty()) {
+      found.missing(
+          "the p99 of logins on " + member + ", whose mean was " + Units.time(totalMs / logins),
+          "Save its whole page when it has counted " + LatencyMetric.MIN_SAMPLES + " of them.");
     }
   }
 

@@ -113,9 +113,13 @@ public record MetricsDump(String source, Map<Series, Double> values) {
 
   /** The p99 of the slowest series of a histogram; empty if none has enough observations. */
   Optional<LatencyMetric.Range> p99(LatencyMetric metric) {
+    return p99(metric, labels -> metric != LatencyMetric.REQUEST || ofClients(labels));
+  }
+
+  Optional<LatencyMetric.Range> p99(LatencyMetric metric, Predicate<Map<String, String>> selected) {
     Map<Map<String, String>, NavigableMap<Double, Double>> histograms = new HashMap<>();
     named(metric.metric() + "_bucket")
-        .filter(one -> metric != LatencyMetric.REQUEST || ofClients(one.getKey().labels()))
+        .filter(one -> selected.test(one.getKey().labels()))
         .forEach(
             one -> {
               Map<String, String> labels = new HashMap<>(one.getKey().labels());
@@ -128,7 +132,7 @@ public record MetricsDump(String source, Map<Series, Double> values) {
               }
             });
     return histograms.values().stream()
-        .flatMap(buckets -> p99(buckets).stream())
+        .flatMap(buckets -> p99Of(buckets).stream())
         .max(Comparator.comparingDouble(LatencyMetric.Range::toMs));
   }
 
@@ -150,7 +154,7 @@ public record MetricsDump(String source, Map<Series, Double> values) {
     return LatencyMetric.CLIENT_METHODS.contains(labels.getOrDefault("grpc_method", ""));
   }
 
-  private static Optional<LatencyMetric.Range> p99(NavigableMap<Double, Double> buckets) {
+  private static Optional<LatencyMetric.Range> p99Of(NavigableMap<Double, Double> buckets) {
     // without the last bucket, as in a dump that is cut short, the total is unknown
     double count = buckets.getOrDefault(Double.POSITIVE_INFINITY, 0.0);
     double fromSec = 0;

@@ -37,6 +37,7 @@ public enum Signal {
   AFFECTED_MS,
   ERRORS,
   HEALTH_CHECK_MS,
+  LOGIN_P99_MS,
   ALARMS,
   HASHES,
   REVISIONS,

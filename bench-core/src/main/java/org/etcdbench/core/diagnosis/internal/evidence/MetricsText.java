@@ -98,7 +98,9 @@ final class MetricsText {
         known.intern(new MetricsDump.Series(sample.group(1), Map.copyOf(labels)));
     List<String> target =
         TARGET_LABELS.stream().map(name -> labels.getOrDefault(name, "")).toList();
-    boolean own = series.name().startsWith("etcd_");
+    boolean own =
+        series.name().startsWith("etcd_")
+            || labels.getOrDefault("grpc_service", "").startsWith("etcdserverpb.");
     MetricsDump dump = open.get(target);
     if (dump == null || dump.values().containsKey(series)) {
       dump = new MetricsDump(source, new HashMap<>());
