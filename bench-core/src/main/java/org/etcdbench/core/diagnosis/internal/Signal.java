@@ -50,6 +50,7 @@ public enum Signal {
   RESTARTS,
   VOTERS,
   VOTERS_DOWN,
+  LEARNERS,
   LEADERS,
   CLUSTER_IDS,
   VERSIONS,

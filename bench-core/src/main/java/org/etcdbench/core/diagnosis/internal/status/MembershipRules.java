@@ -54,9 +54,7 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
       return;
     }
     String name = member.member().listedName().orElse(member.name());
-    if (Membership.isLearner(member.member())) {
-      found.fact(name + " is a learner, which does not vote.");
-    }
+
     boolean asked = !member.failures().isEmpty() || !member.refusals().isEmpty();
     if (member.statuses().isEmpty() && !asked && hasStatus() && !isLive(member)) {
       found.missing(

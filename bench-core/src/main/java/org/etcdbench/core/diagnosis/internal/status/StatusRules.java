@@ -125,6 +125,7 @@ public final class StatusRules {
     boolean everyMember = statuses.size() == cluster.size();
     MembershipRules membership = new MembershipRules(cluster, members.membership(), found);
     membership.check();
+    new LearnerRules(cluster, found).check(membership.voters(), members.membership().hasList());
     new LeaderRules(cluster, found).check(everyMember && members.membership().hasList());
     new ProgressRules(statuses, found).check(everyMember);
     new SpaceRules(Source.STATUS, found).compare(sizes);
