@@ -15,7 +15,7 @@ import org.etcdbench.core.time.Time;
 final class KeyListing {
   private static final int PAGE = 1_000;
 
-  /** Large key spaces need fewer pages: up to etcd 3.6, each page counts all remaining keys. */
+  /** Large key spaces need fewer pages, because each {@code Range} counts all remaining keys. */
   private static final int LARGE_PAGE = 10_000;
 
   private static final long MANY_KEYS = 1_000_000;
