@@ -64,6 +64,7 @@ class CommandJsonTest {
                 "logs",
                 path("bench-core/src/test/resources/org/etcdbench/core/observe/logs/etcd-3.5.log")),
             json("logs", path("bench-cli/src/test/resources/faults/3.5/authentication.log")),
+            json("logs", path("bench-cli/src/test/resources/recorded/3.6.14/quota-active.log")),
             json("logs", path("docs/examples/crash.log")));
   }
 

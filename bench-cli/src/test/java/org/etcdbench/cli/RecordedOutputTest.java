@@ -101,8 +101,8 @@ class RecordedOutputTest {
     assertThat(
             problems(
                 json(
-                    path("3.7.1", "metrics-before-lagging-watch.txt"),
-                    path("3.7.1", "metrics-during-lagging-watch.txt"),
+                    Repo.root().resolve("docs/examples/before.metrics").toString(),
+                    Repo.root().resolve("docs/examples/after.metrics").toString(),
                     "--interval",
                     "20s")))
         .startsWith("warning lagging-watcher", "warning slow-disk");

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.diagnosis.internal.Conclusions;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.internal.Units;
@@ -74,7 +75,13 @@ public final class LogJson {
                 .put("error", one.error())
                 .put("count", one.count())
                 .put("example", one.example())
-                .put("routine", one.routine()));
+                .put("routine", one.routine())
+                .put("significant", one.significant()));
+    array(
+        root,
+        "notChecked",
+        logs.notChecked().stream().map(Conclusions.Gap::of).toList(),
+        (node, gap) -> node.put("what", gap.what()).put("how", gap.how()));
     array(root, "inputs", logs.sources(), LogJson::source);
     root.put(
         "intervalSeconds", timeline == null ? null : Long.valueOf(timeline.step().toSeconds()));

@@ -21,7 +21,8 @@ import org.etcdbench.report.internal.logs.LogTimes;
 /**
  * The diagnosis of a log analysis, as text that all formats share.
  *
- * @param headline the most serious fault or the likely cause, or a statement that none was found
+ * @param headline the most serious fault or the likely cause, else an unexplained error, or a
+ *     statement that none was found
  * @param diagnoses the most likely first
  * @param counts a sentence that counts the events
  * @param coverage sentences on the period covered and on unrecognized lines
@@ -43,7 +44,9 @@ public record LogAnswer(
             .map(text -> new Diagnosis(text.cause(), text.title(), text.evidence(), text.advice()))
             .toList();
     return new LogAnswer(
-        LogProblems.headline(logs).orElseGet(() -> nothingFound(logs)),
+        LogProblems.headline(logs)
+            .or(() -> LogProblems.unexplained(logs.otherWarnings()))
+            .orElseGet(() -> nothingFound(logs)),
         diagnoses,
         counts(logs),
         coverage(logs));
@@ -60,12 +63,13 @@ public record LogAnswer(
   }
 
   private static String nothingFound(LogAnalysis logs) {
-    boolean errors = logs.unusualWarnings().stream().anyMatch(LogAnalysis.Warning::error);
+
+    if (logs.members().isEmpty()) {
+      return "No line of the etcd server; pass the logs of the members";
+    }
     return "No known fault or slow request in "
         + CauseText.count(logs.lines() - logs.unknownLines(), "etcd line")
-        + (errors
-            ? ", but errors"
-            : logs.unusualWarnings().isEmpty() ? "" : ", but other warnings");
+        + (logs.unusualWarnings().isEmpty() ? "" : ", but other warnings");
   }
 
   private static String counts(LogAnalysis logs) {
@@ -113,6 +117,11 @@ public record LogAnswer(
   private static List<String> coverage(LogAnalysis logs) {
     LogTimeline timeline = logs.timeline();
     List<String> sentences = new ArrayList<>();
+    if (logs.members().isEmpty()) {
+      return List.of(
+          CauseText.count(logs.lines(), "line")
+              + " of other programs, and none of the etcd server.");
+    }
     sentences.add(
         CauseText.count(logs.lines(), "line")
             + " of "

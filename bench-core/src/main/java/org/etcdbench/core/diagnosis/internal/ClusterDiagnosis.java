@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param inputs describes each piece of evidence
  * @param skipped the files without evidence
  * @param quorum null if the evidence does not show the voters
+ * @param quotaBytes the lowest quota that a status or the metrics state; null if they state none
  * @param logs null without logs
+ * @param warnings the unusual warnings and errors of all inputs, the most significant first
  * @param recovered whether every member was in order after the last log line
  * @param history null without Prometheus
  * @param snapshots the database files
@@ -22,7 +24,9 @@ public record ClusterDiagnosis(
     List<String> facts,
     List<Conclusions.Gap> gaps,
     @Nullable Quorum quorum,
+    @Nullable Long quotaBytes,
     @Nullable LogAnalysis logs,
+    List<LogAnalysis.Warning> warnings,
     boolean recovered,
     @Nullable History history,
     List<Snapshot> snapshots) {

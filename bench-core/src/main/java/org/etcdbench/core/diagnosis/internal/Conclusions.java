@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class Conclusions {
   private final Set<String> unordered = new TreeSet<>();
   private @Nullable Evidence consequence;
   private @Nullable Quorum quorum;
+  private @Nullable Long quotaBytes;
 
   /**
    * Missing evidence.
@@ -37,7 +39,20 @@ public final class Conclusions {
    * @param what a phrase that names what was not checked
    * @param how a sentence or command that gets the evidence
    */
-  public record Gap(String what, String how) {}
+  public record Gap(String what, String how) {
+    public static Gap of(LogAnalysis.NotChecked check) {
+      return switch (check) {
+        case ALARMS ->
+            new Gap(
+                "whether an alarm is active, which the log of etcd 3.6 or later cannot show",
+                "Run: etcdctl alarm list");
+        case QUOTA ->
+            new Gap(
+                "the quota, which a member logs only when it starts",
+                "Add the log of its start, or pass a dump of /metrics to diagnose.");
+      };
+    }
+  }
 
   public void add(Problem problem) {
     problems.add(problem);
@@ -70,6 +85,15 @@ public final class Conclusions {
   /** Empty if the evidence does not show the voters. */
   public Optional<Quorum> quorum() {
     return Optional.ofNullable(quorum);
+  }
+
+  void quota(long bytes) {
+    quotaBytes = quotaBytes == null ? bytes : Math.min(quotaBytes, bytes);
+  }
+
+  /** The lowest quota that a member has stated. */
+  public Optional<Long> quotaBytes() {
+    return Optional.ofNullable(quotaBytes);
   }
 
   /** Adds a sentence on something that was checked and is no problem. */

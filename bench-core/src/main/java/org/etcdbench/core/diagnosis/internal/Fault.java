@@ -7,89 +7,38 @@ import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.member.SlowMembers;
 
 /**
- * The known faults, in the order of their rank within a severity. Each has its title, its advice,
- * and the phrases by which the logs of etcd 3.3 to 3.7 report it. A line belongs to the first fault
- * that has one of its phrases.
+ * The known faults, in the order of their rank within a severity. Each has its title and its
+ * advice. {@link KnownSymptoms} has the phrases by which etcd reports them.
  */
 public enum Fault {
   CORRUPTION(
       Severity.CRITICAL,
       "CORRUPT alarm or differing data",
-      "The alarm can name the wrong member, so keep all data and leave the alarm active. Find the member whose data differs, and pass this output to diagnose: etcdctl endpoint hashkv --cluster -w json",
-      // not the word within the name of an environment variable
-      " CORRUPT",
-      ":CORRUPT",
-      "corrupt cluster",
-      "hashes must match",
-      ", expected hash ",
-      ", peer revision ",
-      "found different hash values",
-      "found hash mismatch",
-      "compaction hash mismatch",
-      "mismatched hashes",
-      "found data inconsistency"),
+      "The alarm can name the wrong member, so keep all data and leave the alarm active. Find the member whose data differs, and pass this output to diagnose: etcdctl endpoint hashkv --cluster -w json"),
   DISK_FULL(
       Severity.CRITICAL,
       "the disk is full",
-      "Free space on the disk of the data directory, without deleting WAL files, and restart the member.",
-      "no space left on device",
-      "disk quota exceeded"),
+      "Free space on the disk of the data directory, without deleting WAL files, and restart the member."),
   DISK_ERROR(
       Severity.CRITICAL,
       "the disk failed or became read-only",
-      "Back up first: run etcdctl snapshot save on a healthy member. Then check the device of the affected member ({members}) with dmesg. If it is faulty, move that member to another disk.",
-      "input/output error",
-      "read-only file system"),
+      "Back up first: run etcdctl snapshot save on a healthy member. Then check the device of the affected member ({members}) with dmesg. If it is faulty, move that member to another disk."),
   DAMAGED_DATA(
       Severity.CRITICAL,
       "damaged or missing data files",
-      "Back up first: copy the data directory of the damaged member ({members}), and run etcdctl snapshot save on a healthy member. If etcdctl endpoint health --cluster shows a healthy majority, remove that member and add it again with an empty data directory. Restore a snapshot only if no majority can start, because that loses all later writes.",
-      "freepages: failed",
-      "crc mismatch",
-      "snap file is corrupt",
-      "corrupted snapshot file",
-      "cannot be repaired",
-      "Was the raft log corrupted",
-      "failed to recover v3 backend",
-      "recovering backend from snapshot error",
-      "failed to find database snapshot file",
-      "invalid database",
-      "checksum error",
-      "Page expected to be",
-      "wal: file not found",
-      "wal: max entry size limit exceeded",
-      "wal: snapshot not found",
-      "wal: snapshot mismatch",
-      "wal: slice bounds out of range",
-      "failed to repair WAL",
-      "failed to recover from snapshot",
-      "recovered store from snapshot error",
-      "range failed to find revision pair",
-      "range cannot find rev",
-      "unexpected smaller revision",
-      "invalid page type",
-      "invalid freelist page",
-      "already freed",
-      "file size too small",
-      "signal SIGBUS"),
+      "Back up first: copy the data directory of the damaged member ({members}), and run etcdctl snapshot save on a healthy member. If etcdctl endpoint health --cluster shows a healthy majority, remove that member and add it again with an empty data directory. Restore a snapshot only if no majority can start, because that loses all later writes."),
   CLUSTER_MISMATCH(
       Severity.CRITICAL,
       "a peer belongs to another cluster",
-      "Keep all data. A wrong peer URL or a reused address has the same effect as a member that formed its own cluster from an old or empty data directory, without --initial-cluster-state=existing. To tell them apart, compare cluster_id and the peer URLs of each member: etcdctl member list --endpoints URL -w json",
-      "cluster ID mismatch"),
+      "Keep all data. A wrong peer URL or a reused address has the same effect as a member that formed its own cluster from an old or empty data directory, without --initial-cluster-state=existing. To tell them apart, compare cluster_id and the peer URLs of each member: etcdctl member list --endpoints URL -w json"),
   MEMBERSHIP_REJECTED(
       Severity.CRITICAL,
       "a member was removed, or lost its data directory",
-      "Keep its data, and see whether etcdctl member list still has it. If it was removed as planned, leave it stopped. If it is listed, check --data-dir and its volume, and --initial-cluster. To replace a member, follow etcd's guide on runtime reconfiguration.",
-      "permanently removed from the cluster",
-      "has already been bootstrapped",
-      "member count is unequal"),
+      "Keep its data, and see whether etcdctl member list still has it. If it was removed as planned, leave it stopped. If it is listed, check --data-dir and its volume, and --initial-cluster. To replace a member, follow etcd's guide on runtime reconfiguration."),
   CERTIFICATE_EXPIRED(
       Severity.CRITICAL,
       "a certificate is expired or not yet valid",
-      "Renew the certificate, as with kubeadm certs renew, and check the clocks. Show its dates with openssl x509 -noout -dates -in FILE.",
-      "certificate has expired",
-      "tls: expired certificate"),
+      "Renew the certificate, as with kubeadm certs renew, and check the clocks. Show its dates with openssl x509 -noout -dates -in FILE."),
   /** Has the phrases of {@link #TLS_REJECTED}, in a line about a peer. */
   PEER_TLS(
       Severity.CRITICAL,
@@ -98,50 +47,28 @@ public enum Fault {
   OUT_OF_FILES(
       Severity.CRITICAL,
       "out of file descriptors",
-      "Raise the limit on open files (LimitNOFILE in systemd), and look for clients that leak connections.",
-      "too many open files",
-      "of etcd process is too low"),
+      "Raise the limit on open files (LimitNOFILE in systemd), and look for clients that leak connections."),
   OUT_OF_MEMORY(
       Severity.CRITICAL,
       "out of memory",
-      "Raise its memory limit, and look for large lists and slow watchers.",
-      "out of memory",
-      "cannot allocate memory",
-      "oom-kill",
-      "OOM killer",
-      "Out of memory: Kill"),
+      "Raise its memory limit, and look for large lists and slow watchers."),
   DATA_LOCKED(
       Severity.CRITICAL,
       "another process holds the data directory",
-      "Stop the other etcd process, or give each its own --data-dir. If there is none, the database is still loading.",
-      "flocked by another process",
-      "holds the file lock"),
+      "Stop the other etcd process, or give each its own --data-dir. If there is none, the database is still loading."),
   UNRESOLVED_NAME(
       Severity.CRITICAL,
       "a member cannot start because a peer URL does not resolve",
-      "Correct the name in --initial-cluster or --initial-advertise-peer-urls, or its DNS record. A headless service needs publishNotReadyAddresses.",
-      "failed to resolve URL Host",
-      "failed resolving host",
-      "could not resolve host"),
+      "Correct the name in --initial-cluster or --initial-advertise-peer-urls, or its DNS record. A headless service needs publishNotReadyAddresses."),
 
   BAD_CONFIGURATION(
       Severity.CRITICAL,
       "a flag, port or file is not usable",
-      "Correct the flag, free the port or fix the file that the error names, and start the member again.",
-      "failed to verify flags",
-      "error verifying flags",
-      "conflicting environment variable",
-      "bind: address already in use",
-      "bind: cannot assign requested address",
-      "cannot access data directory",
-      "couldn't find local name",
-      "missing from --initial-cluster",
-      "but --initial-cluster has",
-      "error setting up initial cluster"),
+      "Correct the flag, free the port or fix the file that the error names, and start the member again."),
   CRASH(
       Severity.CRITICAL,
       "fatal error",
-      "Correct what the error names, and restart the member with its data."),
+      "Correct what the error names, and restart the member with its data. If it names nothing that you can correct, copy the data directory and try the latest patch release."),
   QUORUM_LOST(
       Severity.CRITICAL,
       "a majority of the members is down",
@@ -149,11 +76,7 @@ public enum Fault {
   QUOTA(
       Severity.CRITICAL,
       "the database reached its quota",
-      "Back up with etcdctl snapshot save. Then compact the history, defragment each member, and run etcdctl alarm disarm. If the live data fills the quota, raise --quota-backend-bytes.",
-      "NOSPACE",
-      "exceeded backend quota",
-      "etcdserver: no space",
-      "database space exceeded"),
+      "Back up with etcdctl snapshot save. Then compact the history, defragment each member, and run etcdctl alarm disarm. If the live data fills the quota, raise --quota-backend-bytes."),
   NO_LEADER(
       Severity.CRITICAL,
       "a member had no leader",
@@ -173,27 +96,15 @@ public enum Fault {
   SNAPSHOT_FAILED(
       Severity.WARNING,
       "a snapshot failed to reach a follower",
-      "The follower cannot catch up without it. Check its log, its disk and the network, and defragment the leader so that the snapshot is smaller.",
-      "failed to send database snapshot",
-      "failed to save incoming database snapshot",
-      "failed to be sent out"),
+      "The follower cannot catch up without it. Check its log, its disk and the network, and defragment the leader so that the snapshot is smaller."),
   FEW_FILES(
       Severity.WARNING,
       "over 80% of a member's file descriptors are used",
-      "Raise the limit on open files (LimitNOFILE in systemd), and look for clients that leak connections.",
-      "80% of file descriptors",
-      "80% of the file descriptor limit"),
+      "Raise the limit on open files (LimitNOFILE in systemd), and look for clients that leak connections."),
   VERSION_MISMATCH(
       Severity.WARNING,
       "members have incompatible versions",
-      "Upgrade one minor version at a time, and finish on all members before the next.",
-      "version incompatibility",
-      "version of remote member is not compatible",
-      "failed version compatibility check",
-      "server version incompatible",
-      "the running cluster version",
-      "lower than determined cluster version",
-      "illegal v2store content"),
+      "Upgrade one minor version at a time, and finish on all members before the next."),
   NEAR_QUOTA(
       Severity.WARNING,
       "a database is near its quota",
@@ -201,8 +112,7 @@ public enum Fault {
   APPLY_LAG(
       Severity.WARNING,
       "a member is behind",
-      "etcd refuses writes on a member that has more than 5,000 entries to apply. Check that member's disk, CPU and log.",
-      "etcdserver: too many requests"),
+      "etcd refuses writes on a member that has more than 5,000 entries to apply. Check that member's disk, CPU and log."),
   DATA_BUG(
       Severity.WARNING,
       "this etcd version has a known data inconsistency bug",
@@ -210,12 +120,7 @@ public enum Fault {
   MAINTENANCE_FAILED(
       Severity.WARNING,
       "a compaction or defragmentation failed",
-      "The database grows until it succeeds. Correct the cause, and repeat it.",
-      "failed to defragment",
-      "Failed compaction",
-      "compaction encountered error",
-      "failed auto periodic compaction",
-      "failed auto revision compaction"),
+      "The database grows until it succeeds. Correct the cause, and repeat it."),
   LAGGING_WATCHER(
       Severity.WARNING,
       "a lagging watcher delayed writes",
@@ -259,8 +164,8 @@ public enum Fault {
       "The leader syncs its WAL between heartbeats, and logs only syncs over 1 s. Check its disk first, then its CPU limit and competing processes."),
   MEMBER_STALLED(
       Severity.WARNING,
-      "a member itself stalled, as with CPU starvation",
-      "Check the member's CPU limit, competing processes, steal time and swapping. A slow backend commit also blocks reads at this step."),
+      "a member itself stalled, on its disk or for lack of CPU",
+      "Check the member's disk, because a slow backend commit blocks its requests. Then check its CPU limit, competing processes, steal time and swapping."),
   SLOW_NETWORK(
       Severity.WARNING,
       "slow network between members",
@@ -288,15 +193,11 @@ public enum Fault {
   TLS_REJECTED(
       Severity.WARNING,
       "TLS connections were rejected",
-      "Check that both sides use https and trust the other's CA, and that each certificate lists the address in use.",
-      "x509: ",
-      "tls: "),
+      "Check that both sides use https and trust the other's CA, and that each certificate lists the address in use."),
   CLOCK_DRIFT(
       Severity.WARNING,
       "the clock of a peer differs",
-      "Synchronize the clocks with NTP. Drift does not make requests slow, but it affects certificates and log times.",
-      "high clock drift",
-      "clock difference against peer"),
+      "Synchronize the clocks with NTP. Drift does not make requests slow, but it affects certificates and log times."),
   MEMBERSHIP(
       Severity.WARNING,
       "the membership is incomplete or uneven",
@@ -322,14 +223,10 @@ public enum Fault {
   private final String title;
   private final String advice;
 
-  @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
-  private final List<String> phrases;
-
-  Fault(Severity severity, String title, String advice, String... phrases) {
+  Fault(Severity severity, String title, String advice) {
     this.severity = severity;
     this.title = title;
     this.advice = advice;
-    this.phrases = List.of(phrases);
   }
 
   /** The advice if data may be damaged, but the evidence has a harmless explanation too. */
@@ -340,14 +237,7 @@ public enum Fault {
 
   /** The fault that a log message or an error reports. The text must not contain users' keys. */
   public static Optional<Fault> reportedBy(String text) {
-    for (Fault fault : ALL) {
-      for (String phrase : fault.phrases) {
-        if (text.contains(phrase)) {
-          return Optional.of(fault);
-        }
-      }
-    }
-    return Optional.empty();
+    return KnownSymptoms.in(text).map(Symptom::fault);
   }
 
   public static Fault of(LogCause.Kind kind) {

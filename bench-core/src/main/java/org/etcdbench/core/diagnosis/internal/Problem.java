@@ -69,7 +69,7 @@ public record Problem(
         .advising(next);
   }
 
-  Problem rankedAs(Fault other) {
+  public Problem rankedAs(Fault other) {
     return new Problem(fault, severity, other, title, members, evidence, advice);
   }
 

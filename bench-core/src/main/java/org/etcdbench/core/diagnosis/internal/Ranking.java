@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 
 /**
@@ -98,6 +99,8 @@ public final class Ranking {
           OF_CLUSTER.contains(problem.fault()) || (listed && OF_PROCESS.contains(problem.fault()));
       if (diagnosis.recovered() && disproved && problem.severity() == Severity.CRITICAL) {
         all.add(problem.over("A later status shows all members in order."));
+      } else if (problem.fault() == Fault.NEAR_QUOTA) {
+        loggedSize(problem, diagnosis).ifPresent(all::add);
       } else if (slowDisk && SIGNS_OF_SLOW_DISK.contains(problem.fault())) {
         all.add(
             problem
@@ -109,6 +112,34 @@ public final class Ranking {
     }
     all.addAll(others);
     return of(explainedByWatcher(all));
+  }
+
+  /**
+   * A size in a log gives way to a later status, and an assumed quota to a higher one that is
+   * stated.
+   */
+  private static Optional<Problem> loggedSize(Problem problem, ClusterDiagnosis diagnosis) {
+    LogAnalysis logs = diagnosis.logs();
+    Long quotaBytes = diagnosis.quotaBytes();
+    boolean assumed =
+        logs != null
+            && logs.notChecked().contains(LogAnalysis.NotChecked.QUOTA)
+            && problem.severity() != Severity.CRITICAL;
+    if (assumed && quotaBytes != null && quotaBytes > SpaceRules.DEFAULT_QUOTA_BYTES) {
+      return Optional.empty();
+    }
+    if (!diagnosis.recovered()) {
+      return Optional.of(problem);
+    }
+    // before 3.6, a status lacks the quota, so it cannot refute a comparison with a logged one
+    return assumed || quotaBytes != null
+        ? Optional.empty()
+        : Optional.of(
+            problem
+                .as(Severity.WARNING)
+                .withEach(
+                    one ->
+                        one.followedBy(" Compare that quota with the size in the later status.")));
   }
 
   /** Slow requests without another cause confirm a watcher that the metrics only suspect. */

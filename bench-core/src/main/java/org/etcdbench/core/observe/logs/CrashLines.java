@@ -6,8 +6,15 @@ import java.util.regex.Pattern;
 
 /** The reports of a crash by Go's runtime, systemd or the kernel. None has etcd's format. */
 final class CrashLines {
-  /** How the runtime's report begins. */
-  static final String GO_CRASH = "panic: |fatal error: |SIG[A-Z]{3,4}: |\\[signal SIG";
+
+  /** How Go's flag package refuses a command line. It prints the program's usage next. */
+  private static final String BAD_FLAG =
+      "flag provided but not defined: |flag needs an argument: |bad flag syntax: |invalid (?:boolean )?value \".{0,500}\" for (?:flag )?-";
+
+  /** How a Go program's own report begins. */
+  static final String GO_CRASH = "panic: |fatal error: |SIG[A-Z]{3,4}: |\\[signal SIG|" + BAD_FLAG;
+
+  private static final Pattern USAGE = Pattern.compile("\\s*(?:usage: )?etcd \\[flags\\]");
 
   private static final Pattern CRASH =
       Pattern.compile(
@@ -33,12 +40,17 @@ final class CrashLines {
     if (line.startsWith("{") || !CRASH.matcher(line).lookingAt()) {
       return Optional.empty();
     }
-    return Optional.of(new LogEntry(null, Map.of("level", "fatal", "msg", line), false));
+    return Optional.of(LogEntry.own(null, Map.of("level", "fatal", "msg", line), false));
   }
 
   /** Whether systemd or the kernel says that it was etcd. */
   static boolean namesEtcd(LogEntry crash) {
     return crash.message().startsWith("etcd") || crash.message().contains("(etcd)");
+  }
+
+  /** Whether the line is in the usage of the etcd server. */
+  static boolean isUsage(String line) {
+    return USAGE.matcher(line).matches();
   }
 
   /** Whether a line that follows a crash belongs to its stack traces. */

@@ -47,6 +47,10 @@ final class FaultDetails {
               "(?:remote-peer-cluster-id=|\\]=|got )([0-9a-f]{1,16})",
               "the peer's cluster %s",
               Fault.CLUSTER_MISMATCH),
+          new Detail(
+              "dial tcp (\\S{1,100}:\\d{1,5}): (?:connect: )?(no route to host|network is unreachable|i/o timeout)",
+              "%s: %s",
+              Fault.MEMBER_DOWN),
           new Detail("limit ?[=\\[] ?(\\d{1,12})", "limit %s", Fault.FEW_FILES, Fault.OUT_OF_FILES),
           new Detail("\\bsize=([\\d.]{1,9} \\w?B)", "%s", Fault.SNAPSHOT_FAILED),
           new Detail(
@@ -59,11 +63,7 @@ final class FaultDetails {
   static List<String> of(Fault fault, List<LogEntry> examples) {
     List<String> details = new ArrayList<>();
     if (QUOTED.contains(fault)) {
-      LogEntry first = examples.get(0);
-      String error = first.text("error");
-      // etcd logs most errors at the start as "discovery failed", whatever they are
-      boolean vague = !error.isEmpty() && first.message().equals("discovery failed");
-      details.add('"' + LogTexts.excerpt(vague ? error : LogTexts.withError(first)) + '"');
+      details.add('"' + LogTexts.excerpt(FaultLines.cause(examples.get(0))) + '"');
     }
     List<String> peers =
         examples.stream()
@@ -78,7 +78,7 @@ final class FaultDetails {
     List<String> texts = examples.stream().map(LogTexts::inFull).toList();
     DETAILS.stream()
         .filter(detail -> detail.faults().contains(fault))
-        .forEach(detail -> detail(detail, texts).ifPresent(details::add));
+        .forEach(detail -> detail(detail, texts).map(LogTexts::printable).ifPresent(details::add));
     return details;
   }
 

@@ -2,18 +2,15 @@ package org.etcdbench.core.observe.logs;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
+import org.etcdbench.core.diagnosis.internal.Symptom;
 
 /** Tells which fault, if any, one log entry reports. */
 final class FaultLines {
-  private static final Set<String> FATAL_LEVELS = Set.of("dpanic", "panic", "fatal");
-
-  /** Messages that etcd logs at the info level, at least in some versions. */
-  private static final List<String> SERIOUS_INFO =
-      List.of("rejected conn", "db file is flocked", "Accept error");
+  private static final Symptom PEER_TLS = Symptom.of(Fault.PEER_TLS);
 
   private static final List<String> PEER_FIELDS =
       List.of("remote-peer-id", "peer-id", "removed-remote-peer-id", "remote-member-id");
@@ -27,44 +24,35 @@ final class FaultLines {
 
   private FaultLines() {}
 
-  /** Whether the process ends after this entry. etcd logs invalid flags at a lower level. */
+  /** Whether the process ends after this entry. */
   static boolean isFatal(LogEntry entry) {
-    return FATAL_LEVELS.contains(entry.text("level"))
-        || entry.message().startsWith("failed to verify flags")
-        || entry.message().startsWith("error verifying flags");
+    return entry.level() == LogLevel.FATAL || LogMessage.EXITS.begins(entry.message());
   }
 
-  static Optional<Fault> of(LogEntry entry) {
+  static Optional<Symptom> of(LogEntry entry) {
     String message = entry.message();
-    String level = entry.text("level");
-    if ((level.equals("info") || level.equals("debug")) && !startsWithAny(message, SERIOUS_INFO)) {
+    if (entry.level() == LogLevel.INFO && !LogMessage.SERIOUS_INFO.begins(message)) {
       return Optional.empty();
     }
-    String error = entry.text("error");
+    String error = entry.error();
     if (isFatal(entry)) {
-      return Fault.reportedBy(message + ": " + error)
-          // TLS ends a process only if a certificate or key cannot be loaded
-          .map(found -> found == Fault.TLS_REJECTED ? Fault.BAD_CONFIGURATION : found)
-          .or(() -> Optional.of(Fault.CRASH));
+      return Optional.of(KnownSymptoms.inFatal(message + ": " + error));
     }
     if ((error.isEmpty() && LogLine.kindOf(message).isPresent())
         || isHarmless(message)
         || closesTls(entry)) {
       return Optional.empty();
     }
-    return Fault.reportedBy(withoutKeys(message) + ": " + error + " " + entry.text("alarm"))
+    return KnownSymptoms.in(withoutKeys(message) + ": " + error + " " + entry.text("alarm"))
         .map(
             found ->
-                found == Fault.TLS_REJECTED && !peer(entry).isEmpty() ? Fault.PEER_TLS : found);
+                found.fault() == Fault.TLS_REJECTED && !peer(entry).isEmpty() ? PEER_TLS : found);
   }
 
-  static boolean startsWithAny(String message, List<String> beginnings) {
-    for (String beginning : beginnings) {
-      if (message.startsWith(beginning)) {
-        return true;
-      }
-    }
-    return false;
+  /** The error of an entry, with its message unless that only wraps the error. */
+  static String cause(LogEntry entry) {
+    boolean wrapped = !entry.error().isEmpty() && LogMessage.WRAPS_ERROR.begins(entry.message());
+    return wrapped ? LogTexts.withoutSecrets(entry.error()) : LogTexts.withError(entry);
   }
 
   /** Messages that have the phrase of a fault without reporting one. */
@@ -85,7 +73,7 @@ final class FaultLines {
         || text.contains("tls: failed to send closeNotify");
   }
 
-  private static String withoutKeys(String message) {
+  static String withoutKeys(String message) {
     return message.startsWith(FAILED_APPLY)
         ? message.substring(Math.max(0, message.lastIndexOf("err is ")))
         : message;

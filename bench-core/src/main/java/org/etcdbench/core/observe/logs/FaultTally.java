@@ -1,6 +1,7 @@
 package org.etcdbench.core.observe.logs;
 
-import com.google.common.collect.Comparators;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,8 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.Symptom;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.observe.logs.LogClock.Place;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 
@@ -39,31 +43,44 @@ final class FaultTally {
     /** The first entry with each message and peer, because they carry different details. */
     private final Map<String, LogEntry> examples = new LinkedHashMap<>();
 
+    private final Map<String, Place> last = new HashMap<>();
+    private final Multiset<String> crashes = HashMultiset.create();
+
+    /** The line that the summary quotes, and its symptom. */
+    private LogEntry quoted;
+
+    private Symptom symptom;
     private long rejected;
-    private long crashes;
     private @Nullable Ending ending;
+
+    Lines(Symptom symptom, LogEntry quoted) {
+      this.symptom = symptom;
+      this.quoted = quoted;
+    }
   }
 
   private final Map<Fault, Lines> faults = new EnumMap<>(Fault.class);
 
-  /** When each member last began to serve clients. */
-  private final Map<String, Instant> served = new HashMap<>();
+  /** Where each member last began to serve clients. */
+  private final Map<String, Place> served = new HashMap<>();
 
-  /** When the alarm of each fault was last disarmed. */
-  private final Map<Fault, Instant> disarmed = new EnumMap<>(Fault.class);
+  /** Where each member last logged that the alarm of a fault was disarmed. */
+  private final Map<Fault, Map<String, Place>> disarmed = new EnumMap<>(Fault.class);
 
-  private Lines lines(Fault fault) {
-    return faults.computeIfAbsent(fault, first -> new Lines());
+  private Lines lines(Symptom symptom, LogEntry entry) {
+    return faults.computeIfAbsent(symptom.fault(), first -> new Lines(symptom, entry));
   }
 
   /** Adds one line. */
-  void add(Fault fault, String member, LogEntry entry, @Nullable Instant at) {
-    add(fault, entry, new LogFault.Member(member, 1, at, at));
+  void add(String member, FaultLine line) {
+    Instant at = line.place().at();
+    add(line.symptom(), line.entry(), new LogFault.Member(member, 1, at, at));
+    lines(line.symptom(), line.entry()).last.merge(member, line.place(), FaultTally::later);
   }
 
   /** Adds lines that are like this entry. */
-  void add(Fault fault, LogEntry entry, LogFault.Member logged) {
-    Lines lines = lines(fault);
+  void add(Symptom symptom, LogEntry entry, LogFault.Member logged) {
+    Lines lines = lines(symptom, entry);
     lines.members.merge(logged.name(), logged, FaultTally::both);
     if (lines.examples.size() < MAX_EXAMPLES) {
       lines.examples.putIfAbsent(
@@ -79,38 +96,43 @@ final class FaultTally {
     }
   }
 
-  /** Records that the fault ended a process. */
-  void ended(Fault fault, Ending ending) {
-    lines(fault).crashes++;
-    lines(fault).ending = ending;
+  /** Adds the line with which a process ended. */
+  void crashed(String member, FaultLine line, Ending ending) {
+    add(member, line);
+    Lines lines = lines(line.symptom(), line.entry());
+    // the first crash usually causes the others, but settings are corrected one after another
+    if (lines.ending == null || line.fault() == Fault.BAD_CONFIGURATION) {
+      lines.symptom = line.symptom();
+      lines.quoted = line.entry();
+    }
+    lines.crashes.add(member);
+    lines.ending = ending;
   }
 
   /** Takes the line with which a member begins to serve clients. */
-  void served(String member, LogEntry entry) {
-    Stamp stamp = entry.stamp();
-    if (stamp != null) {
-      served.merge(member, stamp.at(), Comparators::max);
-    }
+  void served(String member, Place place) {
+    served.merge(member, place, FaultTally::later);
   }
 
   /** Takes the line about an alarm that was disarmed. */
-  void disarmed(LogEntry entry) {
-    Stamp stamp = entry.stamp();
-    if (stamp != null) {
-      Fault.reportedBy(entry.message() + " " + entry.text("alarm"))
-          .ifPresent(fault -> disarmed.merge(fault, stamp.at(), Comparators::max));
-    }
+  void disarmed(String member, LogEntry entry, Place place) {
+    Fault.reportedBy(entry.message() + " " + entry.text("alarm"))
+        .map(fault -> disarmed.computeIfAbsent(fault, first -> new HashMap<>()))
+        .ifPresent(places -> places.merge(member, place, FaultTally::later));
+  }
+
+  private static Place later(Place one, Place other) {
+    return one.isAfter(other) ? one : other;
   }
 
   /** A member that crashes repeatedly has not recovered just because it is running again. */
-  private boolean isOver(Fault fault, Lines lines) {
-    return lines.members.values().stream()
-        .allMatch(
-            member -> {
-              boolean crashed = lines.ending != null && member.lines() < CRASH_LOOP;
-              Instant end = crashed ? served.get(member.name()) : disarmed.get(fault);
-              return end != null && member.last() != null && end.isAfter(member.last());
-            });
+  private boolean isOver(Fault fault, Lines lines, String member) {
+    Place last = lines.last.get(member);
+    Stream<Place> ends =
+        lines.ending != null && lines.crashes.count(member) < CRASH_LOOP
+            ? Stream.ofNullable(served.get(member))
+            : disarmed.getOrDefault(fault, Map.of()).values().stream();
+    return last != null && ends.anyMatch(end -> end.isAfter(last));
   }
 
   private static LogFault.Member both(LogFault.Member one, LogFault.Member other) {
@@ -145,14 +167,16 @@ final class FaultTally {
     Lines from = into == null ? null : faults.remove(lesser);
     if (into != null && from != null) {
       from.members.forEach((name, logged) -> into.members.merge(name, logged, FaultTally::both));
+      from.last.forEach((name, place) -> into.last.merge(name, place, FaultTally::later));
       into.examples.putAll(from.examples);
     }
   }
 
   private LogFault fault(Fault fault, Lines lines) {
-    List<LogEntry> examples = List.copyOf(lines.examples.values());
+    List<LogEntry> examples =
+        Stream.concat(Stream.of(lines.quoted), lines.examples.values().stream()).toList();
     List<String> details = new ArrayList<>();
-    if (fault == Fault.SNAPSHOT_FAILED || fault == Fault.KILLED) {
+    if (fault == Fault.SNAPSHOT_FAILED || fault == Fault.KILLED || fault == Fault.RESTARTS) {
       // the sender and the receiver of a snapshot may both log its failure
       long times =
           lines.members.values().stream().mapToLong(LogFault.Member::lines).max().orElse(0);
@@ -167,15 +191,17 @@ final class FaultTally {
     details.addAll(FaultDetails.of(fault, examples));
     String summary =
         ending(lines)
-            + fault.title()
+            + lines.symptom.title()
             + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")");
     return new LogFault(
         fault.code(),
         summary,
-        LogTexts.excerpt(LogTexts.inFull(examples.get(0))),
+        LogTexts.excerpt(LogTexts.inFull(lines.quoted)),
         lines.ending != null,
         List.copyOf(lines.members.values()),
-        isOver(fault, lines));
+        lines.members.keySet().stream().allMatch(member -> isOver(fault, lines, member)),
+        lines.ending != null,
+        lines.symptom.advice());
   }
 
   private static String ending(Lines lines) {
@@ -184,7 +210,7 @@ final class FaultTally {
     }
     return "a member "
         + (lines.ending == Ending.STOPPED ? "stopped" : "crashed at start")
-        + (lines.crashes > 1 ? " (" + lines.crashes + " crashes in total)" : "")
+        + (lines.crashes.size() > 1 ? " (" + lines.crashes.size() + " crashes in total)" : "")
         + ": ";
   }
 }

@@ -1,14 +1,20 @@
 package org.etcdbench.core.observe.logs;
 
+import com.google.common.base.CharMatcher;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The top-level fields of a single-line JSON object. Unlike a strict parser, it accepts truncated
  * input and quotes that lost their backslashes when the line was pasted.
  */
 final class JsonFields {
+  /** Ends a value that was truncated. */
+  static final String CUT = "...";
+
+  private static final Set<String> ERROR_FIELDS = Set.of("msg", "error", "panic");
   private static final int HEX = 16;
   private static final int MAX_FIELDS = 200;
 
@@ -49,9 +55,13 @@ final class JsonFields {
       String name = text.substring(at + 1, close);
       at = close + 1;
       String value = skip(" \t:") == '"' ? string() : other();
-      // Drop truncated values, except a request, which still contains its key.
+      // Drop truncated values, except a request, which still contains its key, and an error.
       if (!ended || name.equals("request") || name.equals("request content")) {
         fields.put(name, value);
+      } else if (ERROR_FIELDS.contains(name)
+          && LogLevel.named(fields.getOrDefault("level", "")).isAtLeast(LogLevel.ERROR)) {
+        // the pager of journalctl marks the cut with this character
+        fields.put(name, CharMatcher.is('>').trimTrailingFrom(value) + CUT);
       }
     }
     complete = text.startsWith("}", at);

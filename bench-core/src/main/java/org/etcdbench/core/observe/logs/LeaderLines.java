@@ -64,19 +64,16 @@ final class LeaderLines {
   }
 
   void take(String message, long atNs) {
-    if (message.startsWith("starting etcd server")
-        || message.startsWith("starting server...")
-        || message.startsWith("newRaft ")) {
+    if (LogMessage.DATA_LOADED.begins(message) || LogMessage.RAFT_STARTS.begins(message)) {
       // the member may have been down since its last campaign
       if (campaigns > 0) {
         end(campaignNs);
       }
       startedNs = atNs;
       lostNs = null;
-    } else if (message.contains("starts to transfer leadership")
-        || message.contains("received MsgTimeoutNow")) {
+    } else if (LogMessage.TRANSFER.occursIn(message)) {
       transferNs = atNs;
-    } else if (message.contains(" is starting a new election at term ")) {
+    } else if (LogMessage.CAMPAIGN.occursIn(message)) {
       campaign(atNs);
     }
     Matcher line = LEADER.matcher(message);

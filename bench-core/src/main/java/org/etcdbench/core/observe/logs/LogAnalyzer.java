@@ -15,11 +15,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.Ranking;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LogCount;
+import org.etcdbench.core.result.log.LogFault;
 import org.etcdbench.core.result.log.LogSource;
 import org.etcdbench.core.result.log.LoggedMember;
 
@@ -34,9 +37,16 @@ public final class LogAnalyzer {
   private final LocalDate latest;
   private final MemberTally.Shared shared =
       new MemberTally.Shared(
-          new RaftTerms(), new RequestTotals(), new TimelineTally(), new FaultTally());
+          new RaftTerms(),
+          new RequestTotals(),
+          new TimelineTally(),
+          new FaultTally(),
+          new WarningTally(),
+          new SizeTally());
   private final List<MemberTally> members = new ArrayList<>();
   private final Map<String, MemberTally> byName = new HashMap<>();
+
+  /** The members with a line of the server. The others have only lines of other programs. */
   private final Set<String> names = new HashSet<>();
 
   /** The members that may get further lines. */
@@ -44,7 +54,12 @@ public final class LogAnalyzer {
 
   private final LogParts.Memory repeats = new LogParts.Memory();
   private final List<LogSource> sources = new ArrayList<>();
-  private final WarningTally warnings = new WarningTally();
+
+  /** The errors of programs that have no member of their own in the analysis. */
+  private final MemberWarnings clients = new MemberWarnings(shared.warnings());
+
+  private final LogClock clientClock = new LogClock();
+  private boolean omitsAlarms;
   private boolean assumedUtc;
 
   /** Creates an analyzer that places timestamps without a year in the year up to {@code now}. */
@@ -60,8 +75,8 @@ public final class LogAnalyzer {
    * @throws LogException if it is not an etcd log
    */
   public void read(String source, InputStream in) throws IOException, LogException {
-    TimeOrder ordered =
-        new TimeOrder(source, (member, entry) -> take(named(source, member), entry));
+    open.forEach(MemberTally::nextInput);
+    TimeOrder ordered = new TimeOrder(source, (member, entry) -> takeNamed(source, member, entry));
     NeighborYears dated = new NeighborYears(ordered);
     LogSource read = new LogReader(source, latest, dated).read(in);
     dated.flush();
@@ -76,8 +91,14 @@ public final class LogAnalyzer {
    * @param expected whether it is probably etcd's, so that a crash or a text log needs no proof
    */
   public LogInput open(String source, boolean expected) {
+    open.forEach(MemberTally::nextInput);
     return new LogInput(
-        source, latest, expected, new LogParts(source, repeats, new Parts(source)), sources::add);
+        source,
+        latest,
+        expected,
+        new LogParts(source, repeats, new Parts(source)),
+        sources::add,
+        line -> takeClient(line.entry()));
   }
 
   /** Keeps the files of one member apart, because their order is unknown. */
@@ -91,7 +112,7 @@ public final class LogAnalyzer {
 
     @Override
     public void named(String member, LogEntry entry) throws LogException {
-      take(LogAnalyzer.this.named(source, member), entry);
+      takeNamed(source, member, entry);
     }
 
     @Override
@@ -101,7 +122,7 @@ public final class LogAnalyzer {
         tally = add(source, member == 1 ? source : source + " #" + member);
         own.put(member, tally);
       }
-      take(tally, entry);
+      take(source, tally, entry);
     }
 
     @Override
@@ -111,23 +132,36 @@ public final class LogAnalyzer {
     }
   }
 
-  private MemberTally named(String source, String name) throws LogException {
+  private void takeNamed(String source, String name, LogEntry entry) throws LogException {
     MemberTally member = byName.get(name);
+    // the log of a whole Kubernetes cluster has any number of clients
+    if (member == null && entry.foreign() && byName.size() >= MAX_MEMBERS) {
+      takeClient(entry);
+      return;
+    }
     if (member == null) {
       member = add(source, name);
       byName.put(name, member);
     }
-    return member;
+    take(source, member, entry);
+  }
+
+  private void takeClient(LogEntry entry) {
+    clientClock.advance(entry);
+    clients.take(entry, clientClock.now(), false);
+  }
+
+  private static LogException tooMany(String source) {
+    return new LogException(
+        source,
+        "the logs have more than "
+            + MAX_MEMBERS
+            + " members or unnamed files; analyze one cluster at a time, and join each member's files");
   }
 
   private MemberTally add(String source, String name) throws LogException {
-    names.add(name);
-    if (names.size() > MAX_MEMBERS || members.size() == MAX_FILES) {
-      throw new LogException(
-          source,
-          "the logs have more than "
-              + MAX_MEMBERS
-              + " members or unnamed files; analyze one cluster at a time, and join each member's files");
+    if (members.size() == MAX_FILES) {
+      throw tooMany(source);
     }
     MemberTally member = new MemberTally(LogTexts.printable(name), shared);
     members.add(member);
@@ -136,11 +170,15 @@ public final class LogAnalyzer {
     return member;
   }
 
-  private void take(MemberTally member, LogEntry entry) {
-    assumedUtc |= entry.stamp() != null && !entry.stamp().zoned();
-    if (!member.take(entry, MAX_OPEN_REQUESTS / open.size())) {
-      warnings.take(entry, member.isStopping());
+  private void take(String source, MemberTally member, LogEntry entry) throws LogException {
+    if (!entry.foreign()) {
+      if (names.add(member.name()) && names.size() > MAX_MEMBERS) {
+        throw tooMany(source);
+      }
+      assumedUtc |= entry.stamp() != null && !entry.stamp().zoned();
+      omitsAlarms = omitsAlarms || LogVersions.omitsAlarms(entry);
     }
+    member.take(entry, MAX_OPEN_REQUESTS / open.size());
   }
 
   /** Returns the analysis. Call once, after the last input. */
@@ -148,6 +186,8 @@ public final class LogAnalyzer {
     Map<String, LoggedMember> logs = new LinkedHashMap<>();
     members.forEach(member -> logs.merge(member.name(), member.finish(), LogAnalyzer::both));
     members.forEach(member -> member.blameLeaders(members));
+    logs.keySet().retainAll(names);
+    clients.end();
     return new LogAnalysis(
         sources,
         List.copyOf(logs.values()),
@@ -156,9 +196,27 @@ public final class LogAnalyzer {
         causes(),
         shared.requests().requests(),
         shared.timeline().timeline(),
-        warnings.finish(),
+        shared.warnings().finish(),
         assumedUtc,
-        shared.faults().finish());
+        faults(),
+        notChecked());
+  }
+
+  private List<LogFault> faults() {
+    return Stream.concat(shared.faults().finish().stream(), shared.sizes().fault().stream())
+        .sorted(Comparator.comparing(fault -> Fault.withCode(fault.code()).orElseThrow()))
+        .toList();
+  }
+
+  private List<LogAnalysis.NotChecked> notChecked() {
+    List<LogAnalysis.NotChecked> checks = new ArrayList<>();
+    if (omitsAlarms) {
+      checks.add(LogAnalysis.NotChecked.ALARMS);
+    }
+    if (shared.sizes().lacksQuota()) {
+      checks.add(LogAnalysis.NotChecked.QUOTA);
+    }
+    return checks;
   }
 
   /** Joins the causes of all members, and ranks those that matter. */

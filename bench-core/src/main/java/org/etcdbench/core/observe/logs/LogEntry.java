@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stamp null if the line has no timestamp
  * @param cut whether the line is truncated
+ * @param foreign whether another program logged it about etcd; see {@link ForeignLines}
  */
-record LogEntry(@Nullable Stamp stamp, Map<String, String> fields, boolean cut) {
+record LogEntry(@Nullable Stamp stamp, Map<String, String> fields, boolean cut, boolean foreign) {
   private static final int MAX_DIGITS = 12;
+
+  /** An entry of the etcd server. */
+  static LogEntry own(@Nullable Stamp stamp, Map<String, String> fields, boolean cut) {
+    return new LogEntry(stamp, fields, cut, false);
+  }
 
   /** An entry in zap's JSON; empty for any other object. */
   static Optional<LogEntry> of(JsonFields json) {
@@ -22,11 +28,25 @@ record LogEntry(@Nullable Stamp stamp, Map<String, String> fields, boolean cut) 
     }
     String time = fields.getOrDefault("ts", "");
     Stamp stamp = Stamp.at(time, 0).or(() -> Stamp.ofEpoch(time, 1)).orElse(null);
-    return Optional.of(new LogEntry(stamp, fields, !json.complete()));
+    return Optional.of(own(stamp, fields, !json.complete()));
   }
 
   String message() {
     return text("msg");
+  }
+
+  /** The error, or the panic that etcd caught before it panicked again; empty without either. */
+  String error() {
+    String error = text("error");
+    return error.isEmpty() ? text("panic") : error;
+  }
+
+  LogLevel level() {
+    return LogLevel.named(text("level"));
+  }
+
+  LogEntry at(Stamp other) {
+    return new LogEntry(other, fields, cut, foreign);
   }
 
   /** The field; empty if there is none. */

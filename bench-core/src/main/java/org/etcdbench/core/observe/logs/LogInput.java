@@ -22,20 +22,31 @@ public final class LogInput {
   private final TimeOrder ordered;
   private final LogParts parts;
   private final Consumer<LogSource> sources;
+  private final Consumer<MemberLine> clientErrors;
   private final Deque<MemberLine> unproven = new ArrayDeque<>();
+  private boolean includesClients;
 
   LogInput(
       String source,
       LocalDate latest,
       boolean expected,
       LogParts parts,
-      Consumer<LogSource> sources) {
+      Consumer<LogSource> sources,
+      Consumer<MemberLine> clientErrors) {
     this.expected = expected;
     this.parts = parts;
     this.sources = sources;
+    this.clientErrors = clientErrors;
     this.ordered = new TimeOrder(source, parts);
     this.dated = new NeighborYears(ordered);
     this.reader = new LogReader(source, latest, this::hold);
+  }
+
+  /**
+   * Lets the errors that other programs report about etcd count, even if no server's log follows.
+   */
+  public void includeClients() {
+    includesClients = true;
   }
 
   /**
@@ -88,7 +99,14 @@ public final class LogInput {
    */
   public Optional<String> end() throws LogException {
     reader.end();
-    if (!reader.provesServer() && !(expected && reader.isServerLog())) {
+    boolean accepted =
+        reader.provesServer()
+            || (expected && reader.isServerLog())
+            || (includesClients && reader.reportsOnServer());
+    if (!accepted) {
+      unproven.stream()
+          .filter(line -> includesClients && line.entry().foreign())
+          .forEach(clientErrors);
       return Optional.of(reader.withoutEtcd());
     }
     release();

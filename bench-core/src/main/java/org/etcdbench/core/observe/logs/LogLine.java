@@ -9,8 +9,7 @@ import org.etcdbench.core.result.LogEvents.Sample;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log line that reports slowness or background work. Messages and fields follow the observed
- * output of etcd 3.4 and 3.5, and the source of 3.6.
+ * A log line that reports slowness or background work.
  *
  * @param to the peer concerned, or null
  */
@@ -21,20 +20,18 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
   private static final Pattern HEADER =
       Pattern.compile("^header:\\s*[<{]ID:\\s*\\d+[^<>{}]*[>}]\\s*");
 
-  private record Phrase(String text, Kind kind) {}
+  private record Event(LogMessage message, Kind kind) {}
 
-  private static final List<Phrase> PHRASES =
+  private static final List<Event> EVENTS =
       List.of(
-          new Phrase("apply request took too long", Kind.SLOW_APPLY),
-          new Phrase("request stats", Kind.SLOW_REQUEST),
-          new Phrase("slow fdatasync", Kind.SLOW_FDATASYNC),
-          new Phrase("failed to send out heartbeat on time", Kind.LATE_HEARTBEAT),
-          new Phrase("lost leader", Kind.LEADER_LOST),
-          new Phrase("changed leader", Kind.LEADER_LOST),
-          new Phrase("sending buffer is full", Kind.OVERLOADED_NETWORK),
-          new Phrase("waiting for ReadIndex response took too long", Kind.SLOW_READ_INDEX),
-          new Phrase("timed out waiting for read index response", Kind.SLOW_READ_INDEX),
-          new Phrase("finished scheduled compaction", Kind.COMPACTION));
+          new Event(LogMessage.SLOW_APPLY, Kind.SLOW_APPLY),
+          new Event(LogMessage.REQUEST_STATS, Kind.SLOW_REQUEST),
+          new Event(LogMessage.SLOW_SYNC, Kind.SLOW_FDATASYNC),
+          new Event(LogMessage.LATE_HEARTBEAT, Kind.LATE_HEARTBEAT),
+          new Event(LogMessage.LEADER_LOST, Kind.LEADER_LOST),
+          new Event(LogMessage.MESSAGE_DROPPED, Kind.OVERLOADED_NETWORK),
+          new Event(LogMessage.SLOW_READ_INDEX, Kind.SLOW_READ_INDEX),
+          new Event(LogMessage.COMPACTED, Kind.COMPACTION));
 
   /** Parses a managed member's log line; empty if it is not a known event. */
   static Optional<LogLine> parse(String line) {
@@ -56,9 +53,9 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
 
   /** The kind of event that a message reports. */
   static Optional<Kind> kindOf(String message) {
-    for (Phrase phrase : PHRASES) {
-      if (message.contains(phrase.text())) {
-        return Optional.of(phrase.kind());
+    for (Event event : EVENTS) {
+      if (event.message().occursIn(message)) {
+        return Optional.of(event.kind());
       }
     }
     return Optional.empty();

@@ -3,7 +3,6 @@ package org.etcdbench.core.observe.logs;
 import com.google.common.base.Suppliers;
 import com.google.common.hash.BloomFilter;
 import com.google.common.hash.Funnels;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -50,7 +49,7 @@ final class LogParts implements LogReader.Receiver {
   private final String source;
   private final Memory memory;
   private final Receiver next;
-  private final Map<String, Instant> times = new HashMap<>();
+  private final Map<String, Stamp> times = new HashMap<>();
   private final Map<String, Integer> numbers = new HashMap<>();
   private final List<LogEntry> waiting = new ArrayList<>();
 
@@ -70,9 +69,9 @@ final class LogParts implements LogReader.Receiver {
   @Override
   public void entry(String name, LogEntry entry) throws LogException {
     Stamp stamp = entry.stamp();
-    Instant before = stamp == null ? null : times.put(name, stamp.at());
+    Stamp before = (stamp == null || entry.foreign()) ? null : times.put(name, stamp);
     boolean unnamed = name.equals(source);
-    if (stamp != null && before != null && stamp.at().isBefore(before)) {
+    if (stamp != null && before != null && goesBack(before, stamp)) {
       release();
       repeating = true;
       memberUnknown |= unnamed && !numbers.isEmpty();
@@ -80,7 +79,7 @@ final class LogParts implements LogReader.Receiver {
     long time = stamp == null ? 0 : stamp.at().toEpochMilli() + (unnamed ? 0 : name.hashCode());
     boolean repeats = memory.repeats((time << Integer.SIZE) + entry.fields().hashCode());
     // several members may log the same line without a time, such as a panic
-    repeating &= stamp == null ? dropped && repeats : repeats;
+    repeating &= (stamp == null && !entry.foreign()) ? (dropped && repeats) : repeats;
     dropped = repeating;
     if (repeating) {
       return;
@@ -90,6 +89,13 @@ final class LogParts implements LogReader.Receiver {
     } else {
       next.named(name, entry);
     }
+  }
+
+  /** A change between times with and without a zone may be the start of another file too. */
+  private static boolean goesBack(Stamp before, Stamp stamp) {
+    return stamp.zoned() == before.zoned()
+        ? stamp.precedes(before)
+        : stamp.at().isBefore(before.at());
   }
 
   private void takeUnnamed(LogEntry entry) throws LogException {

@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe.logs;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,13 +9,11 @@ import java.io.UnsupportedEncodingException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
@@ -62,11 +62,17 @@ final class LogReader {
   private long crashLine;
   private long delivered;
 
-  /** The members with an etcd line. An input may also have other containers. */
-  private final Set<String> members = new HashSet<>();
+  /** Whether the journal names a program that embeds etcd as the writer of a line about it. */
+  private boolean sawEmbedding;
+
+  /** Whether another program's line is evidence even without a line of the server. */
+  private boolean sawReport;
+
+  /** The programs that logged each member's lines. An input may also have other containers. */
+  private final SetMultimap<String, String> programs = HashMultimap.create();
 
   /** A crash of an unknown program, until its stack or the next lines show that it was etcd. */
-  private final Map<String, LogEntry> unclaimedCrashes = new HashMap<>();
+  private final Map<Writer, LogEntry> unclaimedCrashes = new HashMap<>();
 
   private String clientError = "";
   private long number;
@@ -74,6 +80,8 @@ final class LogReader {
   private long unknown;
   private long cut;
   private @Nullable Long firstUnknown;
+
+  private record Writer(String member, String program) {}
 
   /** The parts of a line that a container runtime split. */
   private record PartialLine(Envelope first, StringBuilder text) {}
@@ -98,7 +106,7 @@ final class LogReader {
       failure = "the gzip data is truncated or damaged after line " + number;
     }
     end();
-    if (!isServerLog()) {
+    if (!isServerLog() && !reportsOnServer()) {
       throw new LogException(source, failure != null ? failure : withoutEtcd());
     }
     return summary(failure);
@@ -139,6 +147,11 @@ final class LogReader {
     return sawEtcd && !isClientLog();
   }
 
+  /** Whether another program's lines show the state of a server. */
+  boolean reportsOnServer() {
+    return sawEmbedding || sawReport;
+  }
+
   /** Whether the lines have errors that a client received, and none of a server. */
   boolean isClientLog() {
     return !sawServer && !clientError.isEmpty();
@@ -146,7 +159,7 @@ final class LogReader {
 
   /** Whether no other program can have written them, not even by a crash of its own bbolt. */
   boolean provesServer() {
-    return proven;
+    return proven || sawEmbedding;
   }
 
   LogSource summary(@Nullable String failure) {
@@ -157,7 +170,7 @@ final class LogReader {
   String withoutEtcd() {
     if (!clientError.isEmpty()) {
       return "is the log of an etcd client, whose first error is '"
-          + LogTexts.printable(clientError)
+          + LogTexts.printable(LogTexts.withoutSecrets(clientError))
           + "'"
           + Fault.reportedBy(clientError).map(fault -> " (" + fault.title() + ")").orElse("")
           + "; pass the logs of the members";
@@ -270,12 +283,31 @@ final class LogReader {
     if (!sawServer && clientError.isEmpty()) {
       clientError = Origins.clientError(entry, payload);
     }
-    if (entry.isPresent() && Origins.isEtcd(entry.get(), envelope, sawEtcd)) {
+    boolean afterEtcdLines = programs.containsEntry(member(named), named.program());
+    if (entry.isPresent() && Origins.isEtcd(entry.get(), envelope, afterEtcdLines)) {
       proven = proven || Origins.provesServer(entry.get());
       deliver(entry.get(), named);
     } else {
       countUnknown();
+      takeForeign(payload, entry, named);
     }
+  }
+
+  private void takeForeign(String line, Optional<LogEntry> parsed, Envelope envelope)
+      throws LogException {
+    LogEntry entry = ForeignLines.of(line, parsed).orElse(null);
+    if (entry == null) {
+      return;
+    }
+    if (!ForeignLines.isReady(entry)) {
+      sawEmbedding |= Origins.embedsEtcd(envelope);
+      sawReport |=
+          ForeignLines.isUnreachable(entry)
+              || (envelope.program().isEmpty() && ForeignLines.isLogrus(line));
+    }
+    // only the place of a fault matters among the outputs of a transcript
+    delivered += (provesServer() || sawReport) && ForeignLines.symptom(entry).isPresent() ? 1 : 0;
+    receiver.entry(member(envelope), timed(entry, envelope));
   }
 
   private void countUnknown() {
@@ -288,35 +320,41 @@ final class LogReader {
     Optional<LogEntry> crash = CrashLines.at(line);
     crashLine = crash.isPresent() ? number : crashLine;
     if (crash.isPresent()
-        && Origins.isEtcdCrash(crash.get(), envelope, members.contains(member(envelope)))) {
+        && Origins.isEtcdCrash(crash.get(), envelope, programs.get(member(envelope)))) {
       proven |= Origins.namesEtcd(envelope) || CrashLines.namesEtcd(crash.get());
       sawCrash = true;
       deliver(crash.get(), envelope);
       return true;
     }
-    if (crash.isPresent()
-        && envelope.program().isEmpty()
-        && unclaimedCrashes.size() < MAX_UNCLAIMED_CRASHES) {
-      unclaimedCrashes.putIfAbsent(member(envelope), crash.get());
+    if (crash.isPresent() && unclaimedCrashes.size() < MAX_UNCLAIMED_CRASHES) {
+      unclaimedCrashes.putIfAbsent(writer(envelope), crash.get());
       sawCrash = true;
+      return envelope.program().isEmpty();
+    }
+    if (sawCrash && CrashLines.isUsage(line)) {
+      proven = true;
+      claimCrash(envelope);
       return true;
     }
     if (!sawCrash || !CrashLines.isStack(line)) {
       return false;
     }
-    if (CrashLines.isServerFrame(line)) {
+    // containerd and other programs in a journal use bbolt too
+    if (envelope.program().isEmpty()
+        ? CrashLines.isServerFrame(line)
+        : CrashLines.isOwnFrame(line)) {
       proven = proven || CrashLines.isOwnFrame(line);
-      claimCrash(member(envelope));
+      claimCrash(envelope);
     }
     return true;
   }
 
-  private void claimCrash(String member) throws LogException {
-    LogEntry crash = unclaimedCrashes.remove(member);
+  private void claimCrash(Envelope envelope) throws LogException {
+    LogEntry crash = unclaimedCrashes.remove(writer(envelope));
     if (crash != null) {
       sawEtcd = true;
       sawServer = true;
-      receiver.entry(member, crash);
+      receiver.entry(member(envelope), crash);
     }
   }
 
@@ -334,18 +372,26 @@ final class LogReader {
 
   private void deliver(LogEntry entry, Envelope envelope) throws LogException {
     // a log may begin with the end of the previous process
-    if (members.add(member(envelope))) {
-      claimCrash(member(envelope));
+    if (programs.put(member(envelope), envelope.program())) {
+      claimCrash(envelope);
     }
     sawEtcd = true;
     sawServer = sawServer || Origins.provesServer(entry);
     delivered++;
     cut += entry.cut() ? 1 : 0;
+    receiver.entry(member(envelope), timed(entry, envelope));
+  }
+
+  private static LogEntry timed(LogEntry entry, Envelope envelope) {
     Stamp own = entry.stamp();
     Stamp outer = envelope.stamp();
-    boolean better = outer != null && (own == null || (!own.zoned() && outer.zoned()));
-    receiver.entry(
-        member(envelope), better ? new LogEntry(outer, entry.fields(), entry.cut()) : entry);
+    return outer != null && (own == null || (!own.zoned() && outer.zoned()))
+        ? entry.at(outer)
+        : entry;
+  }
+
+  private Writer writer(Envelope envelope) {
+    return new Writer(member(envelope), envelope.program());
   }
 
   private String member(Envelope envelope) {

@@ -16,9 +16,14 @@ final class LogTexts {
   /** A long field, such as a request, must not displace the IDs and figures after it. */
   private static final int MAX_FIELD_CHARS = 80;
 
-  /** etcd logs rejected tokens, and the values of unknown variables such as ETCD_ROOT_PASSWORD. */
+  /**
+   * etcd logs rejected tokens, and the values of unknown variables such as ETCD_ROOT_PASSWORD.
+   * Other programs log their options, and URLs with a password.
+   */
   private static final Pattern SECRET =
-      Pattern.compile("(invalid (?:auth|jwt) token: |\\bETCD_\\w{1,100}=)\\S+");
+      Pattern.compile(
+          "(invalid (?:auth|jwt) token: |\\bETCD_\\w{1,100}=|(?i:token|password|secret(?:[-_]?key)?)=)(?:\"[^\"]*+\"|\\S+)"
+              + "|(://[^\\s/:@]{0,100}:)[^\\s/]{1,200}(?=@)");
 
   /** The roots of Kubernetes and OpenShift. */
   private static final List<String> KUBERNETES =
@@ -37,6 +42,9 @@ final class LogTexts {
           "stacktrace",
           "round-tripper-name",
           "package",
+          "panic",
+          "discovery-token",
+          "password",
           "token");
 
   private LogTexts() {}
@@ -67,13 +75,13 @@ final class LogTexts {
   }
 
   static String withError(LogEntry entry) {
-    String error = entry.text("error");
-    return withoutSecrets(entry.message()) + (error.isEmpty() ? "" : ": " + error);
+    String error = entry.error();
+    return withoutSecrets(entry.message() + (error.isEmpty() ? "" : ": " + error));
   }
 
-  private static String withoutSecrets(String text) {
-    return text.contains("token: ") || text.contains("ETCD_")
-        ? SECRET.matcher(text).replaceAll("$1...")
+  static String withoutSecrets(String text) {
+    return text.contains("token: ") || text.contains("=") || text.contains("@")
+        ? SECRET.matcher(text).replaceAll("$1$2...")
         : text;
   }
 

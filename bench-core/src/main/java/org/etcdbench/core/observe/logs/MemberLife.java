@@ -1,13 +1,18 @@
 package org.etcdbench.core.observe.logs;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
 import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.diagnosis.internal.Symptom;
 import org.etcdbench.core.observe.logs.FaultTally.Ending;
+import org.etcdbench.core.observe.logs.LogClock.Place;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the starts, stops and crashes of one member, which decide what its faults mean. */
@@ -20,26 +25,19 @@ final class MemberLife {
 
   private static final int MAX_OBSTACLES = 100;
 
-  private static final String EMBEDDED_START = "configuring peer listeners";
+  /**
+   * Faults that healthy members have for a while. They count only if the log does not get past
+   * them.
+   */
+  private static final Set<Fault> TEMPORARY =
+      Set.of(Fault.DATA_LOCKED, Fault.UNRESOLVED_NAME, Fault.MEMBER_DOWN, Fault.MEMBERSHIP);
 
-  /** Only the etcd program logs these. Programs that embed etcd do not log their shutdown. */
-  private static final List<String> STARTS =
-      List.of("etcd Version", "server has been already initialized");
-
-  private static final List<String> DATA_LOADED =
-      List.of("starting etcd server", "starting server...");
-
-  private static final List<String> DATABASE_OPEN =
-      List.of("recovered v3 backend", "kvstore restored");
-
-  private static final List<String> STOPS =
-      List.of(
-          "received signal",
-          "received terminated signal",
-          "received interrupt signal",
-          "closing etcd server",
-          "data-dir used by this member must be removed",
-          "the data-dir used by this member must be removed");
+  /** Orders the lines of one crash by how well they name its cause. */
+  private static final Comparator<FaultLine> BY_DETAIL =
+      Comparator.comparing((FaultLine line) -> !line.symptom().equals(KnownSymptoms.CRASH))
+          .thenComparing(line -> !line.entry().message().contains(".service: "))
+          .thenComparing(line -> !LogMessage.WRAPS_ERROR.begins(FaultLines.cause(line.entry())))
+          .thenComparing(line -> !FaultLines.cause(line.entry()).endsWith(JsonFields.CUT));
 
   private enum Phase {
     UNKNOWN,
@@ -49,17 +47,17 @@ final class MemberLife {
     CRASHED
   }
 
-  private record Line(Fault fault, LogEntry entry, @Nullable Instant at) {}
-
   private final String member;
   private final FaultTally faults;
 
-  /** Faults that delay a start, and count only if it does not get past them. */
-  private final List<Line> obstacles = new ArrayList<>();
+  private final LogClock clock;
+  private final RepeatedStops stops;
+
+  /** The lines with a {@link #TEMPORARY} fault that has not ended yet. */
+  private final List<FaultLine> obstacles = new ArrayList<>();
 
   private Phase phase = Phase.UNKNOWN;
-  private @Nullable Instant now;
-  private @Nullable Instant stopAt;
+  private @Nullable Place stop;
   private String id = "";
 
   /** Whether a new process has started since the member last logged its ID. */
@@ -69,120 +67,166 @@ final class MemberLife {
   private boolean rewound;
 
   /** The most specific line of the current crash. */
-  private @Nullable Line crash;
+  private @Nullable FaultLine crash;
 
   private Ending ending = Ending.STOPPED;
-  private @Nullable Line startWithoutStop;
+  private @Nullable FaultLine startWithoutStop;
 
-  MemberLife(String member, FaultTally faults) {
+  MemberLife(String member, FaultTally faults, LogClock clock) {
     this.member = member;
     this.faults = faults;
+    this.clock = clock;
+    this.stops = new RepeatedStops(line -> faults.add(member, line));
   }
 
   /** Whether the member was told to stop. What it logs then is routine. */
   boolean isStopping() {
-    return phase == Phase.STOPPING && within(stopAt, STOP_TIME);
+    return phase == Phase.STOPPING && stop != null && stop.isWithin(STOP_TIME, clock.now());
+  }
+
+  /** Records that the time went back, so that the log of another member may follow. */
+  void rewind() {
+    phase = Phase.UNKNOWN;
+    rewound = true;
+    stops.clear();
   }
 
   /** Returns the fault that the entry reports. */
   Optional<Fault> take(LogEntry entry) {
-    Stamp stamp = entry.stamp();
-    if (stamp != null) {
-      // the log of another member may follow in the same file
-      if (now != null && stamp.at().plus(CRASH_TIME).isBefore(now)) {
-        phase = Phase.UNKNOWN;
-        rewound = true;
-      }
-      now = stamp.at();
-    }
     checkIdentity(entry);
     // a shutdown interrupts compactions, snapshots and connections
-    Optional<Fault> fault =
+    Optional<Symptom> symptom =
         FaultLines.of(entry)
-            .filter(found -> found.severity() == Severity.CRITICAL || !isStopping());
-    if (fault.isPresent()) {
-      take(new Line(fault.get(), entry, now));
-    } else {
+            .filter(
+                found ->
+                    found.fault().severity() == Severity.CRITICAL
+                        || FaultLines.isFatal(entry)
+                        || !isStopping());
+    if (symptom.isEmpty()) {
       follow(entry);
+    } else if (FaultLines.isFatal(entry)) {
+      crashed(line(symptom.get(), entry));
+    } else {
+      take(line(symptom.get(), entry));
     }
-    return fault;
+    return symptom.map(Symptom::fault);
   }
 
-  private void take(Line line) {
-    if (FaultLines.isFatal(line.entry())) {
-      crashed(line);
-    } else if (line.fault() != Fault.DATA_LOCKED && line.fault() != Fault.UNRESOLVED_NAME) {
+  private void take(FaultLine line) {
+    if (!TEMPORARY.contains(line.fault())) {
       report(line);
     } else if (obstacles.size() < MAX_OBSTACLES) {
       obstacles.add(line);
     }
   }
 
-  private void crashed(Line line) {
-    if (crash != null && crash.at() != null && !within(crash.at(), CRASH_TIME)) {
+  /** Takes the line of another program, and returns whether it reports a fault. */
+  boolean takeForeign(LogEntry entry) {
+    if (ForeignLines.isReady(entry)) {
+      pass(line -> line.entry().foreign());
+    }
+    Optional<Symptom> symptom = ForeignLines.symptom(entry);
+    symptom.ifPresent(found -> take(line(found, entry)));
+    return symptom.isPresent();
+  }
+
+  private FaultLine line(Symptom symptom, LogEntry entry) {
+    return new FaultLine(symptom, entry, clock.now());
+  }
+
+  private void crashed(FaultLine line) {
+    if (crash != null && crash.place().isBeyond(CRASH_TIME, line.place())) {
       endCrash();
     }
     if (crash == null) {
       boolean atStart = phase == Phase.STARTING || line.fault() == Fault.BAD_CONFIGURATION;
       ending = atStart ? Ending.CRASHED_AT_START : Ending.STOPPED;
     }
-    if (crash == null || (crash.fault() == Fault.CRASH && line.fault() != Fault.CRASH)) {
-      crash = line;
-    }
+    // other goroutines keep logging during a panic, so the crash has the place of its last line
+    FaultLine best = crash == null || BY_DETAIL.compare(line, crash) > 0 ? line : crash;
+    Place last = line.place();
+    Stamp began =
+        crash == null || crash.place().stamp() == null ? last.stamp() : crash.place().stamp();
+    crash =
+        new FaultLine(best.symptom(), best.entry(), new Place(last.part(), last.position(), began));
     phase = Phase.CRASHED;
-  }
-
-  private boolean within(@Nullable Instant earlier, Duration time) {
-    return earlier != null
-        && now != null
-        && Duration.between(earlier, now).abs().compareTo(time) <= 0;
   }
 
   private void endCrash() {
     if (crash != null) {
-      faults.add(crash.fault(), member, crash.entry(), crash.at());
-      faults.ended(crash.fault(), ending);
+      faults.crashed(member, crash, ending);
     }
     crash = null;
   }
 
   private void follow(LogEntry entry) {
     String message = entry.message();
-    if (message.startsWith("ready to serve client requests")) {
+    if (LogMessage.READY.begins(message)) {
       phase = Phase.RUNNING;
-      faults.served(member, entry);
-      passedObstacles();
-    } else if (message.startsWith("alarm disarmed")) {
-      faults.disarmed(entry);
-    } else if (FaultLines.startsWithAny(message, STOPS)) {
-      // a member that cannot start closes its server before it logs why
-      phase = phase == Phase.STARTING && message.startsWith("closing") ? phase : Phase.STOPPING;
-      stopAt = now;
-    } else if (FaultLines.startsWithAny(message, STARTS)) {
+      faults.served(member, clock.now());
+      passedStart();
+    } else if (LogMessage.ALARM_DISARMED.begins(message)) {
+      faults.disarmed(member, entry, clock.now());
+    } else if (LogMessage.SIGNAL.begins(message)) {
+      if (!isStopping()) {
+        stops.take(entry, clock.now());
+      }
+      stop();
+    } else if (LogMessage.REMOVED.begins(message)
+        // a member that cannot start closes its server before it logs why
+        || (LogMessage.CLOSING.begins(message) && phase != Phase.STARTING)) {
+      stop();
+    } else if (LogMessage.PROGRAM_STARTS.begins(message)) {
       reportStartWithoutStop();
       if (phase == Phase.RUNNING || phase == Phase.STARTING) {
-        startWithoutStop = new Line(Fault.KILLED, entry, now);
+        startWithoutStop = line(Symptom.of(Fault.KILLED), entry);
       }
       start();
-    } else if (message.startsWith(EMBEDDED_START)) {
+    } else if (LogMessage.SERVER_STARTS.begins(message)) {
       start();
-    } else if (FaultLines.startsWithAny(message, DATA_LOADED)) {
-      passedObstacles();
-    } else if (FaultLines.startsWithAny(message, DATABASE_OPEN)) {
-      obstacles.removeIf(line -> line.fault() == Fault.DATA_LOCKED);
+    } else if (LogMessage.DATA_LOADED.begins(message)) {
+      passedStart();
     } else if (phase == Phase.UNKNOWN && LogLine.kindOf(message).isPresent()) {
       phase = Phase.RUNNING;
+    } else if (!obstacles.isEmpty()) {
+      endedBy(entry).ifPresent(fault -> pass(line -> line.fault() == fault));
     }
   }
 
-  private void passedObstacles() {
-    obstacles.clear();
+  /** The temporary fault that is over when a member logs this entry. */
+  private static Optional<Fault> endedBy(LogEntry entry) {
+    String message = entry.message();
+    if (LogMessage.DATABASE_OPEN.begins(message)) {
+      return Optional.of(Fault.DATA_LOCKED);
+    }
+    if (LogMessage.MEMBER_PROMOTED.begins(message) || LogMessage.MEMBER_REMOVED.begins(message)) {
+      return Optional.of(Fault.MEMBERSHIP);
+    }
+    return PeerOutages.ends(entry) ? Optional.of(Fault.MEMBER_DOWN) : Optional.empty();
+  }
+
+  /** Drops these obstacles, except those that are known to be later than the current line. */
+  private void pass(Predicate<FaultLine> passed) {
+    obstacles.removeIf(passed.and(line -> !line.place().isAfter(clock.now())));
+  }
+
+  private void passedStart() {
+    // a restart promotes no learner
+    pass(line -> line.fault() != Fault.MEMBERSHIP || line.entry().foreign());
     reportStartWithoutStop();
+  }
+
+  private void stop() {
+    phase = Phase.STOPPING;
+    stop = clock.now();
   }
 
   /** Waits until the new process has logged its ID, and is not a second one on the same data. */
   private void reportStartWithoutStop() {
-    if (startWithoutStop != null && obstacles.isEmpty()) {
+    if (startWithoutStop != null
+        && obstacles.stream()
+            .map(FaultLine::fault)
+            .noneMatch(fault -> fault == Fault.DATA_LOCKED || fault == Fault.UNRESOLVED_NAME)) {
       report(startWithoutStop);
     }
     startWithoutStop = null;
@@ -201,9 +245,10 @@ final class MemberLife {
       return;
     }
     if (!id.isEmpty() && !id.equals(logged)) {
+      stops.clear();
       startWithoutStop = null;
       if (!newProcess || rewound) {
-        report(new Line(Fault.MIXED_LOGS, entry, now));
+        report(line(Symptom.of(Fault.MIXED_LOGS), entry));
       }
     }
     id = logged;
@@ -218,8 +263,8 @@ final class MemberLife {
     return logged.length() <= 1 ? "" : logged;
   }
 
-  private void report(Line line) {
-    faults.add(line.fault(), member, line.entry(), line.at());
+  private void report(FaultLine line) {
+    faults.add(member, line);
   }
 
   /** Reports what is still open, after the last entry. */

@@ -43,7 +43,12 @@ final class MemberTally implements LeaderLines.Receiver {
 
   /** The cluster-wide totals that all members contribute to. */
   record Shared(
-      RaftTerms terms, RequestTotals requests, TimelineTally timeline, FaultTally faults) {}
+      RaftTerms terms,
+      RequestTotals requests,
+      TimelineTally timeline,
+      FaultTally faults,
+      WarningTally warnings,
+      SizeTally sizes) {}
 
   private record Delay(long fromNs, long toNs) {}
 
@@ -63,7 +68,9 @@ final class MemberTally implements LeaderLines.Receiver {
 
   private final EventTally heartbeatRounds = new EventTally(LogEvents.Kind.LATE_HEARTBEAT);
   private final LeaderLines leader = new LeaderLines(this);
+  private final LogClock clock = new LogClock();
   private final MemberLife life;
+  private final MemberWarnings warnings;
   private final PeerOutages peers;
   private long slowRequests;
   private long slowLogins;
@@ -78,16 +85,28 @@ final class MemberTally implements LeaderLines.Receiver {
   MemberTally(String name, Shared shared) {
     this.name = name;
     this.shared = shared;
-    this.life = new MemberLife(name, shared.faults());
+    this.life = new MemberLife(name, shared.faults(), clock);
+    this.warnings = new MemberWarnings(shared.warnings());
     this.peers = new PeerOutages(name, shared.faults());
   }
 
   /**
-   * Processes an entry, and returns whether it was recognized.
+   * Processes an entry.
    *
    * @param maxOpen the maximum number of requests awaiting attribution
    */
-  boolean take(LogEntry entry, int maxOpen) {
+  void take(LogEntry entry, int maxOpen) {
+    if (clock.advance(entry) && !entry.foreign()) {
+      life.rewind();
+    }
+    if (!(entry.foreign() ? life.takeForeign(entry) : takeOwn(entry, maxOpen))) {
+      warnings.take(entry, clock.now(), life.isStopping());
+    }
+  }
+
+  /** Returns whether the entry needs no further explanation. */
+  private boolean takeOwn(LogEntry entry, int maxOpen) {
+    shared.sizes().take(name, entry, clock.now());
     Stamp stamp = entry.stamp();
     timed = stamp != null;
     if (stamp == null) {
@@ -107,8 +126,9 @@ final class MemberTally implements LeaderLines.Receiver {
       }
     }
     if (kind.isPresent()) {
-      take(kind.get(), entry);
-      return true;
+      takeEvent(kind.get(), entry);
+      return kind.get() != LogEvents.Kind.LEADER_LOST
+          || !LogMessage.LEADER_FOUND.occursIn(entry.message());
     }
     boolean known = fault.isPresent() || takeOther(entry);
     if (life.isStopping()) {
@@ -117,8 +137,9 @@ final class MemberTally implements LeaderLines.Receiver {
     return known;
   }
 
-  boolean isStopping() {
-    return life.isStopping();
+  /** Records that the next lines come from another input, which may be an older one. */
+  void nextInput() {
+    clock.nextPart();
   }
 
   String name() {
@@ -130,7 +151,7 @@ final class MemberTally implements LeaderLines.Receiver {
     settle(maxOpen, MAX_DELAYS);
   }
 
-  private void take(LogEvents.Kind kind, LogEntry entry) {
+  private void takeEvent(LogEvents.Kind kind, LogEntry entry) {
     switch (kind) {
       case SLOW_APPLY -> {
         count(LogCount.SLOW_APPLIES, 0);
@@ -154,18 +175,16 @@ final class MemberTally implements LeaderLines.Receiver {
     // from 3.7, the trace's ID and operation are fields
     if (message.startsWith("trace[") || message.equals("trace")) {
       requests.traced(entry, nowNs);
-    } else if (message.equals("finished defragmenting directory")
-        || message.equals("defragmented")) {
+    } else if (LogMessage.DEFRAGMENTED.begins(message)) {
       event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, tookNs(entry));
-    } else if (message.startsWith("starting to defragment the storage backend")) {
+    } else if (LogMessage.DEFRAGMENTATION_BEGINS.begins(message)) {
       defragmentingSinceNs = timed ? nowNs : null;
-    } else if (message.equals("finished defragmenting the storage backend")) {
-      // text logs have no duration
+    } else if (LogMessage.DEFRAGMENTATION_ENDS.begins(message)) {
+
       long sinceNs = Objects.requireNonNullElse(defragmentingSinceNs, nowNs);
       event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, Math.max(0, nowNs - sinceNs));
       defragmentingSinceNs = null;
-    } else if (message.startsWith("prober detected unhealthy status")
-        || message.startsWith("health check for peer")) {
+    } else if (LogMessage.PROBE_FAILED.begins(message)) {
       count(LogCount.PEER_ERRORS, 0);
       peers.probeFailed(entry, Instant.EPOCH.plusNanos(leaderNs()));
     } else {
@@ -174,8 +193,7 @@ final class MemberTally implements LeaderLines.Receiver {
       if (PeerOutages.begins(entry) && !LogTexts.withError(entry).contains("timeout")) {
         leader.peerStopped(FaultLines.peer(entry), leaderNs());
       }
-      // text logs write this after each late heartbeat
-      return message.equals("server is likely overloaded") || message.startsWith("alarm disarmed");
+      return LogMessage.OVERLOADED.begins(message) || LogMessage.ALARM_DISARMED.begins(message);
     }
     return true;
   }
@@ -323,7 +341,7 @@ final class MemberTally implements LeaderLines.Receiver {
     if (cost == Cost.EXPENSIVE && kind == last) {
       cause(ownCause(request)).event(delay.toNs() - delay.fromNs());
       cause(ownCause(request)).held(delay.fromNs(), delay.toNs());
-    } else if (kind == Kind.UNEXPLAINED && request.stalledInMemory()) {
+    } else if (kind == Kind.UNEXPLAINED && request.stalledInMember()) {
       cause(Kind.MEMBER_STALLED).event(delay.toNs() - delay.fromNs());
       cause(Kind.MEMBER_STALLED).held(delay.fromNs(), delay.toNs());
     } else if (kind == Kind.UNEXPLAINED && unexplained.size() < MAX_DELAYS) {
@@ -365,6 +383,7 @@ final class MemberTally implements LeaderLines.Receiver {
   LoggedMember finish() {
     leader.end(leaderNs());
     life.end();
+    warnings.end();
     cause(Kind.PEERS).events(peers.end());
     settle(0, 0);
     return new LoggedMember(name, counts);

@@ -52,6 +52,6 @@ final class NeighborYears implements LogReader.Receiver {
     }
     Stamp dated = stamp.inYearOf(neighbor);
     neighbor = dated.at();
-    next.entry(member, new LogEntry(dated, entry.fields(), entry.cut()));
+    next.entry(member, entry.at(dated));
   }
 }

@@ -40,11 +40,13 @@ final class OpenRequest {
   private boolean stats;
   private Trace trace = Trace.NONE;
 
-  /** Where a trace says that a read spent most of its time. */
+  /** Where a trace says that a request spent most of its time. */
   enum Trace {
     NONE,
     WAITING,
     INDEX,
+    /** The steps of a write after raft had committed it. */
+    APPLY,
     ELSEWHERE
   }
 
@@ -143,9 +145,15 @@ final class OpenRequest {
     return toNs;
   }
 
-  /** Whether a read spent most of its time in the index although it covers few keys. */
-  boolean stalledInMemory() {
-    return trace == Trace.INDEX && cost() == Cost.WAITING;
+  /** Whether a small request spent most of its time in steps that need no other member. */
+  boolean stalledInMember() {
+    return (trace == Trace.INDEX || trace == Trace.APPLY) && cost() == Cost.WAITING;
+  }
+
+  /** Whether it is a write that took at least this long to apply, and whose trace is unknown. */
+  boolean awaitsTraceOfWrite(long stepsNs) {
+    boolean write = request.writes() > 0 || request.type() == LoggedRequest.Type.DELETE;
+    return write && !hasTrace() && orZero(applyNs) >= stepsNs;
   }
 
   /** Classifies the request's cost from its own log lines only. */

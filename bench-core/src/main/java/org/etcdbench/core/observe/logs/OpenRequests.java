@@ -1,5 +1,6 @@
 package org.etcdbench.core.observe.logs;
 
+import com.google.common.collect.Streams;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -66,12 +67,18 @@ final class OpenRequests {
     return request;
   }
 
-  /** Takes the trace of a read, which follows its "apply request took too long" line. */
+  /** Takes the trace of a request, which follows its "apply request took too long" line. */
   void traced(LogEntry entry, long atNs) {
     String detail = entry.text("detail");
     int end = detail.indexOf("; range_end:");
     Long tookNs = entry.durationNs("duration");
-    if (!detail.startsWith(RANGE_BEGIN) || end < RANGE_BEGIN.length() || tookNs == null) {
+    if (tookNs == null) {
+      return;
+    }
+    if (detail.startsWith("{key:") || detail.startsWith("{read_only:false")) {
+      tracedWrite(entry.text("steps"), tookNs, atNs);
+    }
+    if (!detail.startsWith(RANGE_BEGIN) || end < RANGE_BEGIN.length()) {
       return;
     }
     long fromNs = atNs - tookNs;
@@ -86,7 +93,26 @@ final class OpenRequests {
                     entry.number("detail", "response_revision:")));
   }
 
-  /** The names of the steps are those of etcd's {@code v3_server.go} and {@code kvstore_txn.go}. */
+  /**
+   * A write's first step lasts until its member begins to apply it, and is logged if it took 5 ms.
+   * The trace of a transaction has no key, but a member applies one write at a time.
+   */
+  private void tracedWrite(String steps, long tookNs, long atNs) {
+    if (steps.isEmpty() || 2 * stepNs(steps, "process raft request") >= tookNs) {
+      return;
+    }
+    Streams.stream(open.descendingIterator())
+        .limit(MAX_CANDIDATES)
+        .filter(
+            one -> Math.abs(atNs - one.toNs()) <= SLACK_NS && one.awaitsTraceOfWrite(tookNs / 2))
+        .findFirst()
+        .ifPresent(one -> one.traced(OpenRequest.Trace.APPLY, null));
+  }
+
+  /**
+   * The names of the steps are those of etcd's {@code v3_server.go} and {@code kvstore_txn.go}, in
+   * 3.4 to 3.7.
+   */
   private static OpenRequest.Trace where(String steps, long tookNs) {
     if (2 * stepNs(steps, "agreement among raft nodes") > tookNs) {
       return OpenRequest.Trace.WAITING;

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
 import org.etcdbench.core.observe.logs.internal.LogSigns;
 import org.etcdbench.core.result.LogEvents;
 
@@ -13,8 +14,8 @@ final class Origins {
   private static final Pattern SERVER_ERROR =
       Pattern.compile("(?<!\\|)[ \"](etcdserver: [a-zA-Z :]{1,100})");
 
-  /** The journal's names of programs that run etcd; empty outside a journal. */
-  private static final Set<String> EMBEDDING_PROGRAMS = Set.of("", "k3s", "rke2");
+  /** The journal's names of programs that run etcd. */
+  private static final Set<String> EMBEDDING_PROGRAMS = Set.of("k0s", "k3s", "rke2");
 
   private Origins() {}
 
@@ -27,17 +28,32 @@ final class Origins {
     return line.contains("etcdserver: ") && error.find() ? error.group(1).strip() : "";
   }
 
-  /** A journal may also have the crashes of programs that do not contain etcd. */
-  static boolean isEtcdCrash(LogEntry crash, Envelope envelope, boolean afterEtcdLines) {
+  /**
+   * A journal may also have the crashes of programs that do not contain etcd.
+   *
+   * @param programs the programs that have logged etcd's lines on this host or pod
+   */
+  static boolean isEtcdCrash(LogEntry crash, Envelope envelope, Set<String> programs) {
     return namesEtcd(envelope)
         || CrashLines.namesEtcd(crash)
-        || ((afterEtcdLines
-                || Fault.reportedBy(crash.message()).equals(Optional.of(Fault.DAMAGED_DATA)))
-            && EMBEDDING_PROGRAMS.contains(envelope.program()));
+        || programs.contains(envelope.program())
+        || (!programs.isEmpty() && envelope.program().isEmpty())
+        || (isTypical(crash.message()) && (envelope.program().isEmpty() || embedsEtcd(envelope)));
   }
 
-  private static boolean isClient(LogEntry entry) {
-    return entry.text("logger").equals("etcd-client")
+  private static boolean isTypical(String crash) {
+    Fault fault = KnownSymptoms.inFatal(crash).fault();
+    return fault == Fault.DAMAGED_DATA
+        || fault == Fault.VERSION_MISMATCH
+        || crash.contains(": -experimental-");
+  }
+
+  static boolean embedsEtcd(Envelope envelope) {
+    return EMBEDDING_PROGRAMS.contains(envelope.program());
+  }
+
+  static boolean isClient(LogEntry entry) {
+    return entry.text("logger").startsWith("etcd-client")
         || entry.text("caller").contains("retry_interceptor.go");
   }
 
@@ -58,6 +74,7 @@ final class Origins {
         || logger.equals(TextEntries.LOGGER)
         || LogSigns.SERVER_FILES.contains(caller.substring(0, Math.max(0, caller.indexOf(':'))))
         || LogSigns.SERVER_PACKAGES.contains(caller.substring(0, Math.max(0, caller.indexOf('/'))))
+        || CrashLines.isOwnFrame(entry.text("stacktrace"))
         || LogLine.kindOf(entry.message())
             .filter(kind -> kind != LogEvents.Kind.LEADER_LOST)
             .isPresent();

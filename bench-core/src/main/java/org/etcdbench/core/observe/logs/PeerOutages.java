@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.Symptom;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerOutages {
   /** Enough for a reboot. It applies if the peer's host refused connections, and so was up. */
-  private static final Duration RESTART = Duration.ofMinutes(5);
+  static final Duration RESTART = Duration.ofMinutes(5);
 
-  private static final Duration LASTING = Duration.ofSeconds(30);
+  static final Duration LASTING = Duration.ofSeconds(30);
 
   /** The prober repeats its warning every 5 s, so a longer gap means missing lines. */
-  private static final Duration GAP = Duration.ofMinutes(2);
+  static final Duration GAP = Duration.ofMinutes(2);
 
   /** The prober reports its last result for up to 30 s after the peer is back. */
   private static final Duration STALE = Duration.ofSeconds(35);
@@ -106,17 +107,22 @@ final class PeerOutages {
 
   /** Whether the entry says that a peer can no longer be reached. */
   static boolean begins(LogEntry entry) {
-    return entry.message().startsWith("peer ") && entry.message().contains("became inactive");
+    return entry.message().startsWith("peer ")
+        && LogMessage.PEER_INACTIVE.occursIn(entry.message());
+  }
+
+  /** Whether the entry says that a peer is back, or is no longer a member. */
+  static boolean ends(LogEntry entry) {
+    String message = entry.message();
+    return (message.startsWith("peer ") && LogMessage.PEER_ACTIVE.occursIn(message))
+        || LogMessage.PEER_REMOVED.begins(message);
   }
 
   /** Takes any other entry. */
   void take(LogEntry entry, Instant at) {
-    String message = entry.message();
     if (begins(entry)) {
       open(peer(entry), entry, at);
-    } else if ((message.startsWith("peer ") && message.endsWith("became active"))
-        || message.startsWith("removed remote peer")
-        || message.startsWith("removed peer ")) {
+    } else if (ends(entry)) {
       Peer peer = peer(entry);
       if (peer.outage != null) {
         peer.returns.add(at);
@@ -157,7 +163,7 @@ final class PeerOutages {
         || !within(outage.since, outage.last, over && outage.refused ? RESTART : LASTING)) {
       boolean timed = outage.example.stamp() != null;
       faults.add(
-          Fault.PEERS,
+          Symptom.of(Fault.PEERS),
           outage.example,
           new LogFault.Member(
               member,

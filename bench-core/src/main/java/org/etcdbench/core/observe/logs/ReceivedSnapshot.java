@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A database snapshot received by a member that lagged too far behind the raft log. The messages
- * and fields come from {@code rafthttp/http.go} in etcd 3.4 to 3.6.
+ * and fields come from {@code rafthttp/http.go} in etcd 3.4 to 3.7.
  *
  * @param at when the transfer completed
  * @param took the duration of the transfer

@@ -33,6 +33,17 @@ record Stamp(Instant at, boolean zoned, int end, boolean hasYear) {
     this(at, zoned, end, true);
   }
 
+  /**
+   * Whether this time is known to be earlier. A time without a fraction stands for its whole
+   * second, and one without a zone cannot be compared with one that has a zone.
+   */
+  boolean precedes(Stamp other) {
+    return zoned == other.zoned
+        && (at.getNano() == 0
+            ? at.getEpochSecond() < other.at.getEpochSecond()
+            : at.isBefore(other.at));
+  }
+
   Stamp withGuessedYear() {
     return new Stamp(at, zoned, end, false);
   }

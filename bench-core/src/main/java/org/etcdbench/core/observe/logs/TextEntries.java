@@ -102,7 +102,7 @@ final class TextEntries {
     fields.put("logger", Objects.requireNonNullElse(header.group(2), ""));
     fields.put("caller", header.group(3));
     fields.put("msg", line.substring(header.end(), brace < 0 ? line.length() : brace).strip());
-    return new LogEntry(stamp, fields, !json.complete());
+    return LogEntry.own(stamp, fields, !json.complete());
   }
 
   private static LogEntry entry(@Nullable Stamp stamp, String level, String sentence) {
@@ -115,7 +115,7 @@ final class TextEntries {
       fields.put("msg", SLOW_APPLY);
       fields.put("prefix", request.group(1));
       takeRequest(sentence.substring(request.end()), fields);
-      return new LogEntry(stamp, fields, !fields.containsKey("took"));
+      return LogEntry.own(stamp, fields, !fields.containsKey("took"));
     }
     for (Sentence known : SENTENCES) {
       Matcher found = known.form().matcher(sentence);
@@ -124,10 +124,10 @@ final class TextEntries {
         for (int i = 0; i < known.fields().size(); i++) {
           fields.put(known.fields().get(i), Objects.requireNonNullElse(found.group(i + 1), ""));
         }
-        return new LogEntry(stamp, fields, found.group(1) == null);
+        return LogEntry.own(stamp, fields, found.group(1) == null);
       }
     }
-    return new LogEntry(stamp, fields, false);
+    return LogEntry.own(stamp, fields, false);
   }
 
   /** Searches from the end, because a key may contain the same words. */

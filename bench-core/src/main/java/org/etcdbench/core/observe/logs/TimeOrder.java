@@ -1,7 +1,6 @@
 package org.etcdbench.core.observe.logs;
 
 import com.google.common.collect.Lists;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,15 +54,15 @@ final class TimeOrder implements LogReader.Receiver {
 
   /** Compares each member's times separately, because their logs may follow one another. */
   private boolean descends() {
-    Map<String, Instant> previous = new HashMap<>();
+    Map<String, Stamp> previous = new HashMap<>();
     int up = 0;
     int down = 0;
     for (MemberLine one : held.subList(0, Math.min(SAMPLE, held.size()))) {
       Stamp stamp = one.entry().stamp();
-      Instant before = stamp == null ? null : previous.put(one.member(), stamp.at());
+      Stamp before = stamp == null ? null : previous.put(one.member(), stamp);
       if (stamp != null && before != null) {
-        up += stamp.at().isAfter(before) ? 1 : 0;
-        down += stamp.at().isBefore(before) ? 1 : 0;
+        up += before.precedes(stamp) ? 1 : 0;
+        down += stamp.precedes(before) ? 1 : 0;
       }
     }
     return down > 2 * up;

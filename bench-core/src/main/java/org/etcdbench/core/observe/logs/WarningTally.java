@@ -1,97 +1,98 @@
 package org.etcdbench.core.observe.logs;
 
+import com.google.common.collect.Comparators;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Pattern;
-import org.etcdbench.core.result.log.LogAnalysis.Warning;
+import java.util.Optional;
+import org.etcdbench.core.result.log.LogAnalysis;
 
-/** Counts the warnings and errors that no rule explains. */
+/** Counts the warnings and errors that report no known fault, for all members. */
 final class WarningTally {
-  private static final int MAX_WARNINGS = 1000;
-  private static final int REPORTED_WARNINGS = 100;
+  /** The limit for routine messages. Each higher level has room for this many more. */
+  private static final int MAX_MESSAGES = 1000;
 
-  /** A message that is repeated more often than restarts explain is no longer routine. */
+  private static final int REPORTED_MESSAGES = 100;
+
+  /** A routine message with more lines than this is shown, although it is not significant. */
   private static final int MAX_ROUTINE_LINES = 100;
 
-  private static final Set<String> ERROR_LEVELS = Set.of("error", "dpanic", "panic", "fatal");
-  private static final Pattern TROUBLE =
-      Pattern.compile("\\b(?:error|failed|cannot|lost|rejected|timed out|panic)\\b");
+  /** The lines that differ only in their numbers. */
+  static final class Message {
+    private final String text;
+    private final String example;
+    private LogLevel level = LogLevel.WARNING;
+    private long lines;
+    private boolean unexplained;
+    private boolean significant;
 
-  /**
-   * What healthy members log when they start, when a peer restarts, or when a client disconnects.
-   */
-  private static final List<String> ROUTINE =
-      List.of(
-          "simple token is not cryptographically signed",
-          "Running http and grpc server on single port",
-          "unrecognized environment variable",
-          "it isn't recommended to use default name",
-          "check file permission",
-          "forgot to set Type=notify",
-          "Failed to detect storage schema version",
-          "failed to update storage version: cannot detect storage schema version",
-          "TCP streaming connection with",
-          "became inactive",
-          "failed to find remote peer in cluster",
-          "failed to find member ",
-          "failed to find local node",
-          "connect: connection refused",
-          "use of closed network connection",
-          " on stream M",
-          "from gRPC stream",
-          "to gRPC stream");
-
-  private final Map<String, Warning> warnings = new HashMap<>();
-
-  /**
-   * Counts the entry if it is a warning or an error.
-   *
-   * @param stopping whether its member was told to stop
-   */
-  void take(LogEntry entry, boolean stopping) {
-    boolean error = ERROR_LEVELS.contains(entry.text("level"));
-    if (!error && !isWarning(entry)) {
-      return;
+    private Message(String text, String example) {
+      this.text = text;
+      this.example = example;
     }
-    String message = LogTexts.generalized(LogTexts.withError(entry));
-    Warning known = warnings.get(message);
-    // Reserve capacity for errors, because a crashed member's last line matters most.
-    if (known == null && warnings.size() >= (error ? 2 : 1) * MAX_WARNINGS) {
-      return;
+
+    /**
+     * Records that some of its lines have no harmless explanation.
+     *
+     * @param repeated whether one member has several such lines
+     */
+    void markUnexplained(boolean repeated) {
+      unexplained = true;
+      significant |= repeated || isError();
     }
-    long count = known == null ? 1 : known.count() + 1;
-    boolean routine =
-        count <= MAX_ROUTINE_LINES
-            && (known == null || known.routine())
-            && (stopping
-                || FaultLines.closesTls(entry)
-                || ROUTINE.stream().anyMatch(message::contains));
-    warnings.put(
-        message,
-        known == null
-            ? new Warning(message, error, count, LogTexts.excerpt(LogTexts.inFull(entry)), routine)
-            : new Warning(message, known.error() || error, count, known.example(), routine));
+
+    private boolean isError() {
+      return level.isAtLeast(LogLevel.ERROR);
+    }
+
+    private boolean isUnusual() {
+      return unexplained || lines > MAX_ROUTINE_LINES;
+    }
   }
 
-  /** etcd's text logger leaves the level to the journal, whose short formats do not print it. */
-  private static boolean isWarning(LogEntry entry) {
-    String level = entry.text("level");
-    return level.isEmpty() ? TROUBLE.matcher(entry.message()).find() : level.equals("warn");
+  private final Map<String, Message> messages = new HashMap<>();
+
+  /** Counts a line, and returns its message; empty if there is no room for another. */
+  Optional<Message> count(LogEntry entry, boolean routine) {
+    String text = LogTexts.generalized(LogTexts.withError(entry));
+    if (!messages.containsKey(text) && messages.size() >= limit(entry.level(), routine)) {
+      return Optional.empty();
+    }
+    Message message =
+        messages.computeIfAbsent(
+            text, first -> new Message(text, LogTexts.excerpt(LogTexts.inFull(entry))));
+    message.lines++;
+    message.level = Comparators.max(message.level, entry.level());
+    return Optional.of(message);
   }
 
-  /** The most frequent ones; errors first, and routine ones last. */
-  List<Warning> finish() {
-    return warnings.values().stream()
+  private static int limit(LogLevel level, boolean routine) {
+    return MAX_MESSAGES * (routine ? 1 : level.isAtLeast(LogLevel.ERROR) ? 3 : 2);
+  }
+
+  /**
+   * The most significant ones first, by their level and then their count, and routine ones last.
+   */
+  List<LogAnalysis.Warning> finish() {
+    return messages.values().stream()
         .sorted(
-            Comparator.comparing((Warning one) -> !one.routine())
-                .thenComparing(Warning::error)
-                .thenComparingLong(Warning::count)
+            Comparator.comparing((Message one) -> one.significant)
+                .thenComparing(Message::isUnusual)
+                .thenComparing(one -> one.level)
+                .thenComparingLong(one -> one.lines)
                 .reversed()
-                .thenComparing(Warning::message))
-        .limit(REPORTED_WARNINGS)
+                .thenComparing(one -> one.text))
+        .limit(REPORTED_MESSAGES)
+        .map(
+            one ->
+                new LogAnalysis.Warning(
+                    one.text,
+                    one.isError(),
+                    one.lines,
+                    one.example,
+                    !one.isUnusual(),
+                    one.significant))
         .toList();
   }
 }

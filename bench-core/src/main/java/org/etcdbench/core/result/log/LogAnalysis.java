@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param lostLeaders those of them that did not follow a start or a leadership transfer
  * @param causes the most likely first
  * @param timeline null if no line has a time
- * @param otherWarnings the most frequent warnings and errors that no count covers; errors first,
- *     and routine ones last
+ * @param otherWarnings the most frequent warnings and errors that no count covers; the most
+ *     significant first, and routine ones last
  * @param assumedUtc whether some times had no zone, and were read as UTC
  * @param faults the most serious first
+ * @param notChecked what these logs cannot show
  */
 public record LogAnalysis(
     List<LogSource> sources,
@@ -25,13 +26,15 @@ public record LogAnalysis(
     @Nullable LogTimeline timeline,
     List<Warning> otherWarnings,
     boolean assumedUtc,
-    List<LogFault> faults) {
+    List<LogFault> faults,
+    List<NotChecked> notChecked) {
   public LogAnalysis {
     sources = List.copyOf(sources);
     members = List.copyOf(members);
     causes = List.copyOf(causes);
     otherWarnings = List.copyOf(otherWarnings);
     faults = List.copyOf(faults);
+    notChecked = List.copyOf(notChecked);
   }
 
   /** Creates an analysis without faults. */
@@ -55,7 +58,42 @@ public record LogAnalysis(
         timeline,
         otherWarnings,
         assumedUtc,
+        List.of(),
         List.of());
+  }
+
+  /** Creates an analysis that names nothing as not checked. */
+  public LogAnalysis(
+      List<LogSource> sources,
+      List<LoggedMember> members,
+      long leaderChanges,
+      long lostLeaders,
+      List<LogCause> causes,
+      SlowRequests requests,
+      @Nullable LogTimeline timeline,
+      List<Warning> otherWarnings,
+      boolean assumedUtc,
+      List<LogFault> faults) {
+    this(
+        sources,
+        members,
+        leaderChanges,
+        lostLeaders,
+        causes,
+        requests,
+        timeline,
+        otherWarnings,
+        assumedUtc,
+        faults,
+        List.of());
+  }
+
+  /** A check that needs other evidence than these logs. */
+  public enum NotChecked {
+    /** A member runs etcd 3.6 or later, which does not log that an alarm is raised or disarmed. */
+    ALARMS,
+    /** A database is near or above the default quota, and its member's log states no quota. */
+    QUOTA
   }
 
   /**
@@ -64,12 +102,24 @@ public record LogAnalysis(
    * @param error whether its level is above that of a warning
    * @param example the first such line, with its numbers and fields
    * @param routine whether healthy members log it too, as when they start or stop
+   * @param significant whether it is an error or a repeated warning that is not known to be
+   *     harmless
    */
   public record Warning(
-      String message, boolean error, long count, String example, boolean routine) {
+      String message,
+      boolean error,
+      long count,
+      String example,
+      boolean routine,
+      boolean significant) {
+    /** Creates a warning that is significant if it is an unusual error. */
+    public Warning(String message, boolean error, long count, String example, boolean routine) {
+      this(message, error, count, example, routine, error && !routine);
+    }
+
     /** Creates a warning whose example is its message. */
     public Warning(String message, boolean error, long count) {
-      this(message, error, count, message, false);
+      this(message, error, count, message, false, error);
     }
   }
 

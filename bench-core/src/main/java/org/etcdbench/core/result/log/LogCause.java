@@ -46,7 +46,9 @@ public record LogCause(
     COMPACTION,
     /** The leader stalled with no other known cause. */
     LATE_HEARTBEATS,
-    /** Reads of few keys spent their time in the member's index, as when it lacks CPU time. */
+    /**
+     * Small requests spent their time within the member, as when it waits for its disk or a CPU.
+     */
     MEMBER_STALLED,
     /** A peer was unreachable or fell behind. */
     PEERS,

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param fatal whether it ended a member's process
  * @param members the members that logged it
  * @param over whether the logs show that its members served again, or that its alarm was disarmed
+ * @param critical whether these lines make it critical, even if its code is usually a warning
+ * @param advice what to do about these lines; null if the usual advice for its code applies
  */
 public record LogFault(
     String code,
@@ -20,15 +22,28 @@ public record LogFault(
     String example,
     boolean fatal,
     List<Member> members,
-    boolean over) {
+    boolean over,
+    boolean critical,
+    @Nullable String advice) {
   public LogFault {
     members = List.copyOf(members);
+  }
+
+  /** Creates a fault with the usual severity and advice. */
+  public LogFault(
+      String code,
+      String summary,
+      String example,
+      boolean fatal,
+      List<Member> members,
+      boolean over) {
+    this(code, summary, example, fatal, members, over, fatal, null);
   }
 
   /** Creates a fault that is not known to be over. */
   public LogFault(
       String code, String summary, String example, boolean fatal, List<Member> members) {
-    this(code, summary, example, fatal, members, false);
+    this(code, summary, example, fatal, members, false, fatal, null);
   }
 
   /**

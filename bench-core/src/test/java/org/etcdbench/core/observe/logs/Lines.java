@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.DoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.etcdbench.core.result.log.LogAnalysis;
 
 /** Lines of etcd's log for tests, with times in seconds after 10:00 on one day. */
@@ -27,6 +30,30 @@ final class Lines {
   static String json(double sec, String message, String fields) {
     return "{\"level\":\"warn\",\"ts\":\"%s\",\"caller\":\"etcdserver/util.go:170\",\"msg\":%s%s}"
         .formatted(at(sec), quoted(message), fields.isEmpty() ? "" : "," + fields);
+  }
+
+  static String leveled(String level, double sec, String message, String fields) {
+    return json(sec, message, fields).replace("\"warn\"", quoted(level));
+  }
+
+  static String info(double sec, String message) {
+    return leveled("info", sec, message, "");
+  }
+
+  static String ready(double sec) {
+    return info(sec, "ready to serve client requests");
+  }
+
+  /** A line of k3s, which embeds etcd. */
+  static String k3s(String level, int sec, String message) {
+    return "time=\"%s\" level=%s msg=%s".formatted(at(sec), level, quoted(message));
+  }
+
+  /** A line for each of several times, which begin at 0. */
+  static String every(double stepSec, int count, DoubleFunction<String> line) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> line.apply(i * stepSec))
+        .collect(Collectors.joining("\n"));
   }
 
   static String read(double sec, String took, String request, String response) {

@@ -98,6 +98,41 @@ class LogFaultsTest {
     assertThat(analyze(Lines.smallRead(1, "110ms"), line).faults()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          bad-configuration   | own the whole  | cannot access data directory: open /data/.touch: permission denied
+          bad-configuration   | --cert-file    | open /pki/server.crt: no such file or directory
+          bad-configuration   | member update  | listen tcp 192.0.2.1:2380: bind: cannot assign requested address
+          bad-configuration   | firewall       | cannot fetch cluster info from peer urls: could not retrieve cluster information
+          membership-rejected | member add     | error validating peerURLs {}: member count is unequal
+          membership          | --max-learners | membership: too many learner members in cluster
+          """)
+  void aFatalErrorThatAnOperatorCanCauseHasItsOwnAdvice(String code, String advice, String error)
+      throws Exception {
+    List<LogFault> faults =
+        analyze(Lines.leveled("fatal", 1, "discovery failed", "\"error\":" + Lines.quoted(error)))
+            .faults();
+
+    assertThat(faults)
+        .extracting(LogFault::code, LogFault::critical)
+        .containsExactly(tuple(code, true));
+    assertThat(faults.get(0).advice()).contains(advice);
+  }
+
+  @Test
+  void anUnknownFlagIsEtcdsOnlyWithItsUsageOrItsOtherLines() throws Exception {
+    String flag = "flag provided but not defined: -enable-v2";
+
+    assertThat(analyze(flag, "Usage:", "  etcd [flags]").faults())
+        .extracting(LogFault::code)
+        .containsExactly("bad-configuration");
+    assertThat(analyze(Lines.ready(1), flag).faults()).hasSize(1);
+    assertThatThrownBy(() -> analyze(flag, "Usage of shop:")).isInstanceOf(LogException.class);
+  }
+
   @Test
   void aCrashBeforeAnyOtherLineIsEtcdsIfItsStackOrTheNextLinesAre() throws Exception {
     String panic = "panic: nil map\n\ngoroutine 1 [running]:";

@@ -25,7 +25,7 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
     return Units.number(number) + " " + noun + (number == 1 ? "" : "s");
   }
 
-  private static String times(long number) {
+  static String times(long number) {
     return number == 1 ? "once" : number == 2 ? "twice" : count(number, "time");
   }
 
@@ -58,10 +58,9 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
       case AUTHENTICATION -> count(cause.events(), "login") + longest + "." + held;
       case LEASE_REVOCATIONS -> count(cause.events(), "revocation") + longest + "." + held;
       case MEMBER_STALLED ->
-          count(cause.events(), "read")
-              + " of few keys"
+          count(cause.events(), "small request")
               + longest
-              + ", mostly in the in-memory index, and not waiting for other members."
+              + ", mostly within the member, and not waiting for other members."
               + held;
       case NO_LEADER -> noLeader(cause);
       case ELECTIONS -> elections(cause) + (cause.held().equals(cause.longest()) ? "" : held);

@@ -22,11 +22,15 @@ import org.etcdbench.core.result.log.LogTimeline;
 
 /** Turns the faults and the causes of slowness in logs into problems. */
 public final class LogProblems {
+  /** The advice for an answer that is {@link #unexplained}. */
+  public static final String UNEXPLAINED_ADVICE =
+      "Its cause is unknown, and the cluster may be unhealthy. Read the lines before it, and check the members: etcd-bench diagnose --endpoints URLS";
+
   private LogProblems() {}
 
   /** The problems, most serious first. */
   public static List<Problem> of(LogAnalysis logs) {
-    List<Problem> faults = logs.faults().stream().map(LogProblems::of).toList();
+    List<Problem> faults = logs.faults().stream().map(fault -> of(fault, logs)).toList();
     List<Problem> causes =
         logs.causes().stream()
             .map(cause -> of(CauseText.of(cause, logs), logs))
@@ -49,6 +53,20 @@ public final class LogProblems {
         .map(first -> label(first, logs) + ": " + first.title());
   }
 
+  /** Quotes the most significant of these warnings, if it is not known to be harmless. */
+  public static Optional<String> unexplained(List<LogAnalysis.Warning> warnings) {
+    return warnings.stream()
+        .filter(LogAnalysis.Warning::significant)
+        .findFirst()
+        .map(
+            one ->
+                "Unexplained %s%s: \"%s\""
+                    .formatted(
+                        one.error() ? "error" : "warning",
+                        one.count() == 1 ? "" : ", logged " + CauseText.times(one.count()),
+                        one.example()));
+  }
+
   private static String label(Problem problem, LogAnalysis logs) {
     if (isLogged(problem, logs)) {
       return problem.severity() == Severity.CRITICAL ? "Critical" : "Warning";
@@ -56,15 +74,28 @@ public final class LogProblems {
     return problem.fault() == Fault.UNEXPLAINED ? "No cause in the logs" : "Likely cause";
   }
 
-  private static Problem of(LogFault logged) {
+  private static Problem of(LogFault logged, LogAnalysis logs) {
     Fault fault = Fault.withCode(logged.code()).orElseThrow();
-    String sentence = sentence(fault, logged);
+    boolean endUnknown = isEndUnknown(fault, logged, logs);
+    String sentence =
+        sentence(fault, logged)
+            + (endUnknown
+                ? " This version does not log whether the alarm was disarmed since."
+                : "");
     List<Evidence> evidence =
         logged.members().stream().map(member -> evidence(member, sentence)).toList();
     Problem problem =
         Problem.of(fault, evidence)
             .titled(logged.summary())
-            .as(logged.fatal() ? Severity.CRITICAL : fault.severity());
+            .as(logged.critical() ? Severity.CRITICAL : fault.severity());
+    problem =
+        problem.advising(
+            (endUnknown ? "Check with etcdctl alarm list that the alarm is still active. " : "")
+                + Objects.requireNonNullElse(logged.advice(), problem.advice()));
+    if (fault == Fault.RESTARTS) {
+      // a log reports only repeated ones, which cause elections and unreachable peers
+      return problem.as(Severity.WARNING).rankedAs(Fault.KILLED);
+    }
     if (logged.over()) {
       return problem.over(
           logged.fatal() ? "It has served clients again since." : "The alarm was disarmed later.");
@@ -73,6 +104,11 @@ public final class LogProblems {
     return fault == Fault.DAMAGED_DATA && !logged.fatal()
         ? problem.advising(Fault.KEEP_AND_COMPARE)
         : problem;
+  }
+
+  private static boolean isEndUnknown(Fault fault, LogFault logged, LogAnalysis logs) {
+    boolean alarm = (fault == Fault.QUOTA || fault == Fault.CORRUPTION) && !logged.fatal();
+    return alarm && !logged.over() && logs.notChecked().contains(LogAnalysis.NotChecked.ALARMS);
   }
 
   private static Evidence evidence(LogFault.Member member, String sentence) {

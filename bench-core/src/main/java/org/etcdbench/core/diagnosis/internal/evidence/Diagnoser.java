@@ -32,6 +32,7 @@ import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotRules;
 import org.etcdbench.core.diagnosis.internal.status.StatusRules;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -169,11 +170,13 @@ public final class Diagnoser {
     collected.disks().check(found);
     SnapshotRules.check(files.snapshots(), hasLiveMetrics && status.hasStatus(), found);
     files.reportUnreadable();
-    boolean hasLogs = files.hasLogs();
+    LogAnalysis logs = collected.logs().finish();
+    boolean hasStatus = status.hasStatus() || asked;
+    reportNotLogged(logs, hasStatus || collected.outputs().hasAlarmList());
     reportMissing(
-        status.hasStatus() || asked,
+        hasStatus,
         !dumps.isEmpty() || history != null || hasLiveMetrics,
-        hasLogs);
+        !logs.members().isEmpty());
     return new ClusterDiagnosis(
         Stream.concat(files.inputs().stream(), sources.stream()).toList(),
         files.skipped(),
@@ -181,10 +184,25 @@ public final class Diagnoser {
         found.facts(),
         found.gaps(),
         found.quorum().orElse(null),
-        hasLogs ? collected.logs().finish() : null,
+        found.quotaBytes().orElse(null),
+        files.hasLogs() ? logs : null,
+        logs.unusualWarnings(),
         recovered,
         history,
         files.snapshots());
+  }
+
+  /** Reports what the logs cannot show, unless other evidence shows it. */
+  private void reportNotLogged(LogAnalysis logs, boolean hasAlarms) {
+    logs.notChecked().stream()
+        .filter(
+            check ->
+                switch (check) {
+                  case ALARMS -> !hasAlarms;
+                  case QUOTA -> found.quotaBytes().isEmpty();
+                })
+        .map(Conclusions.Gap::of)
+        .forEach(gap -> found.missing(gap.what(), gap.how()));
   }
 
   private void reportMissing(boolean hasStatus, boolean hasMetrics, boolean hasLogs) {

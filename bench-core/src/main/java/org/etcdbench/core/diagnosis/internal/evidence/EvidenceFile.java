@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads one file in a single pass, and hands each line to the reader of its format. */
 final class EvidenceFile {
-  /** The header of a CSV export or of the journal is among these, and has no sign of etcd. */
-  private static final int HEAD_LINES = 10;
 
   /** head and tail print this before each of several files. */
   private static final Pattern FILE_HEADER = Pattern.compile("==> (.{1,300}) <==");
@@ -38,14 +36,14 @@ final class EvidenceFile {
   private static final CharMatcher INDENT = CharMatcher.anyOf(" \t>\0").precomputed();
 
   private final String source;
-  private final boolean expected;
+  private final boolean named;
   private final Collected into;
   private final Set<EvidenceFormat> formats = EnumSet.noneOf(EvidenceFormat.class);
   private final JsonValues json = new JsonValues();
   private final ClientErrors errors = new ClientErrors();
   private Transcript transcript;
   private EtcdctlOutput etcdctl;
-  private LogInput log;
+  private FileLog log;
 
   /** The pod or host of the last command, or else the file. It names logs, dumps and disks. */
   private String place;
@@ -58,7 +56,7 @@ final class EvidenceFile {
   private boolean withinLog;
   private boolean hasText;
   private long number;
-  private long logLines;
+
   private String whyNoLog = "";
   private @Nullable EvidenceException badRow;
   private @Nullable String unusable;
@@ -66,16 +64,26 @@ final class EvidenceFile {
   /**
    * Prepares to read a file.
    *
-   * @param expected whether its name or the user suggests that it is about etcd
+   * @param named whether the user named it, so that it is about etcd
    */
-  EvidenceFile(String source, boolean expected, Collected into) {
+  EvidenceFile(String source, boolean named, Collected into) {
     this.source = source;
-    this.expected = expected;
+    this.named = named;
     this.into = into;
     this.place = source;
     this.transcript = new Transcript(source, into.outputs());
     this.etcdctl = new EtcdctlOutput(transcript, errors);
-    this.log = into.logs().open(memberOf(source), expected);
+    this.log = openLog(source);
+  }
+
+  private FileLog openLog(String name) {
+    // the directory of the whole bundle does not count, because it may have any name
+    boolean expected = named || source.substring(source.indexOf('/') + 1).contains("etcd");
+    LogInput input = into.logs().open(memberOf(name), expected);
+    if (named) {
+      input.includeClients();
+    }
+    return new FileLog(input);
   }
 
   Set<EvidenceFormat> formats() {
@@ -84,7 +92,7 @@ final class EvidenceFile {
 
   /** Whether no line so far was evidence. */
   boolean isWithoutEvidence() {
-    return formats.isEmpty() && !transcript.hasRows() && !log.hasBegun();
+    return formats.isEmpty() && !transcript.hasRows() && !log.input().hasBegun();
   }
 
   /** Why the file is not a member's log, if it is none. */
@@ -97,7 +105,7 @@ final class EvidenceFile {
   }
 
   boolean isClientLog() {
-    return log.isClientLog();
+    return log.input().isClientLog();
   }
 
   /** The first row of etcdctl that was cut short or altered. */
@@ -128,10 +136,14 @@ final class EvidenceFile {
     String line = INDENT.trimLeadingFrom(plain).strip();
     hasText |= !line.isEmpty();
     boolean taken = false;
+    int rows = into.outputs().rows();
     try {
       taken = !line.isEmpty() && (isFrame(line, signs) || isOutput(line, signs));
     } catch (IllegalArgumentException e) {
       badRow(e);
+    }
+    if (into.outputs().rows() > rows) {
+      log.outputFollows();
     }
     if (!taken) {
       readLog(raw, line, signs);
@@ -203,7 +215,7 @@ final class EvidenceFile {
     if (!other.equals(place)) {
       endPlace();
       place = other;
-      log = into.logs().open(memberOf(other), expected);
+      log = openLog(other);
     }
   }
 
@@ -252,16 +264,13 @@ final class EvidenceFile {
     boolean hasSign = (signs & Signs.LOG) != 0;
     // Grafana and Loki's API export all entries as one line
     boolean document = line.startsWith("[{\"") || line.startsWith("{\"status\":\"success\"");
-    if (document
-        ? !hasSign || (signs & Signs.JSON) != 0
-        : !hasSign && !log.hasBegun() && logLines >= HEAD_LINES) {
-      log.skip(line);
+    if (document && (!hasSign || (signs & Signs.JSON) != 0)) {
+      log.input().skip(line);
       return;
     }
-    logLines++;
     boolean own;
     try {
-      own = log.read(raw);
+      own = log.read(raw, line, signs);
     } catch (LogException e) {
       if (!document) {
         throw e;
@@ -301,7 +310,7 @@ final class EvidenceFile {
 
   private void endPlace() throws LogException {
     into.metrics().endPages();
-    logLines = 0;
+
     log.end().ifPresentOrElse(reason -> whyNoLog = reason, () -> formats.add(EvidenceFormat.LOG));
   }
 

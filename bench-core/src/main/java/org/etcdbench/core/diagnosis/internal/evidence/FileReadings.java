@@ -141,7 +141,7 @@ final class FileReadings {
 
   private Set<EvidenceFormat> readText(String source, InputStream in, boolean named)
       throws IOException, EvidenceException {
-    EvidenceFile file = new EvidenceFile(source, named || mentionsEtcd(source), collected);
+    EvidenceFile file = new EvidenceFile(source, named, collected);
     Optional<String> problem;
     boolean text = true;
     try {
@@ -182,11 +182,6 @@ final class FileReadings {
       skip(source, file, text, named);
     }
     return file.formats();
-  }
-
-  /** The directory of the whole bundle does not count, because it may have any name. */
-  private static boolean mentionsEtcd(String path) {
-    return path.substring(path.indexOf('/') + 1).contains("etcd");
   }
 
   /** Returns false for a binary file, of which nothing is read. */

@@ -73,6 +73,17 @@ final class Outputs {
     }
   }
 
+  /** The number of rows so far. */
+  int rows() {
+    return rows;
+  }
+
+  boolean hasAlarmList() {
+    return all.stream()
+        .flatMap(output -> output.rows().stream())
+        .anyMatch(Observation.Alarms.class::isInstance);
+  }
+
   List<Output> all() {
     return all;
   }

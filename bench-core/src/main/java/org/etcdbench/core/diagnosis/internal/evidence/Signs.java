@@ -21,6 +21,9 @@ final class Signs {
   /** A terminal escape or a character outside ASCII, which may hide other signs. */
   static final int UNUSUAL = 1 << 6;
 
+  /** A line in which another program may report on etcd. */
+  static final int ABOUT_ETCD = 1 << 7;
+
   /** The characters beyond ASCII count as this one, which is DEL. */
   private static final char OTHER = 127;
 
@@ -31,6 +34,8 @@ final class Signs {
           Map.of(
               LOG,
               LogSigns.all(),
+              ABOUT_ETCD,
+              LogSigns.ABOUT_ETCD,
               JSON,
               List.of(
                   "\"dbSize\"",

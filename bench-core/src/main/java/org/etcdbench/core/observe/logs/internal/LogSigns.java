@@ -35,11 +35,16 @@ public final class LogSigns {
           "membership/cluster.go",
           "netutil/netutil.go",
           "osutil/interrupt_unix.go",
+          "read/read.go",
+          "schedule/schedule.go",
+          "schema/migration.go",
+          "schema/schema.go",
           "snap/db.go",
           "snap/snapshotter.go",
           "storage/backend.go",
           "storage/quota.go",
-          "txn/util.go");
+          "txn/util.go",
+          "version/monitor.go");
 
   /** The journal, k0s and the kernel name the program. */
   private static final List<String> PROGRAM =
@@ -73,7 +78,29 @@ public final class LogSigns {
           "raft.node: ");
 
   private static final List<String> CRASHES =
-      List.of("panic: ", "fatal error: ", "SIG", "ain process exited", "OOM killer");
+      List.of(
+          "panic: ",
+          "fatal error: ",
+          "SIG",
+          "ain process exited",
+          "OOM killer",
+          "flag provided but",
+          "flag needs an",
+          "bad flag syntax",
+          " for flag -",
+          "invalid boolean value");
+
+  /** Texts of which a line of another program about etcd has at least one. */
+  public static final List<String> ABOUT_ETCD =
+      List.of(
+          "etcd",
+          "Etcd",
+          "ETCD",
+          "data store",
+          "datastore",
+          "managed database",
+          "retry_interceptor",
+          "is up and running");
 
   private LogSigns() {}
 

@@ -16,7 +16,6 @@ import org.etcdbench.core.diagnosis.internal.History;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Quorum;
 import org.etcdbench.core.diagnosis.internal.Signal;
-import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
 import org.etcdbench.report.text.JsonText;
 
@@ -33,9 +32,12 @@ public final class DiagnosisJson {
     JsonFields.array(
         root,
         "unrecognized",
-        Optional.ofNullable(diagnosis.logs()).map(LogAnalysis::unusualWarnings).orElse(List.of()),
+        diagnosis.warnings(),
         (node, one) ->
-            node.put("example", one.example()).put("error", one.error()).put("count", one.count()));
+            node.put("example", one.example())
+                .put("error", one.error())
+                .put("count", one.count())
+                .put("significant", one.significant()));
     diagnosis.facts().forEach(root.putArray("checked")::add);
     JsonFields.array(
         root,

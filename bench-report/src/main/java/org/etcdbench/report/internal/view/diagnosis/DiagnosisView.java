@@ -69,13 +69,24 @@ public final class DiagnosisView {
       case CRITICAL -> Status.CRITICAL;
       case WARNING -> Status.WARNING;
       case NOTE ->
-          diagnosis.gaps().isEmpty() && warnings().isEmpty()
+          diagnosis.gaps().isEmpty() && diagnosis.warnings().isEmpty()
               ? Status.NO_PROBLEM
               : Status.INCOMPLETE;
     };
   }
 
   public String headline() {
+    return unexplained().orElseGet(this::conclusion);
+  }
+
+  /** The error that leads the answer because no rule gives a warning. */
+  private Optional<String> unexplained() {
+    return status() == Status.INCOMPLETE
+        ? LogProblems.unexplained(diagnosis.warnings())
+        : Optional.empty();
+  }
+
+  private String conclusion() {
     if (!problems.isEmpty()) {
       Problem first = problems.get(0);
       return first.severity() == Severity.NOTE
@@ -91,7 +102,11 @@ public final class DiagnosisView {
   }
 
   private List<String> warnings() {
-    return logs().map(LogView::otherWarnings).orElse(List.of());
+    // the errors of clients only repeat a problem that a rule has found
+    if (logs().isEmpty() && status() != Status.INCOMPLETE) {
+      return List.of();
+    }
+    return LogView.otherWarnings(diagnosis.warnings(), unexplained().isPresent());
   }
 
   /** The document for a file, in which the names of a snapshot's keys are hidden. */
@@ -109,7 +124,10 @@ public final class DiagnosisView {
         Optional.of(diagnosis.snapshots())
             .filter(all -> !all.isEmpty())
             .map(all -> new SnapshotView(all, names));
-    Tone tone = problems.isEmpty() ? Tone.NEUTRAL : tone(problems.get(0));
+    Tone tone =
+        unexplained().isPresent()
+            ? Tone.WARN
+            : problems.isEmpty() ? Tone.NEUTRAL : tone(problems.get(0));
     List<String> sentences =
         Stream.concat(Stream.of(headline()), SnapshotView.answer(diagnosis.snapshots()).stream())
             .distinct()
@@ -144,6 +162,9 @@ public final class DiagnosisView {
   private List<Block> body(int detailed) {
     boolean full = detailed == Integer.MAX_VALUE;
     List<Block.Note> notes = new ArrayList<>();
+    if (unexplained().isPresent()) {
+      notes.add(note(Tone.NEUTRAL, "Advice", LogProblems.UNEXPLAINED_ADVICE));
+    }
     for (int i = 0; i < problems.size(); i++) {
       Problem problem = problems.get(i);
       boolean headline = i == 0 && problem.severity() != Severity.NOTE;

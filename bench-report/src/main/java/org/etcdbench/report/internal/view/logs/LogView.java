@@ -3,6 +3,7 @@ package org.etcdbench.report.internal.view.logs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.diagnosis.internal.Conclusions;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.internal.Units;
@@ -53,11 +54,16 @@ public final class LogView {
     return !problems.isEmpty() && problems.get(0).severity() != Severity.NOTE;
   }
 
+  /** Whether the headline quotes the first warning. */
+  private boolean isUnexplained() {
+    return !hasFinding() && LogProblems.unexplained(logs.otherWarnings()).isPresent();
+  }
+
   private List<Block> firstScreen() {
     boolean found = hasFinding();
     Tone lesser = found || !logs.unusualWarnings().isEmpty() ? Tone.WARN : Tone.NEUTRAL;
     Tone tone = found && problems.get(0).severity() == Severity.CRITICAL ? Tone.BAD : lesser;
-    String status = found ? "PROBLEMS FOUND" : "NO CAUSE FOUND";
+    String status = found ? "PROBLEMS FOUND" : isUnexplained() ? "INCOMPLETE" : "NO CAUSE FOUND";
     return List.of(
         Block.Answer.of(tone, status, List.of(answer.headline()), ""),
         new Block.Facts(facts(false)));
@@ -77,6 +83,8 @@ public final class LogView {
     if (hasFinding()) {
       facts.add(new Block.Fact("Evidence", evidence(problems.get(0))));
       facts.add(new Block.Fact("Advice", problems.get(0).advice()));
+    } else if (isUnexplained()) {
+      facts.add(new Block.Fact("Advice", LogProblems.UNEXPLAINED_ADVICE));
     }
     for (int i = hasFinding() ? 1 : 0; i < problems.size(); i++) {
       Problem problem = problems.get(i);
@@ -85,7 +93,15 @@ public final class LogView {
       String name = problem.severity() == Severity.NOTE ? "Note" : "Also";
       facts.add(new Block.Fact(name, detailed ? title + " " + evidence(problem) : title));
     }
-    otherWarnings(logs).forEach(text -> facts.add(new Block.Fact("Also logged", text)));
+    otherWarnings(logs.unusualWarnings(), isUnexplained())
+        .forEach(text -> facts.add(new Block.Fact("Also logged", text)));
+    logs.notChecked().stream()
+        .map(Conclusions.Gap::of)
+        .forEach(
+            gap ->
+                facts.add(
+                    new Block.Fact(
+                        "Not checked", RowWords.sentence(gap.what()) + " " + gap.how())));
     facts.add(new Block.Fact("Events", answer.counts()));
     facts.add(new Block.Fact("Read", String.join(" ", answer.coverage())));
     return facts;
@@ -95,9 +111,14 @@ public final class LogView {
     return String.join(" ", problem.sentences());
   }
 
-  /** The first unrecognized errors and warnings, and the number of the others. */
-  public static List<String> otherWarnings(LogAnalysis logs) {
-    List<LogAnalysis.Warning> all = logs.unusualWarnings();
+  /**
+   * The first unrecognized errors and warnings, and the number of the others.
+   *
+   * @param firstQuoted whether the headline already has the first
+   */
+  public static List<String> otherWarnings(
+      List<LogAnalysis.Warning> warnings, boolean firstQuoted) {
+    List<LogAnalysis.Warning> all = warnings.subList(firstQuoted ? 1 : 0, warnings.size());
     List<String> lines = new ArrayList<>();
     for (LogAnalysis.Warning one : all.subList(0, Math.min(SUMMARY_ROWS, all.size()))) {
       lines.add(

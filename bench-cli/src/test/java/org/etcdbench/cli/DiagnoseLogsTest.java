@@ -1,0 +1,162 @@
+package org.etcdbench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.etcdbench.cli.console.ExitCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Logs of incidents, and recorded logs of the versions that the tests cannot start. */
+class DiagnoseLogsTest {
+  private static final Path FILES = Repo.root().resolve("bench-cli/src/test/resources");
+  private static final String STATUS = "recorded/3.7.1/status-table.txt";
+  private static final String ERROR =
+      "{\"level\":\"error\",\"ts\":\"2025-03-05T10:00:00Z\",\"caller\":\"etcdserver/server.go:1\",\"msg\":\"something new\",\"token\":\"hidden\"}\n";
+
+  @TempDir private Path directory;
+
+  private static String path(String name) {
+    return FILES.resolve(name).toString();
+  }
+
+  private static String text(String name) throws IOException {
+    return Files.readString(FILES.resolve(name));
+  }
+
+  private String file(String text) throws IOException {
+    return Files.writeString(directory.resolve("input.txt"), text).toString();
+  }
+
+  private static JsonNode logs(String file) throws IOException {
+    return new ObjectMapper()
+        .readTree(CliRun.runBare("logs", file, "--json").endsWith(ExitCode.OK).out());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          incidents/k3s-own-lines.log       | critical | quota             | alarm:NOSPACE
+          incidents/stopped-repeatedly.log  | warning  | restarts          | cgroup
+          incidents/sizes-in-log.log        | warning  | near-quota        | delete keys
+          incidents/crash-taken-as-over.log | critical | crash             | nil pointer
+          incidents/stuck-learner.txt       | warning  | membership        | 192.0.2.12
+          incidents/client-without-tls.txt  | critical | member-down       | --cacert
+          incidents/v2-data.log             | critical | version-mismatch  | check v2store
+          incidents/panic-cause-lost.log    | critical | version-mismatch  | write-only [recovered]
+          incidents/slow-logins.txt         | warning  | authentication    | 2,500
+          incidents/write-trace.log         | warning  | member-stalled    | 2.9 s
+          incidents/client-error.log        | warning  | member-down       | firewall
+          recorded/3.6.14/killed.log        | warning  | killed            | 22:52:09
+          recorded/3.7.1/killed.log         | warning  | killed            | 22:41:21
+          recorded/3.7.1/quota-disarmed.log | critical | quota             | alarm list
+          recorded/3.7.1/removed-flag.log   | critical | bad-configuration | --feature-gates
+          recorded/3.6.14/data-of-3.7.log   | critical | version-mismatch  | 3.7.0
+          """)
+  void namesTheProblemOfAnIncident(String name, String status, String code, String detail)
+      throws IOException {
+    JsonNode json = DiagnoseCommandTest.json(path(name));
+
+    assertThat(json.path("status").asText()).isEqualTo(status);
+    assertThat(json.at("/problems/0/code").asText()).isEqualTo(code);
+    assertThat(json.at("/problems/0").toString()).contains(detail);
+    if (name.endsWith(".log")) {
+      assertThat(logs(path(name)).path("likelyCause").asText()).isEqualTo(code);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.6.14", "3.7.1"})
+  void slowRequestsHaveTheirKeyCounts(String version) throws IOException {
+    assertThat(logs(path("recorded/" + version + "/slow-requests.log")).path("worstRequests"))
+        .extracting(one -> one.path("type").asText(), one -> one.path("keys").asInt())
+        .contains(tuple("list", 20_000), tuple("count", 20_000), tuple("delete-range", 10_000));
+  }
+
+  @Test
+  void alarmsAreNotCheckedInALogOfCurrentEtcdWithoutAStatus() throws IOException {
+    String log = path("recorded/3.6.14/quota-active.log");
+    JsonNode gap = logs(log).at("/notChecked/0");
+
+    assertThat(gap.path("how").asText()).contains("etcdctl alarm list");
+    assertThat(DiagnoseCommandTest.json(log).path("notChecked")).contains(gap);
+    assertThat(DiagnoseCommandTest.json(log, path(STATUS)).path("notChecked")).doesNotContain(gap);
+    assertThat(logs(path("faults/3.5/killed.log")).path("notChecked")).isEmpty();
+  }
+
+  @Test
+  void anUnexplainedErrorLeadsEveryFormatWithoutFailingTheCommand() throws IOException {
+    String log = file(ERROR);
+    Path page = directory.resolve("page.html");
+    JsonNode json =
+        DiagnoseCommandTest.json(log, "--fail-on", "warning", "--html", page.toString());
+    String headline = json.path("headline").asText();
+
+    assertThat(headline).contains("something new").doesNotContain("hidden");
+    assertThat(json.path("status").asText()).isEqualTo("incomplete");
+    assertThat(logs(log).path("headline").asText()).isEqualTo(headline);
+    assertThat(logs(log).path("likelyCause").isNull()).isTrue();
+    assertThat(CliRun.runBare("logs", log).out()).startsWith(headline);
+    assertThat(
+            CliRun.runBare("diagnose", log, "--fail-on", "incomplete")
+                .endsWith(ExitCode.INCONCLUSIVE)
+                .out()
+                .lines()
+                .limit(1))
+        .allMatch(line -> line.endsWith(headline));
+    assertThat(page).content().contains("something new").doesNotContain("No known problem");
+  }
+
+  @Test
+  void aKnownProblemRanksBeforeAnUnexplainedError() throws IOException {
+    JsonNode json = DiagnoseCommandTest.json(file(ERROR), path("recorded/3.7.1/killed.log"));
+
+    assertThat(json.path("headline").asText()).doesNotContain("something new");
+    assertThat(json.at("/unrecognized/0/significant").asBoolean()).isTrue();
+  }
+
+  @Test
+  void theErrorsOfAClientCountInANamedFileButNotInABundle() throws IOException {
+    String client =
+        file(
+            "other\n".repeat(50)
+                + "E0305 10:00:01.000000 1 status.go:71] etcdserver: request timed out");
+
+    assertThat(DiagnoseCommandTest.json(client, path(STATUS)).path("headline").asText())
+        .contains("request timed out");
+    assertThat(DiagnoseCommandTest.json(directory.toString(), path(STATUS)).path("unrecognized"))
+        .isEmpty();
+  }
+
+  @Test
+  void aLaterStatusReplacesOnlyTheErrorsOfEtcdctlThatItWouldShow() throws IOException {
+    String full = "Error: etcdserver: mvcc: database space exceeded\n";
+    String slow = "Error: etcdserver: request timed out\n";
+
+    assertThat(DiagnoseCommandTest.json(file(full + text(STATUS))).path("unrecognized")).isEmpty();
+    assertThat(DiagnoseCommandTest.json(file(text(STATUS) + full)).path("unrecognized")).hasSize(1);
+    assertThat(DiagnoseCommandTest.json(file(slow + text(STATUS))).path("unrecognized")).hasSize(1);
+  }
+
+  @Test
+  void aLoggedSizeGivesWayToALaterStatusOrAHigherQuota() throws IOException {
+    String log = "incidents/sizes-in-log.log";
+    String metrics =
+        "etcd_server_quota_backend_bytes 8e9\netcd_mvcc_db_total_size_in_bytes 2.2e9\n";
+
+    assertThat(DiagnoseCommandTest.json(file(text(log) + text(STATUS))).path("problems")).isEmpty();
+    assertThat(DiagnoseCommandTest.json(file(metrics), path(log)).path("problems")).isEmpty();
+    assertThat(DiagnoseCommandTest.json(file(text(STATUS) + text(log))).findValuesAsText("code"))
+        .containsExactly("near-quota");
+  }
+}

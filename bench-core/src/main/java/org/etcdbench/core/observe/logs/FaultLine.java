@@ -1,0 +1,11 @@
+package org.etcdbench.core.observe.logs;
+
+import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.Symptom;
+
+/** A line of one member that reports a fault. */
+record FaultLine(Symptom symptom, LogEntry entry, LogClock.Place place) {
+  Fault fault() {
+    return symptom.fault();
+  }
+}

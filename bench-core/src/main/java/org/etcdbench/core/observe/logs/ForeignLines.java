@@ -1,0 +1,150 @@
+package org.etcdbench.core.observe.logs;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
+import org.etcdbench.core.diagnosis.internal.Phrases;
+import org.etcdbench.core.diagnosis.internal.Symptom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what other programs log about etcd: one that embeds it, such as k3s, its clients, and
+ * systemd. Only warnings, errors, and the line with which etcd becomes usable are kept.
+ */
+final class ForeignLines {
+  /** The word itself, not a part of a path or of the name of a host or pod. */
+  private static final Pattern ETCD =
+      Pattern.compile("(?i)(?<![\\w/.=-])etcd(?:server|\\.service)?(?![\\w/-]|\\.\\w)");
+
+  /** The other names that k3s and RKE2 have for etcd. */
+  private static final Phrases DATA_STORE =
+      Phrases.external("data store connection", "datastore:", "managed database");
+
+  private static final Phrases READY =
+      Phrases.external(
+          "data store connection OK",
+          "Connection to etcd is ready",
+          "ETCD server is now running",
+          "k3s is up and running",
+          "rke2 is up and running");
+
+  /** k3s logs its failed attempts to reach etcd at the info level. */
+  private static final Phrases WAITING =
+      Phrases.external("Failed to test ", "Waiting for other members to finish joining");
+
+  private static final Pattern LOGRUS =
+      Pattern.compile("time=\"([^\"]{1,40})\" level=(\\w{1,9}) msg=");
+
+  /** The header of klog, or of logrus on a terminal. Neither has a complete time. */
+  private static final Pattern HEADER =
+      Pattern.compile(
+          "(INFO|WARN|ERRO|FATA|[WEF])(?:\\[[^\\]]{1,40}|\\d{4} [\\d:.]{8,18} +\\d{1,9} [^\\s\\]]{1,100})\\] ");
+
+  /** The errors of etcdctl and systemd, which have no level. */
+  private static final Pattern ERROR =
+      Pattern.compile(
+          "Error: |Failed to start |etcd\\.service: .{0,40}(?:timed out|repeated too quickly|Failed at step)");
+
+  private static final String ETCDCTL_TIMEOUT = "Error: context deadline exceeded";
+
+  private static final Symptom UNREACHABLE =
+      Symptom.of(
+              Fault.MEMBER_DOWN,
+              Phrases.external("no route to host", "network is unreachable", "i/o timeout"))
+          .titled("the address of a member is unreachable")
+          .advising(
+              "Check that the address is right and its host is up, and that the firewall allows etcd's client and peer ports (2379 and 2380 by default). Then add the logs of the members.");
+
+  /** Other faults, such as a full disk or an expired certificate, may be the program's own. */
+  private static final Set<Fault> OF_ETCD = Set.of(Fault.CORRUPTION, Fault.QUOTA, Fault.MEMBERSHIP);
+
+  private ForeignLines() {}
+
+  /**
+   * The entry for a line that the etcd server did not write; empty if it says nothing about etcd.
+   *
+   * @param parsed the line, if it has one of the server's formats
+   */
+  static Optional<LogEntry> of(String line, Optional<LogEntry> parsed) {
+    return parsed
+        .map(entry -> new LogEntry(entry.stamp(), entry.fields(), entry.cut(), true))
+        .or(() -> parse(line))
+        .filter(entry -> isReady(entry) || isComplaint(entry));
+  }
+
+  private static Optional<LogEntry> parse(String line) {
+    Matcher header = LOGRUS.matcher(line);
+    if (header.lookingAt()) {
+      Stamp stamp = Stamp.at(header.group(1), 0).orElse(null);
+      return Optional.of(entry(stamp, header.group(2), unquoted(line.substring(header.end()))));
+    }
+    if (header.usePattern(HEADER).lookingAt()) {
+      return Optional.of(entry(null, header.group(1), line.substring(header.end())));
+    }
+    return header.usePattern(ERROR).lookingAt()
+        ? Optional.of(entry(null, "error", line))
+        : Optional.empty();
+  }
+
+  /** Removes the quotes around a message, and keeps the fields that follow it. */
+  private static String unquoted(String text) {
+    if (!text.startsWith("\"")) {
+      return text;
+    }
+    int end = 1;
+    while (end < text.length() && text.charAt(end) != '"') {
+      end += text.charAt(end) == '\\' ? 2 : 1;
+    }
+    return JsonFields.unescaped(text.substring(1, Math.min(end, text.length())))
+        + text.substring(Math.min(end + 1, text.length()));
+  }
+
+  private static LogEntry entry(@Nullable Stamp stamp, String level, String message) {
+    boolean raised = LogLevel.named(level) == LogLevel.INFO && WAITING.begin(message);
+    return new LogEntry(
+        stamp, Map.of("level", raised ? "warn" : level, "msg", message.strip()), false, true);
+  }
+
+  private static boolean isComplaint(LogEntry entry) {
+    if (!entry.level().isAtLeast(LogLevel.WARNING)) {
+      return false;
+    }
+    String text = entry.message() + ": " + entry.error();
+    return (Origins.isClient(entry)
+            || DATA_STORE.occurIn(text)
+            || entry.message().equals(ETCDCTL_TIMEOUT)
+            || ETCD.matcher(text).find())
+        && Routine.of(entry).map(Routine::isTemporary).orElse(true);
+  }
+
+  /** Whether the program says that it can use etcd. */
+  static boolean isReady(LogEntry entry) {
+    return entry.foreign() && READY.occurIn(entry.message());
+  }
+
+  /** Whether the line has the format in which k3s, RKE2 and k0s log. */
+  static boolean isLogrus(String line) {
+    return LOGRUS.matcher(line).lookingAt();
+  }
+
+  /** The fault of etcd that the entry reports. */
+  static Optional<Symptom> symptom(LogEntry entry) {
+    if (isUnreachable(entry)) {
+      return Optional.of(UNREACHABLE);
+    }
+    return KnownSymptoms.in(entry.message() + ": " + entry.error())
+        .filter(found -> OF_ETCD.contains(found.fault()) && !entry.message().contains("disarmed"));
+  }
+
+  /** Whether etcd's client got no answer from a member's host, which no member can log. */
+  static boolean isUnreachable(LogEntry entry) {
+    String error = entry.error();
+    return Origins.isClient(entry)
+        && error.contains("dial tcp ")
+        && UNREACHABLE.phrases().occurIn(error);
+  }
+}

@@ -1,0 +1,55 @@
+package org.etcdbench.core.observe.logs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Streams;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
+import org.etcdbench.core.diagnosis.internal.Phrases;
+import org.etcdbench.core.diagnosis.internal.Symptom;
+import org.etcdbench.core.tier.EachEtcdVersion;
+
+/** Go keeps string constants in the binary, so a phrase that etcd has reworded is missing there. */
+class PhrasesIT {
+  /** The phrases that patch releases added after the oldest tested one of each minor version. */
+  private static final Map<Integer, List<String>> ADDED_LATER =
+      Map.of(
+          4,
+          List.of(
+              "Page expected to be",
+              "unsupported storage version",
+              "compaction encountered error",
+              "Running http and grpc server on single port",
+              "serving /health false",
+              "Health check error",
+              "isn't a leader",
+              "Failed to check current member's leadership"));
+
+  @EachEtcdVersion
+  void theBinaryHasEachPhraseThatIsRecordedForItsVersion(String version) throws Exception {
+    int minor = Integer.parseInt(Splitter.on('.').splitToList(version).get(1));
+    String binary =
+        Files.readString(EtcdForTests.version(version).path(), StandardCharsets.ISO_8859_1);
+
+    List<String> recorded =
+        Streams.concat(
+                KnownSymptoms.all().stream().map(Symptom::phrases),
+                Stream.of(LogMessage.values()).map(LogMessage::phrases),
+                Stream.of(Routine.values()).map(Routine::phrases))
+            .flatMap(phrases -> phrases.all().stream())
+            .filter(phrase -> phrase.constant() && phrase.versions().include(minor))
+            .map(Phrases.Phrase::text)
+            .toList();
+
+    assertThat(recorded)
+        .isNotEmpty()
+        .filteredOn(text -> !binary.contains(text))
+        .isSubsetOf(ADDED_LATER.getOrDefault(minor, List.of()));
+  }
+}
