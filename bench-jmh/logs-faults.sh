@@ -146,6 +146,66 @@ fault_none.replaced-member() {
   member 2 --initial-cluster-state existing
   await 60 m2 healthy 2 && load 6
 }
+# clients: watches, expiring leases and health checks on every member, as Kubernetes causes them
+clients() {
+  local i wait_s=1
+  while sleep 0.1; do
+    for i in 0 1 2; do
+      wait_s=0.1 post $i watch '{"create_request":{"key":"L2FwcC9zbWFsbC9h"}}' || true
+      post $i lease/grant '{"TTL":2}' || true
+      curl -s --noproxy '*' -m 1 "$(url $i)"/{health,readyz,livez} || true
+    done
+  done
+}
+fault_none.failover() {
+  local first
+  members && background /dev/null clients
+  for _ in 1 2 3; do
+    first=$(leader)
+    stop "$first" && sleep 4 && member "$first" && await 60 "m$first" healthy "$first" && sleep 3
+  done
+}
+fault_none.maintenance() {
+  members && load 2
+  post 0 kv/compaction '{"revision":5,"physical":true}' >/dev/null
+  post 0 maintenance/defragment '{}' >/dev/null
+  post 0 maintenance/snapshot '{}' >/dev/null
+  # requests that fail through the client's own mistake
+  for _ in 1 2 3 4; do
+    post 0 kv/compaction '{"revision":5}'
+    post 0 kv/lease/revoke '{"ID":7}'
+    post 0 kv/put '{"key":"YQ==","lease":7}'
+  done >/dev/null
+}
+add_learner() { post 0 cluster/member/add "{\"peerURLs\":[\"$(peer "$1")\"],\"isLearner\":true}" | jq -e .member.ID >"$case/id"; }
+promote() { post 0 cluster/member/promote "{\"ID\":$(cat "$case/id")}" | jq -e .header; }
+fault_none.scale-out() {
+  local i cluster
+  cluster=m0=$(peer 0)
+  member 0 --initial-cluster "$cluster"
+  for i in 1 2; do
+    cluster+=,m$i=$(peer $i)
+    await 60 "the addition of m$i" add_learner $i
+    member $i --initial-cluster "$cluster" --initial-cluster-state existing
+    await 60 "the promotion of m$i" promote
+  done
+  # a restart applies the changes of membership again
+  load 2 && stop 1 && member 1 && await 60 m1 healthy 1 && load 2
+}
+fault_membership.learner() {
+  member 0 --initial-cluster "m0=$(peer 0)"
+  await 60 'the addition of m1' add_learner 1
+  member 1 --initial-cluster "m0=$(peer 0),m1=$(peer 1)" --initial-cluster-state existing
+  sleep 7 && ! add_learner 2
+}
+fault_restarts() {
+  members
+  for _ in 1 2 3 4; do stop 2 && member 2 && await 60 m2 healthy 2; done
+}
+fault_near-quota() {
+  members --quota-backend-bytes $((16 << 20)) && fill 3500 4000 && sleep 1
+  post 0 maintenance/defragment '{}' >/dev/null
+}
 fault_large-lists() {
   members && fill 20000 4000
   background "$case/load.out" load 15
@@ -247,6 +307,10 @@ fault_out-of-memory() {
 fault_crash() { members && load 2 && stop 2 ABRT && sleep 2; }
 fault_bad-configuration.port-in-use() { members && stop 2 && member 2 --listen-client-urls "$(url 0)" && sleep 2; }
 fault_bad-configuration.flag() { members && stop 2 && member 2 --heartbeat-interval 5000 && sleep 2; }
+fault_bad-configuration.removed-flag() { members && stop 2 && member 2 --experimental-removed && sleep 2; }
+fault_bad-configuration.no-certificate() { peer_scheme=https tls_member 0 missing && sleep 2; }
+fault_bad-configuration.no-cluster() { member 0 --initial-cluster-state existing && sleep 3; }
+fault_bad-configuration.peer-url() { member 0 --initial-advertise-peer-urls "$(url 7)" && sleep 2; }
 fault_killed() { members && load 2 && stop "$(follower | tee "$case/index")" KILL && member "$(cat "$case/index")" && sleep 4 && load 2; }
 fault_data-locked() { members && member 2 --listen-client-urls "$(url 6)" --listen-peer-urls "$(url 7)" && sleep 13; }
 fault_unresolved-name() {
