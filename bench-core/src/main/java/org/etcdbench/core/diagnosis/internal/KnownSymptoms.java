@@ -183,11 +183,15 @@ public final class KnownSymptoms {
           .sorted(Comparator.comparing(Symptom::fault))
           .toList();
 
+  /** Rules out most warnings in one pass. */
+  private static final Phrases ANY_GENERAL =
+      Phrases.of(GENERAL.stream().map(Symptom::phrases).toArray(Phrases[]::new));
+
   private KnownSymptoms() {}
 
   /** The first symptom in a message or an error. The text must not contain users' keys. */
   public static Optional<Symptom> in(String text) {
-    return first(GENERAL, text);
+    return ANY_GENERAL.occurIn(text) ? first(GENERAL, text) : Optional.empty();
   }
 
   /** Like {@link #in}, for a line after which the process ends. */

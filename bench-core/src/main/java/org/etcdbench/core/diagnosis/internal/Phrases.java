@@ -1,5 +1,7 @@
 package org.etcdbench.core.diagnosis.internal;
 
+import com.google.common.collect.ObjectArrays;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -7,7 +9,7 @@ import java.util.stream.Stream;
  * Texts that have the same meaning in etcd's output. Each is matched whatever the version, because
  * an excerpt rarely states that.
  */
-public record Phrases(List<Phrase> all) {
+public final class Phrases {
   /**
    * One text.
    *
@@ -15,6 +17,27 @@ public record Phrases(List<Phrase> all) {
    *     checks
    */
   public record Phrase(String text, Versions versions, boolean constant) {}
+
+  /** From this many phrases on, one pass over a text is faster than a search for each. */
+  private static final int MANY = 4;
+
+  private static final int ASCII_MASK = 127;
+
+  private final List<Phrase> all;
+  private final String[] texts;
+
+  /** The texts by their first character, because each line of a log is compared with dozens. */
+  private final String[][] byInitial = new String[ASCII_MASK + 1][];
+
+  Phrases(List<Phrase> all) {
+    this.all = List.copyOf(all);
+    this.texts = all.stream().map(Phrase::text).toArray(String[]::new);
+    Arrays.fill(byInitial, new String[0]);
+    for (String text : texts) {
+      int initial = text.charAt(0) & ASCII_MASK;
+      byInitial[initial] = ObjectArrays.concat(byInitial[initial], text);
+    }
+  }
 
   public static Phrases of(Phrases... parts) {
     return new Phrases(Stream.of(parts).flatMap(part -> part.all.stream()).toList());
@@ -27,10 +50,17 @@ public record Phrases(List<Phrase> all) {
     return Versions.ALL.compose(texts);
   }
 
+  public List<Phrase> all() {
+    return all;
+  }
+
   /** Whether the text contains one of the phrases. */
   public boolean occurIn(String text) {
-    for (int i = 0; i < all.size(); i++) {
-      if (text.contains(all.get(i).text())) {
+    if (texts.length >= MANY) {
+      return occurAtAnyIndex(text);
+    }
+    for (String phrase : texts) {
+      if (text.contains(phrase)) {
         return true;
       }
     }
@@ -39,8 +69,21 @@ public record Phrases(List<Phrase> all) {
 
   /** Whether the text begins with one of the phrases. */
   public boolean begin(String text) {
-    for (int i = 0; i < all.size(); i++) {
-      if (text.startsWith(all.get(i).text())) {
+    return !text.isEmpty() && occurAt(text, 0);
+  }
+
+  private boolean occurAtAnyIndex(String text) {
+    for (int at = 0; at < text.length(); at++) {
+      if (occurAt(text, at)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean occurAt(String text, int at) {
+    for (String phrase : byInitial[text.charAt(at) & ASCII_MASK]) {
+      if (text.startsWith(phrase, at)) {
         return true;
       }
     }

@@ -9,6 +9,7 @@ import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
 import org.etcdbench.core.diagnosis.internal.Phrases;
 import org.etcdbench.core.diagnosis.internal.Symptom;
+import org.etcdbench.core.observe.logs.internal.LogSigns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * systemd. Only warnings, errors, and the line with which etcd becomes usable are kept.
  */
 final class ForeignLines {
+  private static final Phrases SIGNS = Phrases.external(LogSigns.ABOUT_ETCD.toArray(String[]::new));
+
   /** The word itself, not a part of a path or of the name of a host or pod. */
   private static final Pattern ETCD =
       Pattern.compile("(?i)(?<![\\w/.=-])etcd(?:server|\\.service)?(?![\\w/-]|\\.\\w)");
@@ -70,6 +73,9 @@ final class ForeignLines {
    * @param parsed the line, if it has one of the server's formats
    */
   static Optional<LogEntry> of(String line, Optional<LogEntry> parsed) {
+    if (!SIGNS.occurIn(line) && !line.equals(ETCDCTL_TIMEOUT)) {
+      return Optional.empty();
+    }
     return parsed
         .map(entry -> new LogEntry(entry.stamp(), entry.fields(), entry.cut(), true))
         .or(() -> parse(line))

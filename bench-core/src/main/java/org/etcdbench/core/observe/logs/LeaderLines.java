@@ -76,7 +76,12 @@ final class LeaderLines {
     } else if (LogMessage.CAMPAIGN.occursIn(message)) {
       campaign(atNs);
     }
-    Matcher line = LEADER.matcher(message);
+    if (message.startsWith("raft.node: ")) {
+      takeLeader(LEADER.matcher(message), atNs);
+    }
+  }
+
+  private void takeLeader(Matcher line, long atNs) {
     if (!line.lookingAt()) {
       return;
     }

@@ -80,7 +80,7 @@ enum LogMessage {
       FROM_3_4.print("waiting for ReadIndex response took too long")),
   COMPACTED(ALL.print("finished scheduled compaction"));
 
-  @SuppressWarnings("ImmutableEnumChecker") // it has only an unmodifiable list
+  @SuppressWarnings("ImmutableEnumChecker") // it never changes its arrays
   private final Phrases phrases;
 
   LogMessage(Phrases... phrases) {

@@ -67,7 +67,7 @@ final class MemberWarnings {
   private static boolean showsReady(LogEntry entry) {
     String message = entry.message();
     return LogMessage.READY.begins(message)
-        || LogMessage.LEADER_FOUND.occursIn(message)
+        || (message.startsWith("raft.node: ") && LogMessage.LEADER_FOUND.occursIn(message))
         || LogMessage.MEMBER_PROMOTED.begins(message)
         || ForeignLines.isReady(entry);
   }

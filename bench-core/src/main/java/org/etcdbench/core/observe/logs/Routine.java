@@ -128,7 +128,7 @@ enum Routine {
 
   private static final List<Routine> KINDS = List.of(values());
 
-  @SuppressWarnings("ImmutableEnumChecker") // it has only an unmodifiable list
+  @SuppressWarnings("ImmutableEnumChecker") // it never changes its arrays
   private final Phrases phrases;
 
   Routine(Phrases... phrases) {

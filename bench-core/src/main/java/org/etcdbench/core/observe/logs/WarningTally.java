@@ -53,9 +53,12 @@ final class WarningTally {
 
   private final Map<String, Message> messages = new HashMap<>();
 
+  /** The generalized texts of short lines. Most warnings repeat exactly, and patterns are slow. */
+  private final Map<List<String>, String> recent = new HashMap<>();
+
   /** Counts a line, and returns its message; empty if there is no room for another. */
   Optional<Message> count(LogEntry entry, boolean routine) {
-    String text = LogTexts.generalized(LogTexts.withError(entry));
+    String text = generalized(entry);
     if (!messages.containsKey(text) && messages.size() >= limit(entry.level(), routine)) {
       return Optional.empty();
     }
@@ -65,6 +68,18 @@ final class WarningTally {
     message.lines++;
     message.level = Comparators.max(message.level, entry.level());
     return Optional.of(message);
+  }
+
+  private String generalized(LogEntry entry) {
+    if (entry.message().length() + entry.error().length() > LogTexts.MAX_CHARS) {
+      return LogTexts.generalized(LogTexts.withError(entry));
+    }
+    if (recent.size() == MAX_MESSAGES) {
+      recent.clear();
+    }
+    return recent.computeIfAbsent(
+        List.of(entry.message(), entry.error()),
+        first -> LogTexts.generalized(LogTexts.withError(entry)));
   }
 
   private static int limit(LogLevel level, boolean routine) {
