@@ -16,7 +16,7 @@ public final class KnownBugs {
   private static final String WITH_PAUSE =
       "can answer a linearizable read with old data after its process was paused";
 
-  /** What a bug means for the user. */
+  /** The consequence of a bug. */
   private enum Kind {
     SERIOUS_DAMAGE,
     RARE_DAMAGE,

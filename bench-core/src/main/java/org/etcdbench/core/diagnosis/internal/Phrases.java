@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  */
 public final class Phrases {
   /**
-   * One text.
+   * One text of at least two characters.
    *
    * @param constant whether the binaries of these versions contain it, which {@code PhrasesIT}
    *     checks
@@ -21,20 +21,22 @@ public final class Phrases {
   /** From this many phrases on, one pass over a text is faster than a search for each. */
   private static final int MANY = 4;
 
-  private static final int ASCII_MASK = 127;
+  private static final int BUCKETS = 1 << 10;
 
   private final List<Phrase> all;
   private final String[] texts;
 
-  /** The texts by their first character, because each line of a log is compared with dozens. */
-  private final String[][] byInitial = new String[ASCII_MASK + 1][];
+  /**
+   * The texts by their first two characters, because each line of a log is compared with dozens.
+   */
+  private final String[][] byInitial = new String[BUCKETS][];
 
   Phrases(List<Phrase> all) {
     this.all = List.copyOf(all);
     this.texts = all.stream().map(Phrase::text).toArray(String[]::new);
     Arrays.fill(byInitial, new String[0]);
     for (String text : texts) {
-      int initial = text.charAt(0) & ASCII_MASK;
+      int initial = bucket(text, 0);
       byInitial[initial] = ObjectArrays.concat(byInitial[initial], text);
     }
   }
@@ -69,11 +71,11 @@ public final class Phrases {
 
   /** Whether the text begins with one of the phrases. */
   public boolean begin(String text) {
-    return !text.isEmpty() && occurAt(text, 0);
+    return text.length() > 1 && occurAt(text, 0);
   }
 
   private boolean occurAtAnyIndex(String text) {
-    for (int at = 0; at < text.length(); at++) {
+    for (int at = 0; at + 1 < text.length(); at++) {
       if (occurAt(text, at)) {
         return true;
       }
@@ -81,8 +83,12 @@ public final class Phrases {
     return false;
   }
 
+  private static int bucket(String text, int at) {
+    return (31 * text.charAt(at) + text.charAt(at + 1)) & (BUCKETS - 1);
+  }
+
   private boolean occurAt(String text, int at) {
-    for (String phrase : byInitial[text.charAt(at) & ASCII_MASK]) {
+    for (String phrase : byInitial[bucket(text, at)]) {
       if (text.startsWith(phrase, at)) {
         return true;
       }
