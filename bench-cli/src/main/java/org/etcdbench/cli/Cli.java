@@ -15,6 +15,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.internal.benchmark.NearMisses;
+import org.etcdbench.cli.internal.help.CommandList;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
@@ -129,10 +130,21 @@ final class Cli {
     } else {
       err.println(withoutPassword(String.valueOf(e.getMessage()), e, args));
       nearMiss(command, List.of(args))
+          .or(() -> commandForTask(e))
           .ifPresentOrElse(err::println, () -> UnmatchedArgumentException.printSuggestions(e, err));
     }
     err.println("Try '" + command.qualifiedName() + " --help'.");
     return ExitCode.USAGE;
+  }
+
+  private Optional<String> commandForTask(ParameterException e) {
+    if (e.getCommandLine().getParent() != null
+        || !(e instanceof UnmatchedArgumentException unknown)) {
+      return Optional.empty();
+    }
+    return unknown.getUnmatched().stream()
+        .findFirst()
+        .flatMap(word -> CommandList.hint(word, surroundings.screen().program()));
   }
 
   /** Gives no hint if a word may be a password, because a hint repeats the command line. */

@@ -38,7 +38,7 @@ import picocli.CommandLine.ParseResult;
 
 /**
  * Builds the command tree. Loading all options takes longer than most commands run, so commands
- * that the arguments do not mention get only a name and a description.
+ * that the arguments do not mention get only a name.
  */
 final class Commands {
   /** Commands that start no process, change no cluster and replace files atomically. */
@@ -118,7 +118,7 @@ final class Commands {
   private static CommandLine of(Surroundings surroundings, Predicate<String> needed) {
     CommandLine root = withSubcommands(new RootCommand(), entries(surroundings, needed), needed);
     Verbosity.addTo(root.getCommandSpec());
-    GroupedHelp.addTo(root);
+    HelpPages.addTo(root);
     return root.setCaseInsensitiveEnumValuesAllowed(true);
   }
 
@@ -128,14 +128,9 @@ final class Commands {
     for (Entry entry : subcommands) {
       Command declared = Objects.requireNonNull(entry.type().getAnnotation(Command.class));
       line.addSubcommand(
-          declared.name(), needed.test(declared.name()) ? entry.command().get() : stub(declared));
+          declared.name(),
+          needed.test(declared.name()) ? entry.command().get() : CommandSpec.create());
     }
     return line;
-  }
-
-  private static CommandSpec stub(Command declared) {
-    CommandSpec spec = CommandSpec.create().name(declared.name());
-    spec.usageMessage().description(declared.description());
-    return spec;
   }
 }

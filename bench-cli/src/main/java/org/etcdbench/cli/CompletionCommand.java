@@ -2,6 +2,7 @@ package org.etcdbench.cli;
 
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -12,13 +13,8 @@ import picocli.CommandLine.Spec;
     name = "completion",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Print a shell completion script for commands, options and profiles.",
-    footer = {
-      "",
-      "Examples:",
-      "  source <(etcd-bench completion bash)",
-      "  etcd-bench completion fish | source"
-    })
+    description = "Print a shell completion script for commands, options and profiles.")
+@Usage(examples = {"source <(etcd-bench completion bash)", "etcd-bench completion fish | source"})
 final class CompletionCommand implements Runnable {
   private final Surroundings surroundings;
 

@@ -3,6 +3,9 @@ package org.etcdbench.cli;
 import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.CommandHelp;
+import org.etcdbench.cli.internal.help.TerminalHelp;
+import org.etcdbench.cli.internal.help.Usage;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,7 +18,8 @@ import picocli.CommandLine.Spec;
     name = "help",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Print the help for a command.")
+    description = "Print the complete help for a command.")
+@Usage(examples = {"etcd-bench help run", "etcd-bench help benchmark put"})
 final class HelpCommand implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -26,14 +30,22 @@ final class HelpCommand implements Runnable {
 
   @Override
   public void run() {
-    CommandLine command = spec.root().commandLine();
-    for (String name : names) {
-      CommandLine below = command.getSubcommands().get(name);
-      if (below == null) {
-        throw new ParameterException(command, "There is no command '" + name + "'.");
-      }
-      command = below;
+    spec.commandLine().getOut().print(new TerminalHelp(false).complete(page(spec.root(), names)));
+  }
+
+  private static CommandHelp page(CommandSpec command, List<String> names) {
+    if (names.isEmpty()) {
+      return HelpPages.of(command);
     }
-    command.usage(spec.commandLine().getOut(), CommandLine.Help.Ansi.OFF);
+    String name = names.get(0);
+    CommandLine below = command.subcommands().get(name);
+    if (below != null) {
+      return page(below.getCommandSpec(), names.subList(1, names.size()));
+    }
+    return HelpPages.of(command, name)
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    command.commandLine(), "There is no command '" + name + "'."));
   }
 }

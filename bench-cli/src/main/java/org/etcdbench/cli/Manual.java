@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.CommandHelp;
+import org.etcdbench.cli.internal.help.HelpSection;
 import org.etcdbench.core.time.Time;
 import picocli.CommandLine;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Generates man pages and completion scripts from the command definitions. */
@@ -41,7 +43,8 @@ final class Manual {
   }
 
   /** Renders a command's page in man(7) format. */
-  private static String page(CommandSpec command) {
+  static String page(CommandSpec command) {
+    CommandHelp help = HelpPages.of(command);
     String name = command.qualifiedName("-");
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -50,62 +53,35 @@ final class Manual {
             + " 1 \"\" \"etcd-bench "
             + Version.text()
             + "\"\n.nh\n.ad l");
-    lines.add(".SH NAME\n" + name + " \\- " + text(command.usageMessage().description()));
-    lines.add(
-        ".SH SYNOPSIS\n"
-            + text(
-                new Help(command, Help.defaultColorScheme(Help.Ansi.OFF)).abbreviatedSynopsis()));
-    command
-        .positionalParameters()
-        .forEach(one -> lines.add(item(one.paramLabel(), one.description())));
+    lines.add(".SH NAME\n" + name + " \\- " + text(help.description()));
+    lines.add(".SH SYNOPSIS\n" + text(help.synopsis()));
+    lines.add(".SH EXAMPLES\n.nf");
+    help.examples().forEach(example -> lines.add(text(example)));
+    lines.add(".fi");
+    Stream.of(help.operands(), help.topics(), help.optionSections(), help.exitCodes())
+        .flatMap(List::stream)
+        .forEach(section -> lines.addAll(section(section)));
     if (!command.subcommands().isEmpty()) {
-      lines.add(".SH COMMANDS");
-    }
-    command
-        .subcommands()
-        .forEach(
-            (below, line) ->
-                lines.add(
-                    item(
-                        name + "-" + below + "(1)",
-                        line.getCommandSpec().usageMessage().description())));
-    GroupedHelp.groups(command)
-        .forEach(
-            (group, options) -> {
-              lines.add(".SH " + group.title().toUpperCase(Locale.ROOT));
-              options.forEach(
-                  option ->
-                      lines.add(
-                          item(
-                              String.join(", ", option.names())
-                                  + (option.arity().max() == 0 ? "" : " " + option.paramLabel()),
-                              option.description())));
-            });
-    for (String line : command.usageMessage().footer()) {
-      if (line.startsWith(" ")) {
-        lines.add(text(line) + "\n.br");
-      } else if (!line.isEmpty()) {
-        String[] parts = line.split(":", 2);
-        lines.add(
-            ".SH "
-                + parts[0].toUpperCase(Locale.ROOT)
-                + (parts[1].isEmpty() ? "" : "\n" + text(parts[1])));
-      }
+      lines.add(".SH SEE ALSO");
+      lines.add(
+          command.subcommands().keySet().stream()
+              .map(below -> text(name + "-" + below + "(1)"))
+              .collect(Collectors.joining(",\n")));
     }
     return String.join("\n", lines) + "\n";
   }
 
-  private static String item(String term, String... description) {
-    return ".TP\n.B " + text(term) + "\n" + text(description);
+  private static List<String> section(HelpSection section) {
+    List<String> lines = new ArrayList<>();
+    lines.add(".SH " + section.title().toUpperCase(Locale.ROOT));
+    section
+        .rows()
+        .forEach(row -> lines.add(".TP\n.B " + text(row.term()) + "\n" + text(row.text())));
+    section.notes().forEach(note -> lines.add(".PP\n" + text(note)));
+    return lines;
   }
 
-  private static String text(String... words) {
-    return "\\&"
-        + String.join(" ", words)
-            .strip()
-            .replace("%%", "%")
-            .replace("\\", "\\e")
-            .replace("-", "\\-")
-            .replace("'", "\\(aq");
+  private static String text(String words) {
+    return "\\&" + words.replace("\\", "\\e").replace("-", "\\-").replace("'", "\\(aq");
   }
 }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.ShippedProfiles;
 import org.etcdbench.core.text.BuiltInProfiles;
@@ -21,13 +22,10 @@ import picocli.CommandLine.Spec;
     name = "profiles",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "List the built-in profiles, or print one as a starting point for your own.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench profiles",
-      "  etcd-bench profiles kubernetes > mine.yaml"
-    })
+    description = "List the built-in profiles, or print one as a starting point for your own.")
+@Usage(
+    examples = {"etcd-bench profiles", "etcd-bench profiles kubernetes > mine.yaml"},
+    commonOptions = {"-o"})
 final class ProfilesCommand implements Runnable {
   private static final String SCHEMA = "docs/profile.schema.json";
 

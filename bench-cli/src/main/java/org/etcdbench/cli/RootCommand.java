@@ -1,6 +1,10 @@
 package org.etcdbench.cli;
 
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.CommandList;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -11,23 +15,27 @@ import picocli.CommandLine.Spec;
     name = "etcd-bench",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Benchmark etcd clusters and compare cluster sizes.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench run quick",
-      "  etcd-bench capacity quick --slo 'put.p99<20ms' --quick",
-      "  etcd-bench help run",
-      "",
-      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 regression or missed target; 11 inconclusive; 12 not comparable, or no baseline; 13 invalid result; 14 and 15 see diagnose; 70 internal error; 130 interrupted."
+    description = "Benchmark etcd clusters and compare cluster sizes.")
+@Usage(
+    examples = {"etcd-bench profiles", "etcd-bench run quick", "etcd-bench run -h"},
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "Completed with a valid result"),
+      @Exit(code = ExitCode.FAILED, meaning = "The run failed"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
+      @Exit(code = ExitCode.REGRESSION, meaning = "Regression or missed target"),
+      @Exit(code = ExitCode.INCONCLUSIVE, meaning = "Inconclusive"),
+      @Exit(code = ExitCode.NOT_COMPARABLE, meaning = "Not comparable, or no baseline"),
+      @Exit(code = ExitCode.INVALID, meaning = "Invalid result"),
+      @Exit(code = ExitCode.WARNING, meaning = "A warning, with diagnose --fail-on"),
+      @Exit(code = ExitCode.CRITICAL, meaning = "A critical problem, with diagnose --fail-on"),
+      @Exit(code = ExitCode.BUG, meaning = "Internal error"),
+      @Exit(code = ExitCode.INTERRUPTED, meaning = "Interrupted")
     })
 final class RootCommand implements Runnable {
   @Spec private CommandSpec spec;
 
   @Override
   public void run() {
-    throw new ParameterException(
-        spec.commandLine(),
-        "No command given. Commands: " + String.join(", ", spec.subcommands().keySet()) + ".");
+    throw new ParameterException(spec.commandLine(), CommandList.missingFrom(spec));
   }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.ClientUrls;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.cli.options.ShippedProfiles;
@@ -33,13 +34,13 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Print a Kubernetes Job or a Slurm script that generates load from several machines.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench workers --kubernetes 4 mine.yaml --endpoints etcd:2379 > job.yaml",
-      "  etcd-bench workers --slurm 4 watch --endpoints etcd:2379 -- -p rate=500"
-    })
+        "Print a Kubernetes Job or a Slurm script that generates load from several machines.")
+@Usage(
+    examples = {
+      "etcd-bench workers --kubernetes 4 mine.yaml --endpoints etcd:2379 > job.yaml",
+      "etcd-bench workers --slurm 4 watch --endpoints etcd:2379 -- -p rate=500"
+    },
+    commonOptions = {"--kubernetes", "--slurm", "--endpoints", "--command", "--cpus", "--image"})
 final class WorkersCommand implements Runnable {
   private static final int MAX_PROFILE_BYTES = 1 << 20;
 

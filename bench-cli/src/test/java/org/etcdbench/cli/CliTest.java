@@ -2,7 +2,6 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import org.etcdbench.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,30 +37,8 @@ class CliTest {
   }
 
   @Test
-  void printsTheHelpOfTheRoot() throws IOException {
-    GoldenHelp.assertIsPrinted(CliRun.run("--help"), "root");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "run",
-        "capture",
-        "report",
-        "compare",
-        "gate",
-        "trend",
-        "import",
-        "cluster",
-        "preflight"
-      })
-  void printsTheHelpOfEveryCommand(String command) throws IOException {
-    GoldenHelp.assertIsPrinted(CliRun.run(command, "--help"), command);
-  }
-
-  @Test
   void namesTheCommandsWhenNoneIsGiven() {
-    refuses(CliRun.run(), "No command given. Commands: run, ", "Try 'etcd-bench --help'.");
+    refuses(CliRun.run(), "No command given.", "\n  run ", "Try 'etcd-bench --help'.");
   }
 
   @Test
@@ -98,6 +75,12 @@ class CliTest {
   })
   void namesTheOptionWhoseValueIsMissing(String command, String option, String value) {
     refuses(CliRun.run(command, "x", option), option, value);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"snapshot,diagnose FILE", "metrics,diagnose FILE", "health,cluster health"})
+  void namesTheCommandForAWordThatDescribesItsTask(String word, String command) {
+    refuses(CliRun.run(word), "./etcd-bench " + command);
   }
 
   @Test

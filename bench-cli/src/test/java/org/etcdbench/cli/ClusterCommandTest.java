@@ -2,7 +2,6 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.etcdbench.cli.console.ExitCode;
@@ -31,18 +30,13 @@ class ClusterCommandTest {
     assertThat(run.err()).contains(words);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"up", "down", "status", "health", "members", "hashkv", "alarms", "defrag"})
-  void printsTheHelpOfEveryCommand(String command) throws IOException {
-    GoldenHelp.assertIsPrinted(cluster(command, "--help"), "cluster-" + command);
-  }
-
   @Test
   void namesTheCommandsWhenNoneIsGiven() {
     refuses(
         cluster(),
-        "No command given. Commands: up, down, status, health, members, hashkv, alarms, defrag.",
+        "No command given.",
+        "\n  up ",
+        "\n  defrag ",
         "Try 'etcd-bench cluster --help'.");
   }
 

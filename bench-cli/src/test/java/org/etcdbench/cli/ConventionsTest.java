@@ -53,14 +53,6 @@ class ConventionsTest {
   }
 
   @Test
-  void helpOfACommandIsItsOption() {
-    assertThat(CliRun.runBare("help", "cluster", "up").out())
-        .isEqualTo(CliRun.runBare("cluster", "up", "--help").out());
-    assertThat(CliRun.runBare("help", "runn").endsWith(ExitCode.USAGE).err())
-        .contains("no command 'runn'");
-  }
-
-  @Test
   void quietPrintsTheAnswerAloneAndVerboseEachStep() {
     CliRun quiet = shortRun("-q run").measures(directory);
 

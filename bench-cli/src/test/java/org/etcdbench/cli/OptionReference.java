@@ -3,7 +3,6 @@ package org.etcdbench.cli;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,10 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.cli.internal.help.OptionHelp;
 import org.etcdbench.cli.options.Heading;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** Renders {@code docs/reference/options.md} from the picocli model. */
 final class OptionReference {
@@ -67,11 +65,7 @@ final class OptionReference {
   }
 
   private String section(CommandSpec command) {
-    String usage =
-        new Help(command, Help.defaultColorScheme(Help.Ansi.OFF))
-            .abbreviatedSynopsis()
-            .strip()
-            .replaceAll("\\s+", " ");
+    String usage = HelpPages.of(command).synopsis();
     String own =
         Stream.concat(
                 command.positionalParameters().stream()
@@ -157,22 +151,14 @@ final class OptionReference {
   }
 
   private static List<Row> rows(CommandSpec command) {
-    List<Row> rows = new ArrayList<>();
-    GroupedHelp.groups(command)
-        .forEach((group, options) -> options.forEach(option -> rows.add(row(group, option))));
-    return rows;
+    return OptionHelp.allOf(command).stream().map(OptionReference::row).toList();
   }
 
-  private static Row row(Heading.Group group, OptionSpec option) {
-    String list =
-        option.splitRegex().isEmpty() || option.paramLabel().endsWith("...") ? "" : ",...";
+  private static Row row(OptionHelp option) {
     return new Row(
-        group,
-        Stream.of(option.names())
-            .sorted(Comparator.comparingInt(String::length))
-            .map(OptionReference::code)
-            .collect(joining("/")),
-        option.arity().max() == 0 ? "" : code(option.paramLabel() + list),
+        option.group(),
+        option.names().stream().map(OptionReference::code).collect(joining("/")),
+        option.argument().map(OptionReference::code).orElse(""),
         prose(option.description()));
   }
 

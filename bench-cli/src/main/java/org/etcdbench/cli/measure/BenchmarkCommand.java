@@ -17,10 +17,13 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.benchmark.Arguments;
+import org.etcdbench.cli.internal.benchmark.BenchmarkHelp;
 import org.etcdbench.cli.internal.benchmark.FlagOptions;
 import org.etcdbench.cli.internal.benchmark.Setup;
 import org.etcdbench.cli.internal.benchmark.Translation;
 import org.etcdbench.cli.internal.benchmark.Translator;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
@@ -44,19 +47,32 @@ import picocli.CommandLine.Spec;
     name = "benchmark",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Run a command of etcd's benchmark tool, with its flags and output.",
-    footer = {
-      "",
-      "Without --endpoints or --members, 127.0.0.1:2379 is used if that cluster holds no keys of other programs.",
-      "",
-      "Examples:",
-      "  etcd-bench benchmark --endpoints=10.0.0.1:2379 --conns=100 --clients=100 put",
-      "  etcd-bench benchmark --endpoints=10.0.0.1:2379 range foo --consistency=s",
-      "  etcd-bench benchmark --endpoints=10.0.0.1:2379 table",
-      "  etcd-bench benchmark --members=1 --clients=32 txn-mixed --rw-ratio=4",
-      "  etcd-bench benchmark --members=3,7 --conns=100 --clients=100 put",
-      "",
-      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 13 invalid result, or stopped by a guard; 130 interrupted."
+    description =
+        "Run a command of etcd's benchmark tool, with its flags and output. "
+            + BenchmarkHelp.DEFAULT_CLUSTER)
+@Usage(
+    examples = {
+      "etcd-bench benchmark --endpoints=10.0.0.1:2379 --conns=100 --clients=100 put",
+      "etcd-bench benchmark --endpoints=10.0.0.1:2379 range foo --consistency=s",
+      "etcd-bench benchmark --endpoints=10.0.0.1:2379 table",
+      "etcd-bench benchmark --members=1 --clients=32 txn-mixed --rw-ratio=4",
+      "etcd-bench benchmark --members=3,7 --conns=100 --clients=100 put"
+    },
+    commonOptions = {
+      "--endpoints",
+      "--members",
+      "--conns",
+      "--clients",
+      "--total",
+      "--runs",
+      "--dry-run"
+    },
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "Completed with a valid result"),
+      @Exit(code = ExitCode.FAILED, meaning = "The run failed"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
+      @Exit(code = ExitCode.INVALID, meaning = "Invalid result, or stopped by a guard"),
+      @Exit(code = ExitCode.INTERRUPTED, meaning = "Interrupted")
     })
 public final class BenchmarkCommand implements Callable<Integer> {
   private static final String SUBCOMMANDS =

@@ -14,6 +14,8 @@ import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
@@ -45,15 +47,35 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Find the highest request rate that meets a latency target, and the bottleneck at that rate, for each test and cluster size in a profile.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench capacity quick --slo 'put.p99<20ms' --quick",
-      "  etcd-bench capacity quick --slo 'put.p99<20ms' --slo 'errors<0.1%%' --cluster local:3,5",
-      "  etcd-bench capacity quick --slo 'put.p99<50ms' --at-least 4000",
-      "",
-      "Exit codes: 0 a capacity was found, or the --at-least rate meets the targets; 1 the search failed; 2 usage error; 10 no rate meets the targets, or the --at-least rate misses them; 11 inconclusive; 13 the load generator was the bottleneck; 130 interrupted."
+        "Find the highest request rate that meets a latency target, and the bottleneck at that rate, for each test and cluster size in a profile.")
+@Usage(
+    examples = {
+      "etcd-bench capacity quick --slo 'put.p99<20ms' --quick",
+      "etcd-bench capacity quick --slo 'put.p99<20ms' --slo 'errors<0.1%'",
+      "etcd-bench capacity quick --slo 'put.p99<50ms' --at-least 4000"
+    },
+    commonOptions = {
+      "--slo",
+      "--at-least",
+      "--quick",
+      "-p",
+      "--cluster",
+      "--endpoints",
+      "--max-rate",
+      "-o"
+    },
+    exitCodes = {
+      @Exit(
+          code = ExitCode.OK,
+          meaning = "A capacity was found, or the --at-least rate meets the targets"),
+      @Exit(code = ExitCode.FAILED, meaning = "The search failed"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
+      @Exit(
+          code = ExitCode.REGRESSION,
+          meaning = "No rate meets the targets, or the --at-least rate misses them"),
+      @Exit(code = ExitCode.INCONCLUSIVE, meaning = "Inconclusive"),
+      @Exit(code = ExitCode.INVALID, meaning = "The load generator was the bottleneck"),
+      @Exit(code = ExitCode.INTERRUPTED, meaning = "Interrupted")
     })
 public final class CapacityCommand implements Callable<Integer> {
   private static final String JUNIT = "--junit";

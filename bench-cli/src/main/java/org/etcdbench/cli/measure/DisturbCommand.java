@@ -14,6 +14,8 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
@@ -37,19 +39,36 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Add, stop, kill or upgrade members under load, and report the impact on clients, the recovery time and any lost writes.",
-    footer = {
-      "",
-      "Events: ACTION-MEMBER@TIME. The actions are add-member, promote, remove, replace, move-leader, stop, kill, pause, resume, restart, cut-off, reconnect, upgrade, defragment, compact, snapshot, list, paged-list, stall and lagging-watch. MEMBER, for actions that take one, is leader, follower, learner or a member name. TIME is a time since the start (30s), a delay after the previous event (+10s), or caught-up. Three actions take a value: upgrade=3.5.16, stall-leader=5s (of its disk) and lagging-watch=100000 (revisions behind).",
-      "",
-      "Examples:",
-      "  etcd-bench disturb scale-out",
-      "  etcd-bench disturb failures --event kill-leader@30s --event restart@+20s",
-      "  etcd-bench disturb observe --endpoints http://10.0.0.1:2379 --observe",
-      "  etcd-bench disturb failures --etcd-version 3.4.23 --event upgrade=3.5.16@30s",
-      "  etcd-bench disturb failures --etcd-version 3.5.16,3.5.30 --runs 6 --dry-run",
-      "",
-      "Exit codes: 0 completed, and no acknowledged write or lease was lost; 1 the run, an event or the audit failed; 2 usage error; 10 a write or lease was lost, or a target was missed; 11 a target could not be evaluated; 13 invalid result; 130 interrupted."
+        "Add, stop, kill or upgrade members under load, and report the impact on clients, the recovery time and any lost writes.")
+@Usage(
+    examples = {
+      "etcd-bench disturb scale-out",
+      "etcd-bench disturb failures --event kill-leader@30s --event restart@+20s",
+      "etcd-bench disturb observe --endpoints http://10.0.0.1:2379 --observe",
+      "etcd-bench disturb failures --etcd-version 3.4.23 --event upgrade=3.5.16@30s",
+      "etcd-bench disturb failures --etcd-version 3.5.16,3.5.30 --runs 6 --dry-run"
+    },
+    commonOptions = {
+      "--event",
+      "-p",
+      "--runs",
+      "--slo",
+      "--endpoints",
+      "--observe",
+      "--dry-run",
+      "--full",
+      "-o"
+    },
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "Completed, and no acknowledged write or lease was lost"),
+      @Exit(code = ExitCode.FAILED, meaning = "The run, an event or the audit failed"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
+      @Exit(
+          code = ExitCode.REGRESSION,
+          meaning = "A write or lease was lost, or a target was missed"),
+      @Exit(code = ExitCode.INCONCLUSIVE, meaning = "A target could not be evaluated"),
+      @Exit(code = ExitCode.INVALID, meaning = "Invalid result"),
+      @Exit(code = ExitCode.INTERRUPTED, meaning = "Interrupted")
     })
 public final class DisturbCommand implements Callable<Integer> {
   private static final String EVENT = "--event";

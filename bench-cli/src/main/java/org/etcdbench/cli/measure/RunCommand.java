@@ -25,6 +25,8 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
@@ -58,16 +60,36 @@ import picocli.CommandLine.Spec;
     name = "run",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Run a profile, print a summary and save the result.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench run quick",
-      "  etcd-bench run cluster-size -p members=3,5,7",
-      "  etcd-bench run cluster-size --precision 5%% --max-time 20m",
-      "  etcd-bench run quick --endpoints http://10.0.0.1:2379 --slo 'put.p99<50ms'",
-      "",
-      "Exit codes: 0 completed with a valid result; 1 the run failed; 2 usage error; 10 an --slo target was missed, or a compared build or setting is a regression; 11 an --slo target could not be evaluated; 13 invalid result; 130 interrupted."
+    description = "Run a profile, print a summary and save the result.")
+@Usage(
+    examples = {
+      "etcd-bench run quick",
+      "etcd-bench run cluster-size -p members=3,5,7",
+      "etcd-bench run cluster-size --precision 5% --max-time 20m",
+      "etcd-bench run quick --endpoints http://10.0.0.1:2379 --slo 'put.p99<50ms'"
+    },
+    commonOptions = {
+      "-p",
+      "--endpoints",
+      "--hosts",
+      "--etcd-version",
+      "--runs",
+      "--slo",
+      "--dry-run",
+      "--out",
+      "--full",
+      "-o"
+    },
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "Completed with a valid result"),
+      @Exit(code = ExitCode.FAILED, meaning = "The run failed"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
+      @Exit(
+          code = ExitCode.REGRESSION,
+          meaning = "An --slo target was missed, or a compared build or setting is a regression"),
+      @Exit(code = ExitCode.INCONCLUSIVE, meaning = "An --slo target could not be evaluated"),
+      @Exit(code = ExitCode.INVALID, meaning = "Invalid result"),
+      @Exit(code = ExitCode.INTERRUPTED, meaning = "Interrupted")
     })
 public final class RunCommand implements Callable<Integer> {
   static final String PPROF = "--pprof";

@@ -3,6 +3,7 @@ package org.etcdbench.cli.members;
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.result.member.ActiveAlarm;
@@ -17,6 +18,21 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description = "List active alarms. Exit with 1 if there are any.")
+@Usage(
+    examples = {
+      "etcd-bench cluster alarms --endpoints 10.0.0.1:2379",
+      "etcd-bench cluster alarms --endpoints 10.0.0.1:2379 --disarm"
+    },
+    commonOptions = {
+      "--disarm",
+      "--endpoints",
+      "--cluster-members",
+      "--name",
+      "--cacert",
+      "--cert",
+      "--key",
+      "-o"
+    })
 public final class AlarmsCommand extends MemberCommand {
   @Option(names = "--disarm", description = "Disarm and list all alarms.")
   private boolean disarm;

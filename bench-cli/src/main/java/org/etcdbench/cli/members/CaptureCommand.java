@@ -13,6 +13,8 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.MetricsUrlsOption;
 import org.etcdbench.cli.options.Options;
@@ -38,14 +40,29 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Observe the client traffic of a running cluster and write a profile with a similar load. Nothing is written to the cluster.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench capture --endpoints 10.0.0.1:2379 --cluster-members --out mine.yaml",
-      "  etcd-bench run mine.yaml",
-      "",
-      "Exit codes: 0 completed; 1 the capture failed, or no load was observed; 2 usage error; 130 interrupted (the profile covers the traffic observed until then)."
+        "Observe the client traffic of a running cluster and write a profile with a similar load. Nothing is written to the cluster.")
+@Usage(
+    examples = {
+      "etcd-bench capture --endpoints 10.0.0.1:2379 --cluster-members --out mine.yaml",
+      "etcd-bench run mine.yaml"
+    },
+    commonOptions = {
+      "--endpoints",
+      "--cluster-members",
+      "--time",
+      "--out",
+      "--cacert",
+      "--cert",
+      "--key",
+      "--metrics-urls"
+    },
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "Completed"),
+      @Exit(code = ExitCode.FAILED, meaning = "The capture failed, or no load was observed"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
+      @Exit(
+          code = ExitCode.INTERRUPTED,
+          meaning = "Interrupted (the profile covers the traffic observed until then)")
     })
 public final class CaptureCommand implements Callable<Integer> {
   private static final String OUT = "--out";

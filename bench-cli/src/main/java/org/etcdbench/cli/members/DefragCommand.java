@@ -6,6 +6,7 @@ import java.util.Set;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberAddress;
@@ -33,6 +34,21 @@ import picocli.CommandLine.Option;
     versionProvider = Version.class,
     description =
         "Defragment the members one at a time, the leader last, and stop if a member is unhealthy. A member does not serve requests while it is being defragmented.")
+@Usage(
+    examples = {
+      "etcd-bench cluster defrag",
+      "etcd-bench cluster defrag --endpoints 10.0.0.1:2379 --allow-defrag"
+    },
+    commonOptions = {
+      "--allow-defrag",
+      "--endpoints",
+      "--cluster-members",
+      "--name",
+      "--cacert",
+      "--cert",
+      "--key",
+      "-o"
+    })
 public final class DefragCommand extends MemberCommand {
   @Option(
       names = "--allow-defrag",

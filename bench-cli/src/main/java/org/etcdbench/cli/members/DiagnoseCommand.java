@@ -21,6 +21,8 @@ import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.InputFiles;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.MetricsUrlsOption;
@@ -51,17 +53,34 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Find what is wrong with a cluster, from logs, status, metrics, snapshots or Prometheus.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcdctl endpoint status --cluster -w table | etcd-bench diagnose",
-      "  etcd-bench diagnose m1.log m1.metrics fio.txt --html diagnosis.html",
-      "  etcd-bench diagnose snapshot.db --profile grow.yaml",
-      "  etcd-bench diagnose must-gather.tar.gz --fail-on warning",
-      "  etcd-bench diagnose --prometheus http://localhost:9090 --since 7d",
-      "",
-      "Exit codes: 0 the evidence was judged, whatever it shows; 1 a server could not be queried, or a file could not be written; 2 usage error, or no evidence in the input; with --fail-on, 11 incomplete, 14 warning, 15 critical."
+        "Find what is wrong with a cluster, from logs, status, metrics, snapshots or Prometheus.")
+@Usage(
+    examples = {
+      "etcdctl endpoint status --cluster -w table | etcd-bench diagnose",
+      "etcd-bench diagnose m1.log m1.metrics fio.txt --html diagnosis.html",
+      "etcd-bench diagnose snapshot.db --profile grow.yaml",
+      "etcd-bench diagnose must-gather.tar.gz --fail-on warning",
+      "etcd-bench diagnose --prometheus http://localhost:9090 --since 7d"
+    },
+    commonOptions = {
+      "--endpoints",
+      "--prometheus",
+      "--since",
+      "--interval",
+      "--fail-on",
+      "--full",
+      "--html",
+      "-o"
+    },
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "The evidence was judged, whatever it shows"),
+      @Exit(
+          code = ExitCode.FAILED,
+          meaning = "A server could not be queried, or a file could not be written"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error, or no evidence in the input"),
+      @Exit(code = ExitCode.INCONCLUSIVE, meaning = "With --fail-on: the evidence is incomplete"),
+      @Exit(code = ExitCode.WARNING, meaning = "With --fail-on: a warning"),
+      @Exit(code = ExitCode.CRITICAL, meaning = "With --fail-on: a critical problem")
     })
 public final class DiagnoseCommand implements Callable<Integer> {
   private static final String HTML = "--html";

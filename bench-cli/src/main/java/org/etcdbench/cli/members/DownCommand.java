@@ -7,6 +7,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.local.StandingCluster;
@@ -22,6 +23,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description = "Stop the cluster started by 'cluster up' and delete its data.")
+@Usage(
+    examples = {"etcd-bench cluster down", "etcd-bench cluster down --name secure"},
+    commonOptions = {"--name"})
 public final class DownCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 

@@ -2,8 +2,10 @@ package org.etcdbench.cli.members;
 
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.result.member.DataHashes;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 
@@ -14,6 +16,20 @@ import picocli.CommandLine.Command;
     versionProvider = Version.class,
     description =
         "Check that all voting members have the same data at one revision. Exit with 1 if the data differs or cannot be compared, as when a member has no endpoint.")
+@Usage(
+    examples = {
+      "etcd-bench cluster hashkv",
+      "etcd-bench cluster hashkv --endpoints 10.0.0.1:2379 --cluster-members"
+    },
+    commonOptions = {
+      "--endpoints",
+      "--cluster-members",
+      "--name",
+      "--cacert",
+      "--cert",
+      "--key",
+      "-o"
+    })
 public final class HashKvCommand extends MemberCommand {
 
   public HashKvCommand(Surroundings surroundings) {

@@ -3,10 +3,12 @@ package org.etcdbench.cli.members;
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.result.member.MemberHealth;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.operator.OperatorTables;
 import picocli.CommandLine.Command;
 
@@ -17,6 +19,20 @@ import picocli.CommandLine.Command;
     versionProvider = Version.class,
     description =
         "Check the health of each member. Exit with 1 if a member is unhealthy or an alarm is active.")
+@Usage(
+    examples = {
+      "etcd-bench cluster health",
+      "etcd-bench cluster health --endpoints 10.0.0.1:2379 --cluster-members"
+    },
+    commonOptions = {
+      "--endpoints",
+      "--cluster-members",
+      "--name",
+      "--cacert",
+      "--cert",
+      "--key",
+      "-o"
+    })
 public final class HealthCommand extends MemberCommand {
 
   public HealthCommand(Surroundings surroundings) {

@@ -3,6 +3,7 @@ package org.etcdbench.cli.members;
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.result.member.MemberEntry;
@@ -16,6 +17,20 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description = "List the members of the cluster.")
+@Usage(
+    examples = {
+      "etcd-bench cluster members",
+      "etcd-bench cluster members --endpoints 10.0.0.1:2379"
+    },
+    commonOptions = {
+      "--endpoints",
+      "--cluster-members",
+      "--name",
+      "--cacert",
+      "--cert",
+      "--key",
+      "-o"
+    })
 public final class MembersCommand extends MemberCommand {
 
   public MembersCommand(Surroundings surroundings) {

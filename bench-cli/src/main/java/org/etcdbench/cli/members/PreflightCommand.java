@@ -19,6 +19,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.FitnessOptions;
 import org.etcdbench.cli.options.HostOptions;
@@ -57,12 +58,22 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Check that the cluster, disk, network and this machine are ready for a benchmark. Exit with 1 if a check fails. Nothing is written to the cluster, and nothing is deleted without --remove-leftovers.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench preflight --endpoints 10.0.0.1:2379 --dir /var/lib/etcd",
-      "  etcd-bench preflight --hosts @hosts.txt"
+        "Check that the cluster, disk, network and this machine are ready for a benchmark. Exit with 1 if a check fails. Nothing is written to the cluster, and nothing is deleted without --remove-leftovers.")
+@Usage(
+    examples = {
+      "etcd-bench preflight --endpoints 10.0.0.1:2379 --dir /var/lib/etcd",
+      "etcd-bench preflight --hosts @hosts.txt"
+    },
+    commonOptions = {
+      "--endpoints",
+      "--cluster-members",
+      "--hosts",
+      "--dir",
+      "--for-join",
+      "--cacert",
+      "--cert",
+      "--key",
+      "-o"
     })
 public final class PreflightCommand implements Callable<Integer> {
   private static final Duration MAX_WATCH = Duration.ofHours(1);

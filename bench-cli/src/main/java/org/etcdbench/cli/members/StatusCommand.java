@@ -3,6 +3,7 @@ package org.etcdbench.cli.members;
 import java.util.List;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.diagnosis.internal.status.StatusRules;
 import org.etcdbench.core.result.MemberStatus;
@@ -17,6 +18,20 @@ import picocli.CommandLine.Command;
     versionProvider = Version.class,
     description =
         "Show the status of each member. Exit with 1 if a member does not respond or reports errors.")
+@Usage(
+    examples = {
+      "etcd-bench cluster status",
+      "etcd-bench cluster status --endpoints 10.0.0.1:2379 --cluster-members"
+    },
+    commonOptions = {
+      "--endpoints",
+      "--cluster-members",
+      "--name",
+      "--cacert",
+      "--cert",
+      "--key",
+      "-o"
+    })
 public final class StatusCommand extends MemberCommand {
 
   public StatusCommand(Surroundings surroundings) {

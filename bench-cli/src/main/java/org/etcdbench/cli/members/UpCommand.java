@@ -17,6 +17,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.cluster.ClusterException;
@@ -49,6 +50,21 @@ import picocli.CommandLine.Spec;
     versionProvider = Version.class,
     description =
         "Start a test cluster, on this machine or on hosts, and print how to connect to it. The cluster runs until 'cluster down'.")
+@Usage(
+    examples = {
+      "etcd-bench cluster up --members 5",
+      "etcd-bench cluster up --name secure --tls --auth"
+    },
+    commonOptions = {
+      "--members",
+      "--name",
+      "--etcd-version",
+      "--etcd-arg",
+      "--tls",
+      "--auth",
+      "--hosts",
+      "--foreground"
+    })
 public final class UpCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
 

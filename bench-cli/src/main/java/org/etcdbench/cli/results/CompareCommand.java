@@ -18,6 +18,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
@@ -52,13 +53,13 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Compare tests that differ in one key, within one result or across several results.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench compare results/latest --by clients",
-      "  etcd-bench compare results/BEFORE results/AFTER"
-    })
+        "Compare tests that differ in one key, within one result or across several results.")
+@Usage(
+    examples = {
+      "etcd-bench compare results/latest --by clients",
+      "etcd-bench compare results/BEFORE results/AFTER"
+    },
+    commonOptions = {"--by", "--base", "--rows", "--ignore-fingerprint", "--full", "-o"})
 public final class CompareCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 

@@ -15,6 +15,8 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.result.BenchResult;
@@ -41,14 +43,36 @@ import picocli.CommandLine.Spec;
     name = "gate",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Compare a result with a baseline. Exit with 10 on a regression.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench gate --baseline results results/latest",
-      "  etcd-bench gate --pin release results/latest",
-      "",
-      "Exit codes: 0 no regression was found (the comparison may be inconclusive; see the first line of output, or use --fail-on-inconclusive); 10 regression or too many errors; 11 inconclusive, with --fail-on-inconclusive or when there is too little data to detect any difference or to confirm a doubling; 12 not comparable, or no baseline; 13 invalid result."
+    description = "Compare a result with a baseline. Exit with 10 on a regression.")
+@Usage(
+    examples = {
+      "etcd-bench gate --baseline results results/latest",
+      "etcd-bench gate --pin release results/latest"
+    },
+    commonOptions = {
+      "--baseline",
+      "--pin",
+      "--tolerance",
+      "--metrics",
+      "--fail-on-inconclusive",
+      "--junit",
+      "--markdown",
+      "--full",
+      "-o"
+    },
+    exitCodes = {
+      @Exit(
+          code = ExitCode.OK,
+          meaning =
+              "No regression was found (the comparison may be inconclusive; see the first line of output, or use --fail-on-inconclusive)"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
+      @Exit(code = ExitCode.REGRESSION, meaning = "Regression or too many errors"),
+      @Exit(
+          code = ExitCode.INCONCLUSIVE,
+          meaning =
+              "Inconclusive, with --fail-on-inconclusive or when there is too little data to detect any difference or to confirm a doubling"),
+      @Exit(code = ExitCode.NOT_COMPARABLE, meaning = "Not comparable, or no baseline"),
+      @Exit(code = ExitCode.INVALID, meaning = "Invalid result")
     })
 public final class GateCommand implements Callable<Integer> {
   private final Time time;

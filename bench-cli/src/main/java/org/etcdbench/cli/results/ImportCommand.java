@@ -18,6 +18,7 @@ import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
@@ -53,13 +54,13 @@ import picocli.CommandLine.Spec;
     name = "import",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Import results from another tool or from a table.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench import table.md -p key_size=8,value_size=256",
-      "  etcd-bench import table.csv --as Streams=clients --as Primary=leader"
-    })
+    description = "Import results from another tool or from a table.")
+@Usage(
+    examples = {
+      "etcd-bench import table.md -p key_size=8,value_size=256",
+      "etcd-bench import table.csv --as Streams=clients --as Primary=leader"
+    },
+    commonOptions = {"--from", "-p", "--as", "--name", "--out", "-o"})
 public final class ImportCommand implements Callable<Integer> {
   /** Bounds the input, which is stored in the result. Real inputs are far smaller. */
   private static final int MAX_BYTES = 16 << 20;

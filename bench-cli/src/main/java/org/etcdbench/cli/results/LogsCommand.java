@@ -15,6 +15,8 @@ import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.InputFiles;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.core.observe.logs.LogAnalyzer;
@@ -37,14 +39,17 @@ import picocli.CommandLine.Spec;
     name = "logs",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Find out from etcd's logs why it failed or was slow.",
-    footer = {
-      "",
-      "Examples:",
-      "  journalctl -u etcd --since today | etcd-bench logs",
-      "  etcd-bench logs m1.log m2.log m3.log.gz --html timeline.html",
-      "",
-      "Exit codes: 0 the logs were analyzed, whatever they show; 1 a file could not be written; 2 usage error, or an input without etcd lines."
+    description = "Find out from etcd's logs why it failed or was slow.")
+@Usage(
+    examples = {
+      "journalctl -u etcd --since today | etcd-bench logs",
+      "etcd-bench logs m1.log m2.log m3.log.gz --html timeline.html"
+    },
+    commonOptions = {"--full", "--html", "--profile", "-o"},
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "The logs were analyzed, whatever they show"),
+      @Exit(code = ExitCode.FAILED, meaning = "A file could not be written"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error, or an input without etcd lines")
     })
 public final class LogsCommand implements Callable<Integer> {
   private static final String HTML = "--html";

@@ -17,6 +17,8 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
+import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.measure.WriteMeasurement;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.HostOptions;
@@ -52,16 +54,25 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Predict write latency and throughput after adding, removing or replacing members, or moving the leadership. The membership is not changed.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench predict --endpoints http://10.0.0.1:2379 --members 5,7",
-      "  etcd-bench predict results/latest --members 7 --sync 28ms --slo 'p99<50ms'",
-      "  etcd-bench predict results/latest --members 5,7 --hosts @candidates.txt",
-      "  etcd-bench predict results/latest --remove m4,m5 --leader m2",
-      "",
-      "Exit codes: 0 something was predicted; 1 the cluster or a host could not be measured; 2 usage error, or an unsuitable result; 10 an --slo target would be missed; 11 every figure was withheld, or an --slo target is undecided; 13 invalid measurement; 130 interrupted."
+        "Predict write latency and throughput after adding, removing or replacing members, or moving the leadership. The membership is not changed.")
+@Usage(
+    examples = {
+      "etcd-bench predict --endpoints http://10.0.0.1:2379 --members 5,7",
+      "etcd-bench predict results/latest --members 7 --sync 28ms --slo 'p99<50ms'",
+      "etcd-bench predict results/latest --members 5,7 --hosts @candidates.txt",
+      "etcd-bench predict results/latest --remove m4,m5 --leader m2"
+    },
+    commonOptions = {"--endpoints", "--members", "--remove", "--sync", "--hosts", "--slo", "-o"},
+    exitCodes = {
+      @Exit(code = ExitCode.OK, meaning = "Something was predicted"),
+      @Exit(code = ExitCode.FAILED, meaning = "The cluster or a host could not be measured"),
+      @Exit(code = ExitCode.USAGE, meaning = "Usage error, or an unsuitable result"),
+      @Exit(code = ExitCode.REGRESSION, meaning = "An --slo target would be missed"),
+      @Exit(
+          code = ExitCode.INCONCLUSIVE,
+          meaning = "Every figure was withheld, or an --slo target is undecided"),
+      @Exit(code = ExitCode.INVALID, meaning = "Invalid measurement"),
+      @Exit(code = ExitCode.INTERRUPTED, meaning = "Interrupted")
     })
 public final class PredictCommand implements Callable<Integer> {
   private static final String MARKDOWN = "--markdown";

@@ -16,6 +16,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.Options;
@@ -41,13 +42,13 @@ import picocli.CommandLine.Spec;
     name = "report",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Print a saved result, or convert it to other formats.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench report results/latest",
-      "  etcd-bench report results/latest -o md,junit --out reports"
-    })
+    description = "Print a saved result, or convert it to other formats.")
+@Usage(
+    examples = {
+      "etcd-bench report results/latest",
+      "etcd-bench report results/latest -o md,junit --out reports"
+    },
+    commonOptions = {"-o", "--full", "--out", "--slo"})
 public final class ReportCommand implements Callable<Integer> {
   private final Surroundings surroundings;
 

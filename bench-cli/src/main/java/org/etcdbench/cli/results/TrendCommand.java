@@ -12,6 +12,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
@@ -39,13 +40,13 @@ import picocli.CommandLine.Spec;
     name = "trend",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    description = "Find lasting performance changes in a directory of results.",
-    footer = {
-      "",
-      "Examples:",
-      "  etcd-bench trend results --html trend.html",
-      "  etcd-bench trend results --fail-on-regression"
-    })
+    description = "Find lasting performance changes in a directory of results.")
+@Usage(
+    examples = {
+      "etcd-bench trend results --html trend.html",
+      "etcd-bench trend results --fail-on-regression"
+    },
+    commonOptions = {"--last", "--rows", "--html", "--fail-on-regression", "--full", "-o"})
 public final class TrendCommand implements Callable<Integer> {
   private static final String OTAVA = "--otava";
   private static final String HTML = "--html";

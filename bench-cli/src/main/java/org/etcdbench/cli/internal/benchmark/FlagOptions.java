@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
@@ -41,14 +40,14 @@ public final class FlagOptions {
   }
 
   private OptionSpec option(Flag flag, Supplier<Optional<Subcommand>> subcommand) {
-    Optional<Help> help = help(flag);
+    Optional<FlagHelp> help = FlagHelp.of(flag);
     boolean isSwitch = flag.isSwitch(Subcommand.PUT);
     return OptionSpec.builder(flag.option())
         .type(isSwitch ? boolean.class : String.class)
-        .paramLabel(help.map(Help::label).orElse("VALUE"))
-        .description(help.map(text -> describe(flag, text)).orElse(""))
+        .paramLabel(help.map(FlagHelp::label).orElse("VALUE"))
+        .description(help.map(text -> text.forAllSubcommands(flag)).orElse(""))
         .hidden(help.isEmpty())
-        .userObject(help.map(Help::group).orElse(Heading.Group.GENERAL))
+        .userObject(help.map(FlagHelp::group).orElse(Heading.Group.GENERAL))
         // picocli would let a switch take the next word, and refuse a value that starts with a dash
         .preprocessor(
             (words, command, option, info) -> {
@@ -91,72 +90,5 @@ public final class FlagOptions {
             .filter(file -> !arguments.contains(new Argument(null, file)))
             .toList();
     return new Invocation(others.command(), arguments, files);
-  }
-
-  private record Help(Heading.Group group, String label, String text) {}
-
-  private static String describe(Flag flag, Help help) {
-    String only =
-        flag.subcommands().stream()
-            .filter(Translator::supports)
-            .map(Subcommand::label)
-            .collect(Collectors.joining(", "));
-    String usual = flag.defaultOf(Subcommand.PUT);
-    String exceptions =
-        Stream.of(Subcommand.values())
-            .filter(one -> Translator.supports(one) && !flag.defaultOf(one).equals(usual))
-            .map(one -> ", or " + flag.defaultOf(one) + " for " + one.label())
-            .collect(Collectors.joining());
-    String defaults =
-        flag.isSwitch(Subcommand.PUT) || usual.isEmpty()
-            ? ""
-            : " Default: " + usual + exceptions + ".";
-    return help.text()
-        + (only.isEmpty() || flag == Flag.TOTAL ? "" : " For " + only + ".")
-        + defaults;
-  }
-
-  /** Empty for a flag that is accepted only to say that it is refused or has no effect. */
-  private static Optional<Help> help(Flag flag) {
-    return switch (flag) {
-      case CONNS -> load("N", "Number of gRPC connections, each to one member.");
-      case CLIENTS -> load("N", "Number of concurrent requests.");
-      case TARGET_LEADER -> load("", "Connect only to the leader, even if it is not an endpoint.");
-      case TOTAL -> load("N", "Number of requests.");
-      case RATE -> load("N", "Requests per second, or 0 for full speed.");
-      case KEY_SIZE -> load("BYTES", "Size of each key, without the prefix of the run.");
-      case VAL_SIZE -> load("BYTES", "Size of each value.");
-      case KEY_SPACE_SIZE -> load("N", "Number of distinct keys.");
-      case SEQUENTIAL_KEYS -> load("", "Write the keys in order instead of at random.");
-      case PREFIX ->
-          load(
-              "TEXT",
-              "With range, a switch: read all keys that start with KEY. With put: lengthen each key by this text's size.");
-      case CONSISTENCY -> load("LEVEL", "l for linearizable reads, or s for serializable ones.");
-      case LIMIT -> load("N", "Maximum number of keys in a response, or 0 for all.");
-      case COUNT_ONLY -> load("", "Count the keys without reading them.");
-      case KEYS_ONLY -> load("", "Read the keys without their values.");
-      case PAGINATE -> load("", "Read the range in pages of 10,000 keys.");
-      case TXN_OPS -> load("N", "Number of puts in each transaction.");
-      case RW_RATIO -> load("RATIO", "Number of reads for each write, such as 4 or 0.125.");
-      case PUT_TOTAL -> load("N", "Number of puts.");
-      case PUT_RATE -> load("N", "Puts per second.");
-      case STREAMS -> load("N", "Number of watch streams.");
-      case WATCHERS_PER_STREAM -> load("N", "Number of watchers on each stream.");
-      case PREVKV -> load("", "Include the previous value in each event.");
-      case CHECK_HASHKV -> output("Print the hash of the first member's data.");
-      case PRECISE -> output("Print all digits instead of four decimals.");
-      case SAMPLE -> output("Print the latency and throughput of each second.");
-      case REPORT_PERFDASH -> output("Write a perfdash file to $ARTIFACTS, or to _artifacts.");
-      default -> Optional.empty();
-    };
-  }
-
-  private static Optional<Help> load(String label, String text) {
-    return Optional.of(new Help(Heading.Group.LOAD, label, text));
-  }
-
-  private static Optional<Help> output(String text) {
-    return Optional.of(new Help(Heading.Group.OUTPUT, "", text));
   }
 }

@@ -1,0 +1,9 @@
+/**
+ * Builds the help of a command, and writes it for the terminal.
+ *
+ * <p>Internal; may change in any release.
+ */
+@NullMarked
+package org.etcdbench.cli.internal.help;
+
+import org.jspecify.annotations.NullMarked;
