@@ -15,6 +15,16 @@ concurrency:
 
 jobs:
   run:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # together, all steps of .ci/run; on one machine, they would disturb each other's members
+        include:
+          - name: lint
+            steps: shellcheck format checkstyle lint api
+          - name: tests
+            steps: package system-quick first-tier
     runs-on: ubuntu-latest
     timeout-minutes: 60
     container:
@@ -36,10 +46,10 @@ jobs:
       - name: Run the checks
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          .ci/run
+          .ci/run install ${{ matrix.steps }}
 
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: logs-and-test-reports
+          name: logs-and-test-reports-${{ matrix.name }}
           path: target/ci
