@@ -56,6 +56,7 @@
     <tests.locale>C.UTF-8</tests.locale>
     <!-- test JVMs are too short-lived to benefit from the optimizing compiler -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <tests.unitJvm>${tests.jvm}</tests.unitJvm>
     <!-- the user's settings for Java and etcdctl would change what a test starts or connects to -->
     <tests.hiddenVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,ETCD_BENCH_JAVA_OPTS,ETCD_BENCH_PASSWORD,ETCDCTL_ENDPOINTS,ETCDCTL_CACERT,ETCDCTL_CERT,ETCDCTL_KEY,ETCDCTL_USER,ETCDCTL_PASSWORD,ETCDCTL_INSECURE_TRANSPORT,ETCDCTL_INSECURE_SKIP_TLS_VERIFY</tests.hiddenVariables>
     <tests.home>${project.build.directory}/test-home</tests.home>
@@ -361,7 +362,7 @@
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.tags}</groups>
             <forkCount>${tests.unitForks}</forkCount>
-            <argLine>-XX:-UsePerfData ${tests.jvm} ${tests.jvm.access} ${tests.jvm.agent}</argLine>
+            <argLine>-XX:-UsePerfData ${tests.unitJvm} ${tests.jvm.access} ${tests.jvm.agent}</argLine>
             <!-- unit tests must not find an etcd binary, or anything else in the user's cache -->
             <excludedEnvironmentVariables>${tests.hiddenVariables},ETCD_BENCH_ETCD,ETCD_BENCH_CACHE,XDG_CACHE_HOME,HOME</excludedEnvironmentVariables>
             <systemPropertyVariables>
@@ -471,24 +472,10 @@
                   </requireMavenVersion>
                   <dependencyConvergence></dependencyConvergence>
                   <requirePluginVersions></requirePluginVersions>
-                  <banDuplicateClasses>
-                    <findAllDuplicates>true</findAllDuplicates>
-                    <ignoreClasses>
-                      <ignoreClass>module-info</ignoreClass>
-                      <ignoreClass>META-INF.versions.*</ignoreClass>
-                    </ignoreClasses>
-                  </banDuplicateClasses>
                 </rules>
               </configuration>
             </execution>
           </executions>
-          <dependencies>
-            <dependency>
-              <groupId>org.codehaus.mojo</groupId>
-              <artifactId>extra-enforcer-rules</artifactId>
-              <version>1.11.0</version>
-            </dependency>
-          </dependencies>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -548,7 +535,6 @@
       <properties>
         <tests.tags>lint</tests.tags>
         <tests.unitForks>1</tests.unitForks>
-        <enforcer.skip>true</enforcer.skip>
         <lint.javac>-Werror</lint.javac>
         <lint.errorprone></lint.errorprone>
       </properties>
@@ -561,6 +547,37 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-checkstyle-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- reads every jar again for each module, which is too slow for the first tier -->
+                <id>duplicate-classes</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <banDuplicateClasses>
+                      <findAllDuplicates>true</findAllDuplicates>
+                      <ignoreClasses>
+                        <ignoreClass>module-info</ignoreClass>
+                        <ignoreClass>META-INF.versions.*</ignoreClass>
+                      </ignoreClasses>
+                    </banDuplicateClasses>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>extra-enforcer-rules</artifactId>
+                <version>1.11.0</version>
+              </dependency>
+            </dependencies>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -633,6 +650,8 @@
         <tests.tier>system-quick</tests.tier>
         <packages.skip>false</packages.skip>
         <tests.tags>system-quick</tests.tags>
+        <!-- the optimizing compiler halves the time of long simulations -->
+        <tests.unitJvm>-XX:+UseSerialGC</tests.unitJvm>
         <enforcer.skip>true</enforcer.skip>
       </properties>
     </profile>

@@ -13,8 +13,8 @@
   <description>Java library for running etcd benchmarks</description>
 
   <properties>
-    <!-- these tests take less time than starting another process -->
-    <tests.unitForks>1</tests.unitForks>
+    <!-- these tests never wait -->
+    <tests.unitForks>1C</tests.unitForks>
   </properties>
 
   <dependencies>

@@ -10,6 +10,11 @@
   <name>bench-cli</name>
   <description>The etcd-bench command</description>
 
+  <properties>
+    <!-- these tests have no long simulations -->
+    <tests.unitJvm>${tests.jvm}</tests.unitJvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,6 +61,7 @@ class CodeMistakesIT {
   }
 
   @Test
+  @QuickSystemTest
   void theFirstExceptionOfEachTestIsTheCause() {
     IOException first = new IOException("first");
     IllegalStateException other = new IllegalStateException("other");
@@ -167,6 +169,7 @@ class CodeMistakesIT {
 
   @Test
   @SuppressWarnings("FutureReturnValueIgnored") // the mistake under test
+  @QuickSystemTest
   void onlyCodeThatDoesNotWaitGetsTheWarning() {
     Result result =
         calls(150)

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.tier.TimingTest;
 import org.etcdbench.core.time.Time;
@@ -98,6 +99,7 @@ class CustomCodeIT {
   }
 
   @Test
+  @QuickSystemTest
   void aCallThatHangsTimesOutAndIsInterruptedWhileItsClientContinues() throws Exception {
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
 
@@ -140,6 +142,7 @@ class CustomCodeIT {
   }
 
   @Test
+  @QuickSystemTest
   void anAsynchronousCallThatNeverReturnsEndsTheRunAsBlocked() {
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     AtomicInteger started = new AtomicInteger();

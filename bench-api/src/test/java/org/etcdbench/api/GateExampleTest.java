@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class GateExampleTest {
   }
 
   @Test
+  @QuickSystemTest
   void doesNotPassThePreviousNightWhenTheNewestRunWasKilled() throws IOException {
     Path baseline = startedDaysAgo(1).keep(folder);
     Path previous = result.keep(folder);

@@ -41,6 +41,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Calls each method that runs a {@link Bench} with each option, up to the point at which it would
  * start. The expectations are those of the options' Javadoc.
  */
+@QuickSystemTest
 class OptionsOfEachMethodIT {
   @TempDir private static Path folder;
   private static Members members;

@@ -21,6 +21,7 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
@@ -206,6 +207,7 @@ class BenchmarkCommandTest {
         "table",
         "--members=3,7 --conns=2 --clients=2 put"
       })
+  @QuickSystemTest
   void ignoresNoFlagSilently(String words) {
     CliRun plain = translate(words);
     List<Flag> elsewhere =

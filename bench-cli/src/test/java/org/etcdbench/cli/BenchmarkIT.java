@@ -25,6 +25,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.internal.ImportMatching;
@@ -226,6 +227,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @QuickSystemTest
   void txnMixedPrintsBothHeadingsIfOneKindOfRequestIsNeverSent() {
     assertThat(completes("txn-mixed --rw-ratio=0 --total=5").out())
         .contains("Total Read Ops: 0\nDetails:\nTotal Write Ops: 5\n");
@@ -236,6 +238,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @QuickSystemTest
   void txnMixedFillsNewMembersBeforeItReadsWithJetcd() throws Exception {
     String printed =
         CliRun.runBare("benchmark", "--members=1", "--print-profile", "txn-mixed", "--total=20")
@@ -289,6 +292,7 @@ class BenchmarkIT {
   }
 
   @Test
+  @QuickSystemTest
   void printedProfilesSendTheSameLoadWithJetcd() throws Exception {
     raw.putAll(List.of("a1", "a2", "b"), "theirs");
     for (String words :

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The findings do not depend on how the evidence is packed. */
+@QuickSystemTest
 class DiagnosePropertiesTest {
   private static final int CASES = Integer.getInteger("cases", 25);
 

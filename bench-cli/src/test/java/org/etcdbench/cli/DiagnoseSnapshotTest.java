@@ -21,6 +21,7 @@ import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotRules;
 import org.etcdbench.core.internal.bolt.DamagedFileException;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -318,6 +319,7 @@ class DiagnoseSnapshotTest {
 
   /** A member's file has no checksum, so damage within a value or a free page goes unnoticed. */
   @Test
+  @QuickSystemTest
   void damageToAMembersFileNeitherRevealsAValueNorLosesARevision() throws IOException {
     Path file = Path.of(file("m2.db"));
     byte[] intact = Files.readAllBytes(file);

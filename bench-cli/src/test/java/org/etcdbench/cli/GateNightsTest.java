@@ -31,6 +31,7 @@ import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.metric.Metric;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,6 +168,7 @@ class GateNightsTest {
   }
 
   @Test
+  @QuickSystemTest
   void theFirstLineTheTableAndTheJsonAgreeOnEveryNight() throws IOException {
     Random random = new Random(115);
     Set<String> seen = new HashSet<>();

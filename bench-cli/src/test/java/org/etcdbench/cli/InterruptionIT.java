@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ class InterruptionIT {
 
   @ParameterizedTest
   @CsvSource({"logs, INT", "import, TERM", "run, TERM"})
+  @QuickSystemTest
   void aCommandWithNothingToCleanUpEndsWhileItWaitsForInput(String command, String signal)
       throws Exception {
     Path pipe = directory.resolve("pipe");

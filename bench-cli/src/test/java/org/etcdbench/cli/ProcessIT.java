@@ -15,6 +15,7 @@ import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,7 @@ class ProcessIT {
   }
 
   @Test
+  @QuickSystemTest
   void leavesNoResultWhenToldToEndBeforeAnythingWasMeasured() throws Exception {
     try (Child child = start("-p", "generator-warmup=5m")) {
       Await.until(

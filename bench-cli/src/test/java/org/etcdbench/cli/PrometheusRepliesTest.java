@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +88,7 @@ class PrometheusRepliesTest {
           200 | {"status":"success","warnings":["store down"],"data":{"result":[]}} | store down
           200 | {"status":"success","isPartial":true,"data":{"result":[]}} | partial
           """)
+  @QuickSystemTest
   void oneFailedOrPartialReplyIsMissingEvidence(int status, String body, String reason)
       throws IOException {
     JsonNode json = json("--prometheus", serveForRoundTrips(new Reply(status, body)));

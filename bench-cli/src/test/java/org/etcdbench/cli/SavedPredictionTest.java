@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,7 @@ class SavedPredictionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{", "tests", "\"id\"", "predictions", "measured_latency_mean_ms"})
+  @QuickSystemTest
   void aDamagedPredictionIsNamedAndTheMeasurementIsStillShown(String lost) throws IOException {
     replaceAFollower();
     Path file = result.resolve("predictions.json");

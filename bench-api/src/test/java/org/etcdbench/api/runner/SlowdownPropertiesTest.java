@@ -15,6 +15,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.gate.GateReport;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Properties of the gate, checked on slowed results of every workload. */
+@QuickSystemTest
 class SlowdownPropertiesTest {
   private static final int BASELINES = 5;
 

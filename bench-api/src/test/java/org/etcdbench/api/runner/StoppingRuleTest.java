@@ -8,6 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class StoppingRuleTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.5, 1, 1.5, 2, 3, 4})
+  @QuickSystemTest
   void keepsCoverageNear95PercentForAtMostEightExtraRuns(double noisePerTarget) {
     Simulated ours =
         simulate(

@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Searches on a simulated machine whose capacity is 5,000 requests/s at its usual speed. */
+@QuickSystemTest
 class DriftingMachineTest {
   private static final List<Criterion> TARGET = List.of(Criterion.of(Slo.parse("p99<100ms")));
   private static final double USUAL_PER_SEC = 5000;

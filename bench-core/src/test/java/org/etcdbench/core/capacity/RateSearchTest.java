@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class RateSearchTest {
   }
 
   @Test
+  @QuickSystemTest
   void thePassingAndFailingRatesLieOnEitherSideOfTheEstimate() {
     Found found = near(Effort.QUICK, GUESS_PER_SEC, new VirtualServer(3, SERVICE_PER_SEC, 20, 0));
 
@@ -172,6 +174,7 @@ class RateSearchTest {
   }
 
   @Test
+  @QuickSystemTest
   void anOverloadThatDoesNotRecurIsForgotten() {
     RateSearch search = RateSearch.near(Effort.STANDARD, TARGET, GUESS_PER_SEC, 1e6);
     search.ended(new Trial(GUESS_PER_SEC, true, List.of(Lateness.NONE)), Duration.ofSeconds(11));

@@ -16,6 +16,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.workload.Request;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@QuickSystemTest
 class LoopbackClusterIT {
   private static final List<String> NAMES = List.of("a", "b", "c");
 

@@ -2,9 +2,11 @@ package org.etcdbench.core.driver;
 
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.TlsMaterial;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests that drivers and the control plane explain a TCP reset like a normal close. */
+@QuickSystemTest
 class ResetTest {
   @Test
   void resetDuringTheHandshakeSuggestsAPlaintextMember() throws Exception {

@@ -24,6 +24,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,7 @@ class ClosedKnownAnswersTest {
 
   @ParameterizedTest
   @MethodSource("fiveMeanLatencies")
+  @QuickSystemTest
   void heavyTailedDelaysCauseNoBias(IterationLength length) {
     ScenarioResult row = pooled(300, length, seed -> logNormal(10, seed));
 
@@ -103,6 +105,7 @@ class ClosedKnownAnswersTest {
   }
 
   @Test
+  @QuickSystemTest
   void rareSlowRequestsCountAtOnlyOneEdge() {
     ScenarioResult row =
         pooled(60, millis(2500), seed -> fixed(10).sometimes(0.02, fixed(500), seed));

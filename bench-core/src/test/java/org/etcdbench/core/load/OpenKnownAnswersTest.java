@@ -21,6 +21,7 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class OpenKnownAnswersTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {100, 182, 188, 215, 260, 400})
+  @QuickSystemTest
   void groupCommitIsNoBacklogWhereverTheWindowEnds(double periodMs) {
     for (long seed = 0; seed < 10; seed++) {
       ScenarioResult row = measure(1000, 2000, groupCommit(periodMs, seed));

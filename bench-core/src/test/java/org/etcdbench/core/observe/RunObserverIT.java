@@ -29,6 +29,7 @@ import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.tier.EachEtcdVersion;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -126,6 +127,7 @@ class RunObserverIT {
   }
 
   @Test
+  @QuickSystemTest
   void readsPagesOverTlsWithAClientCertificateAndOnlyWithOne() throws Exception {
     Path root = EtcdForTests.workRoot("observe-tls");
     LocalSecurity security = new LocalSecurity(true, false, root.resolve("tls"));

@@ -31,6 +31,7 @@ import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.scenario.ScenarioRuns;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.ManualTime;
 import org.etcdbench.core.time.Time;
@@ -124,6 +125,7 @@ class RaisedTtlIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"grant", "keep-alive", "lock", "election", "takeover"})
+  @QuickSystemTest
   void namesTheTtlToSetForOtherOperations(String operation) {
     for (String driver : List.of("lean", "jetcd")) {
       assertThatThrownBy(() -> run("operation: " + operation + ", load: 1/2, driver: " + driver))

@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +82,7 @@ class PoissonArrivalsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 10, 100, 1_000, 100_000, 1_000_000})
+  @QuickSystemTest
   void countVarianceEqualsTheMeanOnEveryScale(long seconds) {
     int windows = 4_000;
     double perSec = 20;

@@ -88,6 +88,7 @@ class SteadyStateTest {
   }
 
   @Test
+  @QuickSystemTest
   void keepsTheGateShutWhileAWarmUpIsSteep() {
     for (int seed = 0; seed < REPETITIONS; seed++) {
       assertThat(gated(SteadyGate.DEFAULT, Series.WARM_15.at(seed)).orElseThrow())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 class SteadyVerifyTest {
@@ -21,6 +22,7 @@ class SteadyVerifyTest {
   }
 
   @Test
+  @QuickSystemTest
   void acceptsOscillation() {
     assertThat(passes(Series.FLAT, 100)).isEqualTo(200);
     assertThat(passes(Series.SAW_TOOTH, 100)).isEqualTo(200);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Prediction;
 import org.etcdbench.report.stats.Predictions;
@@ -32,6 +33,7 @@ class NightsTest {
   private final Random random = new Random(20260131);
 
   @Test
+  @QuickSystemTest
   void tenNightsRaiseAFalseAlarmInAtMostTwoOfAHundred() {
     assertThat(alarms(10, 1, START_CV, 1)).isLessThanOrEqualTo(0.02);
   }
@@ -42,11 +44,13 @@ class NightsTest {
   }
 
   @Test
+  @QuickSystemTest
   void leavingOutOutliersKeepsFalseAlarmsRareOnANoisyMachine() {
     assertThat(alarms(13, 1, 0.2, 1)).isLessThanOrEqualTo(0.02);
   }
 
   @Test
+  @QuickSystemTest
   void tenNightsFindALossOfTenPercentWhereStartsDifferByTwo() {
     assertThat(alarms(10, 1, 0.02, 1.1)).isGreaterThanOrEqualTo(0.75);
   }

@@ -17,6 +17,7 @@ import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,6 +154,7 @@ class ResultGateTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 3, 5, 7})
+  @QuickSystemTest
   void oneUnusualNightDoesNotHideALaterRegression(int unusual) {
     for (double meanMs : new double[] {0.8, 2.4, 16}) {
       double[] means = QUIET.clone();

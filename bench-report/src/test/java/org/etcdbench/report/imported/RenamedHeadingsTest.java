@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.imported.internal.UnknownWord;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Renames the headings of random tables to unknown words. A table must give the same rows, or ask
  * for the meanings of its columns, and give the same rows with them.
  */
+@QuickSystemTest
 class RenamedHeadingsTest {
   private static final int TABLES = 200;
 

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.etcdbench.core.text.TextFile;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.format.ReportFormats;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that randomly formatted tables reach {@code results.csv} with their values intact. An
  * ambiguous table may be rejected, but never misread.
  */
+@QuickSystemTest
 class TablePropertiesTest {
   private static final int TABLES = 400;
   private static final int MAX_BYTES = 1 << 20;

@@ -14,6 +14,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.format.ForecastJson;
 import org.etcdbench.report.format.ForecastText;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,7 @@ class ForecasterTest {
   }
 
   @Test
+  @QuickSystemTest
   void addsNewMembersInTheGivenOrder() {
     NewMembers joining =
         NewMembers.of(List.of(), List.of(20.0, 20.0, 0.2, 20.0), OptionalDouble.empty());
@@ -121,6 +123,7 @@ class ForecasterTest {
   }
 
   @Test
+  @QuickSystemTest
   void blamesABusyMachineRatherThanAGentleRate() {
     Load gentle = new OpenLoad(3, new Rate.Constant(50), Arrival.CONSTANT, 100);
     WriteSamples busy = new WriteSamples().onOneMachine(95).row(gentle, 4, 3, 3, 3);

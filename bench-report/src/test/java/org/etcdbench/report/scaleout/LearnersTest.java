@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.junit.jupiter.api.Test;
 
+@QuickSystemTest
 class LearnersTest {
   private static final ClosedLoad ONE = new ClosedLoad(1, 1);
 

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.format.SavedPredictions;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@QuickSystemTest
 class MembershipChangeTest {
   private static final Load ONE = new ClosedLoad(1, 1);
   private static final BenchResult SLOW_MAJORITY =

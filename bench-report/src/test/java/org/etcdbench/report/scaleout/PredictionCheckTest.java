@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.format.SavedPredictions;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
@@ -16,6 +17,7 @@ import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
 
+@QuickSystemTest
 class PredictionCheckTest {
   private static final ClosedLoad ONE = new ClosedLoad(1, 1);
   private static final BenchResult BEFORE = new WriteSamples().row(ONE, 4, 3, 3, 3, 28, 28).build();

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.format.KeptResultJson;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks on stored and seeded results that all formats give one answer, and that it adds up. */
+@QuickSystemTest
 class AgreementTest {
   private static final int SEEDS = 30;
   private static final List<Path> STORED =

@@ -15,9 +15,11 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.Evidence;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
 
 /** Generated evidence with a known answer. */
+@QuickSystemTest
 class EvidencePropertiesTest {
   private static final int CASES = 60;
   private static final List<String> HEADINGS =

@@ -24,6 +24,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.ComparisonText;
 import org.etcdbench.report.internal.write.TerminalWriter;
@@ -120,6 +121,7 @@ class ComparisonSectionTest {
   @ParameterizedTest
   @EnumSource(ScenarioKey.class)
   @SuppressWarnings("deprecation")
+  @QuickSystemTest
   void staysWithinItsWidthWhateverTheNames(ScenarioKey key) throws IOException {
     String longest = "m" + "x".repeat(62);
     ResultSamples samples = new ResultSamples();
