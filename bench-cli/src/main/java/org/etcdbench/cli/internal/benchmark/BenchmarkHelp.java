@@ -26,7 +26,7 @@ public final class BenchmarkHelp {
           new Topic("put", "Write keys", "--conns=100 --clients=100", "--val-size=256 --runs=5"),
           new Topic(
               "range",
-              "Read a key or a range of keys",
+              "Read KEY, or the range from KEY up to a second key",
               "foo --consistency=s",
               "foo --conns=10 --clients=100"),
           new Topic(
