@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -59,6 +60,39 @@ class GateNightsTest {
     keep(HEALTHY);
 
     assertThat(codes(SLOW, 13.4, 12.9, 13.2, 13.0, 13.3)).containsExactly(10, 10, 10, 11, 11, 0);
+  }
+
+  @Test
+  void theTenNightsOfTheManualHaveTheirBaselinesAndExitCodes() throws IOException {
+    List<MatchResult> rows =
+        Pattern.compile("(?m)^\\| \\d+ \\| ([\\d.]+) \\| ([\\w ]+) \\| (\\d+) \\|")
+            .matcher(DocLines.text(Repo.root().resolve("docs/reference/method.md")))
+            .results()
+            .toList();
+    List<String> ids = new ArrayList<>();
+
+    assertThat(rows).hasSize(10);
+    for (MatchResult row : rows) {
+      Path tonight = keep(Double.parseDouble(row.group(1)));
+      ids.add(String.valueOf(tonight.getFileName()));
+      CliRun run = gate(tonight, "--json").endsWith(Integer.parseInt(row.group(3)));
+
+      assertThat(json(run).path("baselines"))
+          .as(row.group())
+          .map(id -> ids.indexOf(id.asText()) + 1)
+          .containsExactlyElementsOf(nightsIn(row.group(2)));
+    }
+  }
+
+  /** Expands a cell such as {@code 1 to 6}, {@code 1} or {@code None}. */
+  private static List<Integer> nightsIn(String cell) {
+    IntSummaryStatistics ends =
+        Pattern.compile("\\d+")
+            .matcher(cell)
+            .results()
+            .mapToInt(number -> Integer.parseInt(number.group()))
+            .summaryStatistics();
+    return IntStream.rangeClosed(ends.getMin(), ends.getMax()).boxed().toList();
   }
 
   @Test
