@@ -1,6 +1,7 @@
 package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -69,18 +70,21 @@ class GateNightsTest {
             .matcher(DocLines.text(Repo.root().resolve("docs/reference/method.md")))
             .results()
             .toList();
-    List<String> ids = new ArrayList<>();
+    double[] mediansMs = rows.stream().mapToDouble(row -> Double.parseDouble(row.group(1))).toArray();
 
     assertThat(rows).hasSize(10);
     for (MatchResult row : rows) {
       Path tonight = keep(Double.parseDouble(row.group(1)));
-      ids.add(String.valueOf(tonight.getFileName()));
       CliRun run = gate(tonight, "--json").endsWith(Integer.parseInt(row.group(3)));
+      JsonNode median = json(run).at("/figures/1");
+      List<Integer> baseline = nightsIn(row.group(2));
+      double levelMs =
+          baseline.stream().mapToDouble(night -> mediansMs[night - 1]).average().orElse(0);
 
-      assertThat(json(run).path("baselines"))
+      assertThat(median.path("baseline_runs").asInt()).as(row.group()).isEqualTo(baseline.size());
+      assertThat(median.path("baseline").asDouble() / 1e6)
           .as(row.group())
-          .map(id -> ids.indexOf(id.asText()) + 1)
-          .containsExactlyElementsOf(nightsIn(row.group(2)));
+          .isCloseTo(levelMs, within(0.01));
     }
   }
 

@@ -25,6 +25,7 @@ public record JsonContract(String name, String section) {
   private static final Path MANUAL = Path.of("..", "docs", "reference", "result-format.md");
   private static final Pattern LINK = Pattern.compile("\\]\\(#([\\w-]+)\\)");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+  private static final Pattern SAMPLE = Pattern.compile("(?ms)^```.*?^```");
   private static final Splitter WORDS = Splitter.onPattern("[^\\w]+").omitEmptyStrings();
 
   /**
@@ -46,7 +47,8 @@ public record JsonContract(String name, String section) {
 
   private Set<String> documentedWords() throws IOException {
     Map<String, String> sections = new HashMap<>();
-    for (String text : Splitter.onPattern("(?m)^#{2,3} ").split(Files.readString(MANUAL))) {
+    String prose = SAMPLE.matcher(Files.readString(MANUAL)).replaceAll("");
+    for (String text : Splitter.onPattern("(?m)^#{2,3} ").split(prose)) {
       sections.put(anchor(text.lines().findFirst().orElseThrow()), text);
     }
     String own = sections.getOrDefault(anchor(section), "");
