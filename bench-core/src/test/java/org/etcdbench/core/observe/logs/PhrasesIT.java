@@ -14,6 +14,7 @@ import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
 import org.etcdbench.core.diagnosis.internal.Phrases;
 import org.etcdbench.core.diagnosis.internal.Symptom;
 import org.etcdbench.core.tier.EachEtcdVersion;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** Go keeps string constants in the binary, so a phrase that etcd has reworded is missing there. */
 class PhrasesIT {
@@ -31,6 +32,7 @@ class PhrasesIT {
               "isn't a leader",
               "Failed to check current member's leadership"));
 
+  @ParameterizedTest
   @EachEtcdVersion
   void theBinaryHasEachPhraseThatIsRecordedForItsVersion(String version) throws Exception {
     int minor = Integer.parseInt(Splitter.on('.').splitToList(version).get(1));
