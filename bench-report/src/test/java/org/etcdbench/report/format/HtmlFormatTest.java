@@ -63,9 +63,13 @@ class HtmlFormatTest {
     Resources.assertIsGolden(skeleton(html), "troubled-report.html");
   }
 
+  static String withoutStyleSheet(String html) {
+    return STYLE.matcher(html).replaceAll("$1$2");
+  }
+
   static String skeleton(String html) {
-    String text = html;
-    for (Pattern bulk : List.of(STYLE, SCRIPT, DRAWING)) {
+    String text = withoutStyleSheet(html);
+    for (Pattern bulk : List.of(SCRIPT, DRAWING)) {
       text = bulk.matcher(text).replaceAll("$1$2");
     }
     return text.replaceAll("(?m)^\\s+$\\n?|[ \\t]+$", "").replaceAll("\\n{2,}", "\n");

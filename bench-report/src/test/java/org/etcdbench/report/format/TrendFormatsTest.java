@@ -64,7 +64,7 @@ class TrendFormatsTest {
     Resources.assertIsGolden(json(sample()), "trend.json");
     Resources.assertIsGolden(csv(sample()), "trend.csv");
     Resources.assertIsGolden(configuration(sample()), "trend.yaml");
-    Resources.assertIsGolden(page(sample()), "trend.html");
+    Resources.assertIsGolden(HtmlFormatTest.withoutStyleSheet(page(sample())), "trend.html");
   }
 
   @Test
