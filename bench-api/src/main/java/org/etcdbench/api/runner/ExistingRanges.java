@@ -12,6 +12,7 @@ import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.cluster.internal.RangeSurvey;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.ResponseLimit;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.ExistingKeys;
@@ -28,9 +29,6 @@ import org.etcdbench.core.scenario.Scenario;
 record ExistingRanges(ExistingMembers cluster) {
   /** The limit on the size of a response times the number of concurrent requests. */
   private static final long MAX_IN_FLIGHT_BYTES = 256L << 20;
-
-  /** The largest response that the drivers accept. */
-  private static final long MAX_RESPONSE_BYTES = 128L << 20;
 
   /** How fast a member on 2 CPUs loads and sends values, and counts keys. */
   private static final double BYTES_PER_SEC = 500e6;
@@ -152,11 +150,11 @@ record ExistingRanges(ExistingMembers cluster) {
 
   /** Slow reads soon occupy every client of a mix, however small their share is. */
   private void requireSmall(Scenario test, Scenario read, long bytes, String size) {
-    if (read.operation().readsValues() && bytes > MAX_RESPONSE_BYTES) {
+    if (read.operation().readsValues() && bytes > ResponseLimit.BYTES) {
       throw new RunRefusedException(
           size
               + ", but a response must fit in "
-              + Units.bytes(MAX_RESPONSE_BYTES)
+              + Units.bytes(ResponseLimit.BYTES)
               + "; set a limit on the number of keys, or read a smaller range");
     }
     int concurrent =

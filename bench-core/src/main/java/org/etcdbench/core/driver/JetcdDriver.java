@@ -5,6 +5,7 @@ import io.etcd.jetcd.ClientBuilder;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.etcdbench.core.internal.ResponseLimit;
 
 /**
  * A driver on jetcd-core, configured for measurement. Each connection has its own client, channel
@@ -12,8 +13,6 @@ import java.util.concurrent.Executors;
  * and fail fast when a member is down.
  */
 final class JetcdDriver implements Driver {
-  private static final int MAX_INBOUND_BYTES = 128 << 20;
-
   private final DriverSettings settings;
   private final TlsOnDemand tls;
   private final DirectExecutorService direct = new DirectExecutorService();
@@ -55,7 +54,7 @@ final class JetcdDriver implements Driver {
             .waitForReady(false)
             // etcd answers pings of idle clients with GOAWAY too_many_pings
             .keepaliveWithoutCalls(false)
-            .maxInboundMessageSize(MAX_INBOUND_BYTES);
+            .maxInboundMessageSize(ResponseLimit.BYTES);
     if (endpoint.secured()) {
       builder.sslContext(tls.context());
       settings.access().tls().serverName().ifPresent(builder::authority);

@@ -1,14 +1,12 @@
 package org.etcdbench.core.scenario;
 
 import java.time.Duration;
+import org.etcdbench.core.internal.ResponseLimit;
 import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
 /** Validates combinations of scenario settings. */
 final class ScenarioRules {
-  /** The maximum size of one response. */
-  private static final long MAX_RESPONSE_BYTES = 128L << 20;
-
   /** Encoding overhead of a key-value pair, for revisions and field tags. */
   private static final long PAIR_BYTES = 40;
 
@@ -35,14 +33,14 @@ final class ScenarioRules {
             * (data.keySizeBytes()
                 + (operation.readsValues() ? data.valueSizeBytes() : 0)
                 + PAIR_BYTES);
-    if (bytes > MAX_RESPONSE_BYTES) {
+    if (bytes > ResponseLimit.BYTES) {
       throw new IllegalArgumentException(
           "a list of "
               + (limit == null ? keys : limit)
               + " keys with values of "
               + Units.bytes(data.valueSizeBytes())
               + " would be larger than "
-              + Units.bytes(MAX_RESPONSE_BYTES)
+              + Units.bytes(ResponseLimit.BYTES)
               + "; reduce limit or value-size");
     }
   }

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
+import org.etcdbench.core.internal.ResponseLimit;
 
 /**
  * Counts the keys of a range and estimates their size, without listing them. Each read returns the
@@ -23,9 +24,6 @@ public final class RangeSurvey {
 
   /** Also counts the reads that find nothing, one for each byte that a part's keys share. */
   private static final int MAX_READS = 400;
-
-  /** Allows for a value of the largest {@code --max-request-bytes} in common use. */
-  private static final int MAX_RESPONSE_BYTES = 128 << 20;
 
   private static final ByteString UNBOUNDED = ByteString.copyFrom(new byte[1]);
 
@@ -74,7 +72,7 @@ public final class RangeSurvey {
                       channel ->
                           KVGrpc.newBlockingStub(channel)
                               .withDeadlineAfter(MemberLink.ASKED.toMillis(), TimeUnit.MILLISECONDS)
-                              .withMaxInboundMessageSize(MAX_RESPONSE_BYTES)
+                              .withMaxInboundMessageSize(ResponseLimit.BYTES)
                               .range(request)));
         });
   }

@@ -2,6 +2,7 @@ package org.etcdbench.core.driver.http2;
 
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
+import org.etcdbench.core.internal.ResponseLimit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * was found.
  */
 final class ResponseScanner {
-  static final int MAX_MESSAGE_BYTES = 128 << 20;
-
   /** {@code RangeResponse.kvs}. */
   private static final int KVS = 2;
 
@@ -163,9 +162,9 @@ final class ResponseScanner {
   }
 
   private @Nullable Status prefixEnds() {
-    if (messageBytes > MAX_MESSAGE_BYTES) {
+    if (messageBytes > ResponseLimit.BYTES) {
       return Status.RESOURCE_EXHAUSTED.withDescription(
-          "gRPC message exceeds maximum size " + MAX_MESSAGE_BYTES + ": " + messageBytes);
+          "gRPC message exceeds maximum size " + ResponseLimit.BYTES + ": " + messageBytes);
     }
     fieldEnds();
     return null;

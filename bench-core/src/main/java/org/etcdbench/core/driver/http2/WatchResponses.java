@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
+import org.etcdbench.core.internal.ResponseLimit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ final class WatchResponses {
   private static final int PREFIX_BYTES = 5;
 
   /** Members fragment responses that exceed the request size limit. */
-  private static final int MAX_MESSAGE_BYTES = ResponseScanner.MAX_MESSAGE_BYTES;
+  private static final int MAX_MESSAGE_BYTES = ResponseLimit.BYTES;
 
   // WatchResponse fields. etcd sends the watch ID before the events.
   private static final int WATCH_ID = 2;
