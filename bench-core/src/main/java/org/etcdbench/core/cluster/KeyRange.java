@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster;
 
 import com.google.protobuf.ByteString;
+import org.etcdbench.core.internal.RangeEnd;
 
 /**
  * A range of keys in byte order.
@@ -10,7 +11,6 @@ import com.google.protobuf.ByteString;
  */
 record KeyRange(ByteString from, ByteString to) {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
-  private static final byte MAX_BYTE = (byte) 0xFF;
 
   /** Returns the range of all keys with this prefix. */
   static KeyRange under(ByteString prefix) {
@@ -19,16 +19,7 @@ record KeyRange(ByteString from, ByteString to) {
 
   /** Returns the exclusive end of a prefix range. In etcd, a zero byte means no upper bound. */
   static ByteString prefixEnd(ByteString prefix) {
-    int last = prefix.size() - 1;
-    while (last >= 0 && prefix.byteAt(last) == MAX_BYTE) {
-      last--;
-    }
-    if (last < 0) {
-      return ZERO;
-    }
-    byte[] end = prefix.substring(0, last + 1).toByteArray();
-    end[last]++;
-    return ByteString.copyFrom(end);
+    return ByteString.copyFrom(RangeEnd.ofPrefix(prefix.toByteArray()));
   }
 
   /** The key right after this one. */

@@ -3,6 +3,7 @@ package org.etcdbench.core.scenario;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Objects;
+import org.etcdbench.core.internal.RangeEnd;
 import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +43,7 @@ public record ExistingKeys(String key, @Nullable String end, boolean prefix) {
     if (!prefix) {
       return end == null ? new byte[0] : end.getBytes(UTF_8);
     }
-    if (key.isEmpty()) {
-      return new byte[1];
-    }
-    byte[] next = key.getBytes(UTF_8);
-    // UTF-8 has no byte 0xFF, so this cannot overflow
-    next[next.length - 1]++;
-    return next;
+    return RangeEnd.ofPrefix(key.getBytes(UTF_8));
   }
 
   /** The keys as results name them: {@code foo}, {@code a to b} or {@code /registry/*}. */

@@ -3,6 +3,7 @@ package org.etcdbench.core.workload;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import org.etcdbench.core.internal.RangeEnd;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.jspecify.annotations.Nullable;
@@ -87,13 +88,7 @@ public final class Keys {
 
   /** Returns the exclusive end of the prefix's range; a single zero byte means unbounded. */
   public byte[] end() {
-    if (prefix.length == 0) {
-      return new byte[] {0};
-    }
-    byte[] end = prefix.clone();
-    // The prefix ends in an ASCII character, so the increment cannot overflow.
-    end[end.length - 1]++;
-    return end;
+    return RangeEnd.ofPrefix(prefix);
   }
 
   /** Returns the exclusive end of these keys, which omits later keys with the same prefix. */

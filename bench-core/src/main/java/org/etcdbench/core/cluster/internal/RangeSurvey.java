@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
+import org.etcdbench.core.internal.RangeEnd;
 import org.etcdbench.core.internal.ResponseLimit;
 
 /**
@@ -161,14 +162,8 @@ public final class RangeSurvey {
 
   /** The lowest key above all that have this prefix; empty if there is none. */
   private static Optional<ByteString> endOfPrefix(ByteString prefix) {
-    for (int last = prefix.size() - 1; last >= 0; last--) {
-      if (prefix.byteAt(last) != (byte) 0xFF) {
-        byte[] end = prefix.substring(0, last + 1).toByteArray();
-        end[last]++;
-        return Optional.of(ByteString.copyFrom(end));
-      }
-    }
-    return Optional.empty();
+    ByteString end = ByteString.copyFrom(RangeEnd.ofPrefix(prefix.toByteArray()));
+    return end.equals(UNBOUNDED) ? Optional.empty() : Optional.of(end);
   }
 
   private Optional<Part> read(ByteString from, ByteString to, int sharedBytes)
