@@ -4,6 +4,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.WatcherDelays;
 import org.etcdbench.core.diagnosis.internal.WatcherDelays.Threshold;
@@ -56,7 +57,7 @@ record WatcherEvidence(ScenarioResult result) {
   private static boolean lagged(MemberMetrics member) {
     return oftenSlow(member)
         && Stream.of(Threshold.values())
-            .anyMatch(threshold -> delays(member, threshold).frequent());
+            .anyMatch(threshold -> WatcherDelays.of(new Scraped(member), threshold).frequent());
   }
 
   /**
@@ -72,34 +73,30 @@ record WatcherEvidence(ScenarioResult result) {
         .isPresent();
   }
 
-  private static WatcherDelays delays(MemberMetrics member, Threshold threshold) {
-    List<MetricReading.Histogram> applies = MetricNames.histograms(member, MetricNames.APPLY);
-    List<MetricReading.Histogram> commits =
-        MetricNames.histograms(member, MetricNames.BACKEND_COMMIT);
-    return new WatcherDelays(
-        applies.isEmpty() && threshold == Threshold.LONG
-            ? increase(member, MetricNames.SLOW_APPLY)
-            : above(applies, threshold.applySeconds()),
-        above(commits, threshold.commitSeconds()),
-        above(commits, 0),
-        increase(member, WatcherDelays.EVENTS));
-  }
-
-  private static double increase(MemberMetrics member, String name) {
-    return member.counter(name).map(MetricReading.Counter::increase).orElse(0.0);
-  }
-
-  private static double above(List<MetricReading.Histogram> histograms, double bound) {
-    double above = 0;
-    for (MetricReading.Histogram histogram : histograms) {
-      above +=
-          histogram.count()
-              - histogram.buckets().stream()
-                  .filter(bucket -> bucket.le() <= bound)
-                  .mapToLong(MetricReading.Bucket::count)
-                  .max()
-                  .orElse(0);
+  private record Scraped(MemberMetrics member) implements WatcherDelays.Counts {
+    @Override
+    public double increase(String counter) {
+      return member.counter(counter).map(MetricReading.Counter::increase).orElse(0.0);
     }
-    return above;
+
+    @Override
+    public double observations(String histogram) {
+      return above(histogram, 0).orElse(0);
+    }
+
+    @Override
+    public OptionalDouble above(String histogram, double boundSeconds) {
+      return MetricNames.histograms(member, histogram).stream()
+          .mapToDouble(series -> series.count() - atMost(series, boundSeconds))
+          .reduce(Double::sum);
+    }
+
+    private static long atMost(MetricReading.Histogram series, double boundSeconds) {
+      return series.buckets().stream()
+          .filter(bucket -> bucket.le() <= boundSeconds)
+          .mapToLong(MetricReading.Bucket::count)
+          .max()
+          .orElse(0);
+    }
   }
 }

@@ -19,7 +19,7 @@ import org.etcdbench.core.internal.Units;
  *
  * @param source names the member if nothing else does
  */
-public record MetricsDump(String source, Map<Series, Double> values) {
+public record MetricsDump(String source, Map<Series, Double> values) implements WatcherDelays.Counts {
   private static final String STARTED = "process_start_time_seconds";
   private static final String HAS_LEADER = "etcd_server_has_leader";
 
@@ -136,15 +136,23 @@ public record MetricsDump(String source, Map<Series, Double> values) {
         .max(Comparator.comparingDouble(LatencyMetric.Range::toMs));
   }
 
-  /**
-   * The observations of a histogram that exceed one of its bounds; empty if it lacks that bucket.
-   */
-  OptionalDouble above(String histogram, double bound) {
+  @Override
+  public double increase(String counter) {
+    return sum(counter).orElse(0);
+  }
+
+  @Override
+  public double observations(String histogram) {
+    return sum(histogram + "_count").orElse(0);
+  }
+
+  @Override
+  public OptionalDouble above(String histogram, double boundSeconds) {
     OptionalDouble all = sum(histogram + "_count");
     OptionalDouble below =
         sum(
             histogram + "_bucket",
-            labels -> Objects.equals(Doubles.tryParse(labels.getOrDefault("le", "")), bound));
+            labels -> Objects.equals(Doubles.tryParse(labels.getOrDefault("le", "")), boundSeconds));
     return all.isPresent() && below.isPresent()
         ? OptionalDouble.of(Math.max(0, all.getAsDouble() - below.getAsDouble()))
         : OptionalDouble.empty();

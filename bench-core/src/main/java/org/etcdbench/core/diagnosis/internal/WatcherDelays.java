@@ -1,5 +1,7 @@
 package org.etcdbench.core.diagnosis.internal;
 
+import java.util.OptionalDouble;
+
 /**
  * Tells from a member's counters whether a slow watcher delayed its writes. The gauge of slow
  * watchers is not enough: it also counts a client that has stopped reading, which costs nothing.
@@ -28,6 +30,8 @@ public record WatcherDelays(double blocked, double slowCommits, double commits, 
 
   /** Half of what a pass delivers, because a period may begin before the watch. */
   public static final double MIN_EVENTS_PER_PASS = 500;
+
+  static final String COMMITS = LatencyMetric.COMMIT.metric();
 
   private static final int MIN_BLOCKED = 3;
 
@@ -62,6 +66,29 @@ public record WatcherDelays(double blocked, double slowCommits, double commits, 
     public double commitSeconds() {
       return commitSeconds;
     }
+  }
+
+  /** One member's counts over a period, by the name of the metric. */
+  public interface Counts {
+    /** A counter's increase; 0 if it is unknown. */
+    double increase(String counter);
+
+    /** A histogram's observations; 0 if they are unknown. */
+    double observations(String histogram);
+
+    /** A histogram's observations that exceed one of its bounds; empty if they are unknown. */
+    OptionalDouble above(String histogram, double boundSeconds);
+  }
+
+  /** Commits of unknown duration count as slow, so that a gap is no evidence of a watcher. */
+  public static WatcherDelays of(Counts counts, Threshold threshold) {
+    double commits = counts.observations(COMMITS);
+    double slowApplies = threshold == Threshold.LONG ? counts.increase(SLOW_APPLIES) : 0;
+    return new WatcherDelays(
+        counts.above(APPLIES, threshold.applySeconds()).orElse(slowApplies),
+        counts.above(COMMITS, threshold.commitSeconds()).orElse(commits),
+        commits,
+        counts.increase(EVENTS));
   }
 
   /** Whether writes waited as they do for a watcher, if only in a small part of the period. */

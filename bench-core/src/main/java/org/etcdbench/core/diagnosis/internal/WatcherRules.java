@@ -12,8 +12,6 @@ record WatcherRules(String member, Conclusions found) {
   /** Fewer commits between two dumps mean too few writes to show that a watcher is harmless. */
   private static final int MIN_COMMITS = 5;
 
-  private static final String COMMITS = LatencyMetric.COMMIT.metric();
-
   /** Takes the dumps in the order of time. */
   void check(List<MetricsDump> ordered) {
     long watchers =
@@ -28,7 +26,7 @@ record WatcherRules(String member, Conclusions found) {
     MetricsDump last = ordered.get(ordered.size() - 1);
     Optional<MetricsDump> recent =
         last.since(ordered.get(0))
-            .filter(counts -> counts.sum(COMMITS + "_count").orElse(0) >= MIN_COMMITS);
+            .filter(counts -> counts.observations(WatcherDelays.COMMITS) >= MIN_COMMITS);
     MetricsDump counts = recent.orElse(last);
     String state = member + " had " + Units.count(watchers, "slow watcher");
     String period = recent.isPresent() ? "between the dumps" : "since its start";
@@ -43,9 +41,9 @@ record WatcherRules(String member, Conclusions found) {
                                     .titled("a lagging watcher may have delayed writes")));
     if (problem.isPresent()) {
       found.add(problem.get());
-    } else if (Stream.of(WatcherDelays.EVENTS, WatcherDelays.SLOW_APPLIES, COMMITS + "_bucket")
+    } else if (Stream.of(WatcherDelays.EVENTS, WatcherDelays.SLOW_APPLIES, WatcherDelays.COMMITS + "_bucket")
             .allMatch(name -> last.sum(name).isPresent())
-        && (recent.isPresent() || delays(last, Threshold.LONG).blocked() == 0)) {
+        && (recent.isPresent() || WatcherDelays.of(last, Threshold.LONG).blocked() == 0)) {
       found.fact(state + ", with no sign that writes waited for a watcher " + period + ".");
     } else {
       found.missing(
@@ -57,7 +55,7 @@ record WatcherRules(String member, Conclusions found) {
   private Optional<Problem> find(
       MetricsDump counts, Predicate<WatcherDelays> test, String state, String period) {
     for (Threshold threshold : Threshold.values()) {
-      WatcherDelays delays = delays(counts, threshold);
+      WatcherDelays delays = WatcherDelays.of(counts, threshold);
       if (test.test(delays)) {
         return Optional.of(
             Fault.LAGGING_WATCHER.shownBy(
@@ -77,14 +75,4 @@ record WatcherRules(String member, Conclusions found) {
     return Optional.empty();
   }
 
-  private static WatcherDelays delays(MetricsDump counts, Threshold threshold) {
-    double commits = counts.sum(COMMITS + "_count").orElse(0);
-    double slowApplies =
-        threshold == Threshold.LONG ? counts.sum(WatcherDelays.SLOW_APPLIES).orElse(0) : 0;
-    return new WatcherDelays(
-        counts.above(WatcherDelays.APPLIES, threshold.applySeconds()).orElse(slowApplies),
-        counts.above(COMMITS, threshold.commitSeconds()).orElse(commits),
-        commits,
-        counts.sum(WatcherDelays.EVENTS).orElse(0));
-  }
 }
