@@ -3,6 +3,7 @@ package org.etcdbench.core.capacity;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.etcdbench.core.internal.Median;
 
 /**
  * Detects when probe latency returns to normal after an overload. A cluster can respond long before
@@ -42,7 +43,7 @@ public final class Recovery {
       lastNs.removeFirst();
     }
     return lastNs.size() == STEADY.toSeconds()
-        && lastNs.stream().sorted().skip(lastNs.size() / 2).findFirst().orElseThrow()
+        && Median.upper(lastNs)
             <= usualNs * TOLERANCE;
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
@@ -98,12 +99,11 @@ final class QuorumEvidence {
                     slow.costMs(withoutOtherCause.apply(run.quorum()))
                             >= QuorumText.NOTABLE_SHARE * run.latencyMs()
                         || servesSlowly(run, names, ms))
-            .sorted(Comparator.comparingDouble(QuorumRun::latencyMs))
             .toList();
     if (delayed.isEmpty()) {
       return Optional.empty();
     }
-    List<String> evidence = delayed.get(delayed.size() / 2).text(slow).clauses();
+    List<String> evidence = Median.upper(delayed, Comparator.comparingDouble(QuorumRun::latencyMs)).text(slow).clauses();
     return Optional.of(
         (delayed.size() < allRuns ? " in " + delayed.size() + " of " + allRuns + " runs" : "")
             + ": "

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.scenario.Operation;
@@ -205,8 +206,8 @@ public record Impacts(Operation operation, RequestLog log, @Nullable String test
     return ascending;
   }
 
-  private static long median(long[] ascending) {
-    return ascending.length == 0 ? 0 : ascending[(ascending.length - 1) / 2];
+  private static long median(long[] values) {
+    return values.length == 0 ? 0 : Median.lower(values);
   }
 
   private static @Nullable Double p99(long[] ascending) {

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 
 /**
  * Follows the response times through the window of an open load, which tells a growing queue from
@@ -66,7 +67,7 @@ final class LatencyTrend {
       }
     }
     double[] slopes = pairs.build().sorted().toArray();
-    double median = slopes[slopes.length / 2];
+    double median = Median.upper(slopes);
     return slopes[MAX_FALLING_PAIRS] > 0 && median >= MIN_GROWTH ? median : 0;
   }
 

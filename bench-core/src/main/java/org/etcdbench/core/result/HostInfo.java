@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
@@ -57,11 +58,7 @@ public record HostInfo(
 
   /** The round trip to the median other host; empty if none was timed. */
   public OptionalDouble typicalRoundTripMs() {
-    return roundTripMs.values().stream()
-        .mapToDouble(Double::doubleValue)
-        .sorted()
-        .skip(Math.max(0, roundTripMs.size() - 1) / 2)
-        .findFirst();
+    return roundTripMs.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(Median.lower(roundTripMs.values()));
   }
 
   /** Rounded to whole GiB, because kernels reserve different amounts. */

@@ -2,6 +2,7 @@ package org.etcdbench.core.steady;
 
 import java.util.Arrays;
 import java.util.Locale;
+import org.etcdbench.core.internal.Median;
 
 /**
  * The change in one quantity over a window.
@@ -15,7 +16,7 @@ record Drift(String quantity, double trend, double halves) {
   /** Measures drift relative to the median; NaN without values or if the median is 0. */
   static Drift relative(String quantity, double[] values) {
     double[] bins = bins(values);
-    double median = Medians.median(Medians.present(bins));
+    double median = Median.of(Medians.present(bins));
     return median > 0 ? of(quantity, bins, median) : new Drift(quantity, Double.NaN, Double.NaN);
   }
 
@@ -31,8 +32,8 @@ record Drift(String quantity, double trend, double halves) {
   /** With an odd number of bins, the middle bin belongs to neither half. */
   private static Drift of(String quantity, double[] bins, double unit) {
     int n = bins.length;
-    double first = Medians.median(Medians.present(Arrays.copyOfRange(bins, 0, n / 2)));
-    double second = Medians.median(Medians.present(Arrays.copyOfRange(bins, n - n / 2, n)));
+    double first = Median.of(Medians.present(Arrays.copyOfRange(bins, 0, n / 2)));
+    double second = Median.of(Medians.present(Arrays.copyOfRange(bins, n - n / 2, n)));
     return new Drift(quantity, TheilSen.slope(bins) * n / unit, (second - first) / unit);
   }
 

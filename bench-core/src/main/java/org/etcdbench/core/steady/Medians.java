@@ -1,6 +1,7 @@
 package org.etcdbench.core.steady;
 
 import java.util.Arrays;
+import org.etcdbench.core.internal.Median;
 
 /** Binned medians, which are robust to garbage collection and commit spikes. */
 final class Medians {
@@ -9,17 +10,6 @@ final class Medians {
   private static final int MAX_BINS = 720;
 
   private Medians() {}
-
-  /** The median; NaN for no values at all. */
-  static double median(double[] values) {
-    if (values.length == 0) {
-      return Double.NaN;
-    }
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-  }
 
   /** Returns the bin width: 5 s, adjusted to give 12 to 720 bins, and at least 1 s. */
   static int binSeconds(int seconds) {
@@ -37,7 +27,7 @@ final class Medians {
     int from = values.length - medians.length * binSeconds;
     for (int i = 0; i < medians.length; i++) {
       int begin = from + i * binSeconds;
-      medians[i] = median(present(Arrays.copyOfRange(values, begin, begin + binSeconds)));
+      medians[i] = Median.of(present(Arrays.copyOfRange(values, begin, begin + binSeconds)));
     }
     return medians;
   }

@@ -1,5 +1,7 @@
 package org.etcdbench.core.steady;
 
+import org.etcdbench.core.internal.Median;
+
 /**
  * The Theil-Sen estimator: the median slope over all pairs, which tolerates about 29% outliers
  * (Theil, "A rank-invariant method of linear and polynomial regression analysis", 1950; Sen,
@@ -18,6 +20,6 @@ final class TheilSen {
         slopes[k++] = (values[j] - values[i]) / (j - i);
       }
     }
-    return Medians.median(Medians.present(slopes));
+    return Median.of(Medians.present(slopes));
   }
 }

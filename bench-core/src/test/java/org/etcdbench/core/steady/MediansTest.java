@@ -9,13 +9,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MediansTest {
   private static final double NONE = Double.NaN;
 
-  @Test
-  void findsTheMiddle() {
-    assertThat(Medians.median(new double[] {5, 1, 9})).isEqualTo(5);
-    assertThat(Medians.median(new double[] {9, 1, 3, 5})).isEqualTo(4);
-    assertThat(Medians.median(new double[0])).isNaN();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "10, 1",

@@ -14,6 +14,7 @@ import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.local.WorkDirectory;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.jmh.Asked;
@@ -91,8 +92,7 @@ public final class StartupBenchmark {
   }
 
   private static <T> double median(List<T> values, ToDoubleFunction<T> value) {
-    double[] sorted = values.stream().mapToDouble(value).sorted().toArray();
-    return sorted[sorted.length / 2];
+    return Median.upper(values.stream().mapToDouble(value).toArray());
   }
 
   private void steadiness(Path scratch) throws Exception {

@@ -1,8 +1,8 @@
 package org.etcdbench.jmh.paired;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Median;
 
 /**
  * The time and request count after which a generator's CPU time per request, averaged over one
@@ -19,8 +19,7 @@ record Steadiness(double seconds, long requests, double finalCpuNs) {
     int last = windows.size() - windows.size() / 4;
     double[] tail =
         windows.stream().skip(last).mapToDouble(window -> window.sample().clientCpuNs()).toArray();
-    Arrays.sort(tail);
-    double finalNs = tail[tail.length / 2];
+    double finalNs = Median.upper(tail);
     int steadyFrom = 0;
     for (int i = 0; i + WINDOWS_PER_SECOND <= windows.size(); i++) {
       double nowNs = cpuPerRequest(windows.subList(i, i + WINDOWS_PER_SECOND));

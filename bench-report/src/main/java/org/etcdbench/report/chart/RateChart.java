@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,10 +228,7 @@ public record RateChart(
                 byRate.computeIfAbsent(trial.perSec(), rate -> new ArrayList<>()).add(trial.ms()));
     List<Point> points = new ArrayList<>();
     byRate.forEach(
-        (perSec, all) -> {
-          List<Double> ascending = all.stream().sorted().toList();
-          points.add(new Point(perSec, ascending.get((ascending.size() - 1) / 2)));
-        });
+        (perSec, all) -> points.add(new Point(perSec, Median.lower(all))));
     String path = LinePath.of(points, xs, ys);
     if (!path.isEmpty()) {
       svg.path(path).ink(Ink.MUTED).stroked(1.25).attr("stroke-linejoin", "round").end();

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Median;
 
 /** A decorative inline sparkline. The adjacent text must convey the same information. */
 public final class Spark {
@@ -22,7 +23,7 @@ public final class Spark {
    */
   public static String svg(double[] values) {
     double middle =
-        Arrays.stream(values).sorted().skip(values.length / 2).findFirst().orElseThrow();
+        Median.upper(values);
     double low = Math.min(Arrays.stream(values).min().orElseThrow(), middle * (1 - EVEN));
     double high = Math.max(Arrays.stream(values).max().orElseThrow(), middle * (1 + EVEN));
     double unit = high > low ? (HEIGHT - 2 * EDGE) / (high - low) : 0;

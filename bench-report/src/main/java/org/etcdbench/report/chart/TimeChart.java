@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +108,7 @@ public record TimeChart(
                   name,
                   unit.text(all[0]),
                   unit.text(all[all.length - 1]),
-                  unit.text(values[values.length / 2]));
+                  unit.text(Median.upper(values)));
     }
 
     /** Returns the sorted finite values of all lines with this label. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
@@ -210,8 +211,7 @@ public record Metric(
 
   /** The lowest revision of all would let one slow result put the others out of reach. */
   private static double commonRevision(List<Double> reached) {
-    double lowerMedian = reached.stream().sorted().toList().get((reached.size() - 1) / 2);
-    return Math.min(lowerMedian, reached.get(reached.size() - 1));
+    return Math.min(Median.lower(reached), reached.get(reached.size() - 1));
   }
 
   /**

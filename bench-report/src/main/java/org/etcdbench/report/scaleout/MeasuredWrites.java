@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
@@ -96,10 +97,7 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
   /** The run with the median latency, among those that slow members delayed if there are any. */
   public QuorumRun typicalRun() {
     List<QuorumRun> delayed = delayedRuns();
-    List<QuorumRun> sorted =
-        (delayed.isEmpty() ? runs : delayed)
-            .stream().sorted(Comparator.comparingDouble(QuorumRun::latencyMs)).toList();
-    return sorted.get(sorted.size() / 2);
+    return Median.upper(delayed.isEmpty() ? runs : delayed, Comparator.comparingDouble(QuorumRun::latencyMs));
   }
 
   List<QuorumRun> delayedRuns() {
@@ -108,12 +106,11 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
 
   /** The CPU time that a typical follower uses for each write; 0 if unknown. */
   static double followerCpuMs(QuorumRun run) {
-    double[] sorted =
+    double[] cpuMs =
         run.followers().stream()
             .flatMapToDouble(member -> run.cpuMsPerWrite(member).stream())
-            .sorted()
             .toArray();
-    return sorted.length == 0 ? 0 : Math.min(MAX_FOLLOWER_CPU_MS, sorted[sorted.length / 2]);
+    return cpuMs.length == 0 ? 0 : Math.min(MAX_FOLLOWER_CPU_MS, Median.upper(cpuMs));
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Require;
 import org.jspecify.annotations.Nullable;
 
@@ -81,9 +82,8 @@ public record Prediction(
 
   /** Uses the median, so that one result with an outlier run cannot dominate. */
   private static double median(List<ResultLevel> base, Function<ResultLevel, OptionalDouble> part) {
-    double[] sorted =
-        base.stream().flatMapToDouble(level -> part.apply(level).stream()).sorted().toArray();
-    return sorted.length == 0 ? 0 : RatioEstimate.median(sorted);
+    double[] values = base.stream().flatMapToDouble(level -> part.apply(level).stream()).toArray();
+    return values.length == 0 ? 0 : Median.of(values);
   }
 
   /** The change in standard errors; 0 if the spread is unknown. */

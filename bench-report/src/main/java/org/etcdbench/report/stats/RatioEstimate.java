@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +99,7 @@ public record RatioEstimate(
         design,
         n,
         m,
-        Math.exp(median(differences)),
+        Math.exp(Median.of(differences)),
         interval(differences, u -> without.upTo(least + 2 * u)),
         (tied ? RankSum.of(ranks, m) : without).twoSided(sum),
         (sum - least) / (2.0 * n * m));
@@ -130,7 +131,7 @@ public record RatioEstimate(
         Design.PAIRED,
         n,
         n,
-        Math.exp(median(walsh)),
+        Math.exp(Median.of(walsh)),
         interval(walsh, w -> without.upTo(2 * w)),
         SignedRank.twoSided(differences),
         (larger + equal / 2.0) / n);
@@ -211,11 +212,6 @@ public record RatioEstimate(
     return k == 0
         ? null
         : new Interval(Math.exp(sorted[k - 1]), Math.exp(sorted[sorted.length - k]));
-  }
-
-  static double median(double[] sorted) {
-    int half = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
   }
 
   static double[] logarithms(double[] scores) {

@@ -2,6 +2,7 @@ package org.etcdbench.report.stats;
 
 import java.util.List;
 import java.util.OptionalDouble;
+import org.etcdbench.core.internal.Median;
 
 /**
  * A metric's runs in one result, reduced to a single observation.
@@ -21,7 +22,7 @@ record ResultLevel(double log, int runs, double ofRuns) {
   static ResultLevel of(List<Double> scores) {
     double[] logs = RatioEstimate.logarithms(scores.stream().mapToDouble(s -> s).toArray());
     double deviation = logs.length == 1 ? 0 : Sample.of(logs).standardDeviation();
-    double log = RatioEstimate.median(RatioEstimate.walshAverages(logs));
+    double log = Median.of(RatioEstimate.walshAverages(logs));
     return new ResultLevel(log, logs.length, deviation * deviation);
   }
 

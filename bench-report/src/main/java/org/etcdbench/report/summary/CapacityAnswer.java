@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
@@ -140,7 +141,7 @@ public record CapacityAnswer(
   /** The median of the searches' highest passing rates; empty if no rate passed. */
   public Optional<Double> holds() {
     List<Double> all = sorted();
-    return all.isEmpty() ? Optional.empty() : Optional.of(all.get((all.size() - 1) / 2));
+    return all.isEmpty() ? Optional.empty() : Optional.of(Median.lower(all));
   }
 
   private List<Double> sorted() {
@@ -156,7 +157,7 @@ public record CapacityAnswer(
     if (all.isEmpty()) {
       return Optional.empty();
     }
-    CapacityEstimate median = all.get((all.size() - 1) / 2);
+    CapacityEstimate median = Median.lower(all, Comparator.comparingDouble(CapacityEstimate::perSec));
     return Optional.of(
         new CapacityEstimate(
             median.perSec(),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
@@ -192,7 +193,7 @@ public record DisturbedEvent(List<DisturbStep> runs) {
           ? Optional.empty()
           : Optional.of(
               new Range(
-                  (ascending[(count - 1) / 2] + ascending[count / 2]) / 2,
+                  Median.of(ascending),
                   ascending[0],
                   ascending[count - 1]));
     }

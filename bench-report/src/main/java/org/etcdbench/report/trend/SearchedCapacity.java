@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityResult.End;
@@ -84,14 +85,13 @@ record SearchedCapacity(Scenario scenario, String targets, List<CapacityResult> 
     boolean known =
         searches.stream()
             .allMatch(search -> search.estimated().filter(CapacityEstimate::useful).isPresent());
-    double[] ascending =
+    double[] perSec =
         searches.stream()
             .flatMap(search -> search.estimated().stream())
             .mapToDouble(CapacityEstimate::perSec)
-            .sorted()
             .toArray();
     return known
-        ? OptionalDouble.of(ascending[(ascending.length - 1) / 2])
+        ? OptionalDouble.of(Median.lower(perSec))
         : OptionalDouble.empty();
   }
 }

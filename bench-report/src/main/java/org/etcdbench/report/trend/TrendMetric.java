@@ -7,6 +7,7 @@ import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.ScenarioSummary;
@@ -88,9 +89,8 @@ public record TrendMetric(Metric metric, ToDoubleFunction<ScenarioSummary> value
         rows.flatMap(row -> row.recordedCosts().stream())
             .mapToDouble(MemberCosts::lastRevision)
             .filter(revision -> revision > 0)
-            .sorted()
             .toArray();
-    double median = revisions.length == 0 ? Double.NaN : revisions[(revisions.length - 1) / 2];
+    double median = Median.lower(revisions);
     return new TrendMetric(
         metric,
         row ->

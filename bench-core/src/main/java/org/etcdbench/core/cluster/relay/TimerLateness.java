@@ -1,6 +1,7 @@
 package org.etcdbench.core.cluster.relay;
 
 import java.util.Arrays;
+import org.etcdbench.core.internal.Median;
 
 /**
  * Tracks the median lateness of recent timers, which would otherwise add to every delay. Not
@@ -20,9 +21,7 @@ final class TimerLateness {
     lastNs[(int) (count % WINDOW_SIZE)] = lateNs;
     count++;
     if (count % UPDATE_INTERVAL == 0) {
-      long[] sorted = Arrays.copyOf(lastNs, (int) Math.min(count, WINDOW_SIZE));
-      Arrays.sort(sorted);
-      medianNs = sorted[sorted.length / 2];
+      medianNs = Median.upper(Arrays.copyOf(lastNs, (int) Math.min(count, WINDOW_SIZE)));
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.diagnosis.internal.History.Event;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.SlowMembers;
 
@@ -66,7 +67,6 @@ final class Coincidences {
 
   /** NaN if no value is known. */
   private static double median(DoubleStream values) {
-    double[] known = values.filter(Double::isFinite).sorted().toArray();
-    return known.length == 0 ? Double.NaN : known[known.length / 2];
+    return Median.upper(values.filter(Double::isFinite).toArray());
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoublePredicate;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 
 /**
@@ -96,7 +97,7 @@ record Excess(Period main, int periods, Duration total, boolean lasting) {
     return new Period(
         from,
         to,
-        values[values.length / 2],
+        Median.upper(values),
         values[values.length - 1],
         length,
         sustained || to >= lastPoint);

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 
 /**
  * The members' metrics at equal steps in time. A value is NaN where Prometheus has none.
@@ -131,10 +132,7 @@ public record History(
     double[] medians = new double[points];
     Arrays.setAll(
         medians,
-        point -> {
-          double[] known = known(signal, point).sorted().toArray();
-          return known.length == 0 ? Double.NaN : known[(known.length - 1) / 2];
-        });
+        point -> Median.lower(known(signal, point).toArray()));
     return medians;
   }
 

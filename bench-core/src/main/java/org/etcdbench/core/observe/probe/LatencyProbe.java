@@ -17,6 +17,7 @@ import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
@@ -125,7 +126,7 @@ public final class LatencyProbe implements AutoCloseable {
             String.format(
                 Locale.ROOT,
                 "probe latency under load: median %.1f ms, max %.1f ms (%s)",
-                tookNs[(tookNs.length - 1) / 2] / NS_PER_MS,
+                Median.lower(tookNs) / NS_PER_MS,
                 tookNs[tookNs.length - 1] / NS_PER_MS,
                 Units.count(tookNs.length, "read")));
   }

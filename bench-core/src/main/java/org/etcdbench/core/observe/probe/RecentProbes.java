@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.etcdbench.core.internal.Median;
 
 /** A sliding window of probes for evaluating percentiles. Not thread-safe. */
 final class RecentProbes {
@@ -49,7 +50,7 @@ final class RecentProbes {
   private String sentence(LatencyLimit limit, List<Probe> slow, long nowNs) {
     Comparator<Probe> byTime = Comparator.comparingLong(probe -> probe.tookNs(nowNs));
     Probe slowest = slow.stream().max(byTime).orElseThrow();
-    Probe median = probes.stream().sorted(byTime).skip((probes.size() - 1) / 2).iterator().next();
+    Probe median = Median.lower(probes, byTime);
     return String.format(
         Locale.ROOT,
         "%d of the last %d probe reads exceeded stop-if %s: max %.0f ms (member %s), median %.1f ms",

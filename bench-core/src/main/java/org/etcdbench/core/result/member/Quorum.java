@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Median;
 
 /**
  * The voters of a cluster, and a model of how long a write to its leader waits for disks and the
@@ -139,10 +140,7 @@ public record Quorum(
 
   /** The median; 0 without members. */
   static double median(List<MemberTiming> members, ToDoubleFunction<MemberTiming> value) {
-    double[] sorted = members.stream().mapToDouble(value).sorted().toArray();
-    return sorted.length == 0
-        ? 0
-        : (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    return members.isEmpty() ? 0 : Median.of(members.stream().mapToDouble(value).toArray());
   }
 
   /** The cluster after these members have joined. */

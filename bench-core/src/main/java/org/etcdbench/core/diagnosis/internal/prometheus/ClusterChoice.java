@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.History;
 import org.etcdbench.core.diagnosis.internal.Signal;
+import org.etcdbench.core.internal.Median;
 
 /** Makes sure that the queries select exactly one cluster. */
 record ClusterChoice(Prometheus server, TimeGrid grid) {
@@ -91,9 +92,8 @@ record ClusterChoice(Prometheus server, TimeGrid grid) {
             .mapToLong(
                 point -> members.values().stream().filter(values -> values[point] == 1).count())
             .filter(count -> count > 0)
-            .sorted()
             .toArray();
-    long leaders = counts.length == 0 ? 0 : counts[counts.length / 2];
+    long leaders = counts.length == 0 ? 0 : Median.upper(counts);
     if (members.size() <= MAX_MEMBERS && leaders <= 1) {
       return;
     }

@@ -26,6 +26,7 @@ import org.etcdbench.core.diagnosis.internal.KnownBugs;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.Windows;
+import org.etcdbench.core.internal.Median;
 
 /** Reads the history of one cluster, with a few queries to identify it and one for each signal. */
 public final class HistoryQueries {
@@ -120,14 +121,13 @@ public final class HistoryQueries {
                   i ->
                       values.at("/" + i + "/0").asDouble()
                           - values.at("/" + (i - 1) + "/0").asDouble())
-              .sorted()
               .toArray();
       if (gapsSec.length > 0) {
-        medians.add(Duration.ofSeconds(Math.max(1, Math.round(gapsSec[(gapsSec.length - 1) / 2]))));
+        medians.add(Duration.ofSeconds(Math.max(1, Math.round(Median.lower(gapsSec)))));
       }
     }
     // a member that was often down has long gaps, so the others decide
-    return medians.stream().sorted().skip(Math.max(0, medians.size() - 1) / 2).findFirst();
+    return medians.isEmpty() ? Optional.empty() : Optional.of(Median.lower(medians));
   }
 
   /** A reduced set of metrics may lack the IDs. */

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.etcdbench.core.capacity.Recovery;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
@@ -143,7 +144,7 @@ public final class RecoveryProbe {
           for (int i = 0; i < Recovery.STEADY.toSeconds(); i++) {
             medians.add(median(lane));
           }
-          return medians.stream().sorted().skip(medians.size() / 2).findFirst().orElseThrow();
+          return Median.upper(medians);
         });
   }
 

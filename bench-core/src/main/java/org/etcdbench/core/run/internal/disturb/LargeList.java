@@ -4,12 +4,12 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.DiscardingReader;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.run.internal.prefill.KeySet;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -57,7 +57,6 @@ public record LargeList(double medianSeconds, long bytes) {
         time.sleepUntil(startNs + PERIOD.toNanos());
       }
     }
-    Collections.sort(tookNs);
-    return new LargeList(tookNs.get(tookNs.size() / 2) / NS_PER_S, bytes);
+    return new LargeList(Median.upper(tookNs) / NS_PER_S, bytes);
   }
 }

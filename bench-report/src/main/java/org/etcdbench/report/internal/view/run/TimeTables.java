@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
@@ -63,7 +64,7 @@ final class TimeTables {
     int last = ascending.length - 1;
     return last < 0
         ? DoubleStream.of(Double.NaN, Double.NaN, Double.NaN)
-        : DoubleStream.of(ascending[0], ascending[ascending.length / 2], ascending[last]);
+        : DoubleStream.of(ascending[0], Median.upper(ascending), ascending[last]);
   }
 
   /** One run's per-second values of a column, sorted ascending. */

@@ -1,9 +1,9 @@
 package org.etcdbench.report.summary.internal.run;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
@@ -37,9 +37,8 @@ public final class DiskTimes {
             .map(Comparison.Row::result)
             .filter(row -> row.scenario().writes())
             .flatMap(row -> syncMs(row).stream())
-            .sorted(Comparator.naturalOrder())
             .toList();
-    return times.isEmpty() ? Optional.empty() : Optional.of(times.get(times.size() / 2));
+    return times.isEmpty() ? Optional.empty() : Optional.of(Median.upper(times));
   }
 
   private static Optional<Double> syncMs(ScenarioResult row) {
