@@ -3,8 +3,8 @@ package org.etcdbench.api.runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.internal.RequestKind;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
@@ -38,7 +38,7 @@ final class FewConnections {
         "Only a minority of the "
             + members
             + " members gets the "
-            + SlowMembers.list(kinds)
+            + Words.list(kinds)
             + ", so unavailability is not measured if that minority fails; "
             + (endpoints < members ? "list every member in --endpoints, and " : "")
             + "use -p target=all -p conns="

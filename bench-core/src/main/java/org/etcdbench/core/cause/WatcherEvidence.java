@@ -8,11 +8,11 @@ import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.WatcherDelays;
 import org.etcdbench.core.diagnosis.internal.WatcherDelays.Threshold;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.member.SlowMembers;
 
 /** Finds the members on which a test's requests waited for a lagging watcher. */
 record WatcherEvidence(ScenarioResult result) {
@@ -43,7 +43,7 @@ record WatcherEvidence(ScenarioResult result) {
         ? Optional.empty()
         : Optional.of(
             "requests waited for a lagging watcher on "
-                + SlowMembers.list(members)
+                + Words.list(members)
                 + ": while it was behind, applies were often blocked for over "
                 + Threshold.SHORT.ms()
                 + " ms, which backend commits do not explain");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.cluster.ControlPlane;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.observe.PeerRoundTrips;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.result.ClusterSnapshot;
@@ -48,7 +49,7 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
     if (!unknown.isEmpty()) {
       return check(
           Check.Verdict.UNKNOWN,
-          "fewer than " + MIN_SYNCS + " WAL syncs are known of " + SlowMembers.list(unknown));
+          "fewer than " + MIN_SYNCS + " WAL syncs are known of " + Words.list(unknown));
     }
     Optional<RoundTrips> measured = control.roundTrips(leader.get().name());
     if (measured.isEmpty()) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,10 +68,10 @@ public record Cause(
   /** Returns the table label for a bottleneck, such as {@code disk of h5}. */
   public String label(Kind of) {
     if (of == Kind.LAGGING_WATCHER && watchedMembers != null) {
-      return of.label() + " on " + SlowMembers.list(watchedMembers);
+      return of.label() + " on " + Words.list(watchedMembers);
     }
     return of == Kind.SLOW_DISKS && slowDisks != null
-        ? (slowDisks.size() == 1 ? "disk of " : "disks of ") + SlowMembers.list(slowDisks)
+        ? (slowDisks.size() == 1 ? "disk of " : "disks of ") + Words.list(slowDisks)
         : of.label();
   }
 

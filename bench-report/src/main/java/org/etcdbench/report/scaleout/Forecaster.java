@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.MachineUse;
@@ -21,7 +22,6 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
@@ -229,10 +229,10 @@ public final class Forecaster {
   private String change() {
     List<String> parts = new ArrayList<>();
     if (!plan.removed().isEmpty()) {
-      parts.add("without " + SlowMembers.list(plan.removed()));
+      parts.add("without " + Words.list(plan.removed()));
     }
     if (!plan.replaced().isEmpty()) {
-      parts.add("with " + SlowMembers.list(plan.replaced()) + " replaced");
+      parts.add("with " + Words.list(plan.replaced()) + " replaced");
     }
     plan.leader().ifPresent(name -> parts.add("led by " + name));
     return String.join(", ", parts);
@@ -310,7 +310,7 @@ public final class Forecaster {
                     + " Mbit/s limits writes of "
                     + Units.number(Math.round(bytes))
                     + " bytes to "
-                    + SlowMembers.list(
+                    + Words.list(
                         sizes.stream()
                             .map(
                                 size ->

@@ -8,6 +8,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
@@ -132,7 +133,7 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
             "For "
                 + Units.count(outcome.members(), "member")
                 + ", the slowest leave: "
-                + SlowMembers.list(surplus)
+                + Words.list(surplus)
                 + ".");
       }
     }
@@ -156,7 +157,7 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
     if (learners.isEmpty()) {
       return Optional.empty();
     }
-    String names = SlowMembers.list(learners.stream().map(MemberTiming::name).toList());
+    String names = Words.list(learners.stream().map(MemberTiming::name).toList());
     String are =
         learners.size() == 1 ? "The learner " + names + " is" : "The learners " + names + " are";
     return Optional.of(

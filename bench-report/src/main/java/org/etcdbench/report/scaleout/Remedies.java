@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
@@ -94,7 +95,7 @@ record Remedies(WriteModel model, UnaryOperator<Quorum> cluster) {
             || typical.voters() - names.size() < MIN_MEMBERS
         ? Optional.empty()
         : Optional.of(
-            new Step("do without " + SlowMembers.list(names), quorum -> quorum.without(names)));
+            new Step("do without " + Words.list(names), quorum -> quorum.without(names)));
   }
 
   /** Unless syncs vary much, the steady model spares the simulation of most steps. */

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Check;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.internal.RequestKind;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 
 /**
@@ -49,7 +49,7 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
               .toList();
       sentences.add(
           "Unavailability was not measured for "
-              + SlowMembers.list(kinds)
+              + Words.list(kinds)
               + " while a quorum kept serving, because no client was connected to it ("
               + (unmeasured.size() == 1
                   ? step(unmeasured.get(0))

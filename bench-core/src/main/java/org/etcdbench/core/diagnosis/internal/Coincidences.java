@@ -9,7 +9,7 @@ import java.util.stream.DoubleStream;
 import org.etcdbench.core.diagnosis.internal.History.Event;
 import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 
 /** Says what else happened during a period. */
 final class Coincidences {
@@ -42,7 +42,7 @@ final class Coincidences {
     }
     burst(writes, "writes", period).ifPresent(parts::add);
     burst(reads, "reads", period).ifPresent(parts::add);
-    return parts.isEmpty() ? "" : " At that time, " + SlowMembers.list(parts) + ".";
+    return parts.isEmpty() ? "" : " At that time, " + Words.list(parts) + ".";
   }
 
   private static String words(Event event) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.log.LogAnalysis;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.jspecify.annotations.Nullable;
 
 /** The problems, passed checks and missing evidence of a diagnosis. */
@@ -125,7 +125,7 @@ public final class Conclusions {
 
   /** The evidence of a problem is in the present tense, so only its title is kept. */
   private static Problem summary(Problem past) {
-    String where = past.members().isEmpty() ? "" : " (" + SlowMembers.list(past.members()) + ")";
+    String where = past.members().isEmpty() ? "" : " (" + Words.list(past.members()) + ")";
     String sentence = "Earlier: " + past.title() + where + ".";
     return Problem.of(Fault.RESOLVED, past.evidence()).withEach(one -> one.saying(sentence));
   }
@@ -149,7 +149,7 @@ public final class Conclusions {
           0,
           new Gap(
               "which of the outputs on "
-                  + SlowMembers.list(unordered)
+                  + Words.list(unordered)
                   + " is the latest. Their order is unknown, so the worse state stands",
               "Repeat the commands, and pass only the new output."));
     }

@@ -3,8 +3,8 @@ package org.etcdbench.core.diagnosis.internal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.log.LogCause;
-import org.etcdbench.core.result.member.SlowMembers;
 
 /**
  * The known faults, in the order of their rank within a severity. Each has its title and its
@@ -264,7 +264,7 @@ public enum Fault {
   /** The advice for these affected members, which it names if it concerns their data. */
   public String advice(List<String> members) {
     return advice.replace(
-        "{members}", members.isEmpty() ? "see its log" : SlowMembers.list(members));
+        "{members}", members.isEmpty() ? "see its log" : Words.list(members));
   }
 
   /** An occurrence with the usual severity and title. */

@@ -10,7 +10,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 
 /** Says what a history lacks. */
 final class HistoryCoverage {
@@ -77,7 +77,7 @@ final class HistoryCoverage {
       found.missing(
           "the history of "
               + metric.noun()
-              + (with.isEmpty() ? "" : " on " + SlowMembers.list(without)),
+              + (with.isEmpty() ? "" : " on " + Words.list(without)),
           "Check that Prometheus keeps the buckets of etcd's histograms.");
     }
   }

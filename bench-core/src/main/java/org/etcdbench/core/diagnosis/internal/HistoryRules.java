@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.History.Event;
 import org.etcdbench.core.diagnosis.internal.History.Kind;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 
 /** Finds when each member exceeded the thresholds of etcd's alerts. */
 public final class HistoryRules {
@@ -277,7 +277,7 @@ public final class HistoryRules {
         found.fact(
             "%s %s by %s UTC."
                 .formatted(
-                    SlowMembers.list(changes.stream().map(Event::member).sorted().toList()),
+                    Words.list(changes.stream().map(Event::member).sorted().toList()),
                     kind == Kind.JOIN ? "joined" : "left",
                     history.time(changes.get(changes.size() - 1).point())));
       }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 
 /** Judges the databases' sizes over time. */
 record HistorySpace(History history, Conclusions found) {
@@ -51,7 +51,7 @@ record HistorySpace(History history, Conclusions found) {
     if (withSize.isEmpty() || !without.isEmpty()) {
       found.missing(
           "the current database size and quota"
-              + (withSize.isEmpty() ? "" : " of " + SlowMembers.list(without)),
+              + (withSize.isEmpty() ? "" : " of " + Words.list(without)),
           "Check that Prometheus has etcd_mvcc_db_total_size_in_bytes at the end of the period.");
     }
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.Snapshot.Part;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 
 /** Two database files, and why their sizes differ. */
 public record SnapshotPair(Snapshot larger, Snapshot smaller) {
@@ -54,7 +54,7 @@ public record SnapshotPair(Snapshot larger, Snapshot smaller) {
   }
 
   private String parts(Part cause) {
-    return SlowMembers.list(
+    return Words.list(
         Stream.of(Part.values())
             .filter(part -> Math.abs(extraBytes(part)) >= NOTABLE_SHARE * extraBytes(cause))
             .sorted(Comparator.comparingLong(part -> -extraBytes(part)))

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 
 /**
  * Explains which members determine write latency, now or after a failure.
@@ -171,7 +172,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
   }
 
   private static String names(List<MemberTiming> members) {
-    return SlowMembers.list(members.stream().map(MemberTiming::name).toList());
+    return Words.list(members.stream().map(MemberTiming::name).toList());
   }
 
   private static String range(List<MemberTiming> members, ToDoubleFunction<MemberTiming> value) {

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Words;
 
 /**
  * The members that are much slower than the best of their cluster.
@@ -111,9 +112,6 @@ public record SlowMembers(Set<String> disks, Set<String> distant) {
 
   /** Names in a sentence, such as {@code m4, m5 and m6}. */
   public static String list(Collection<String> names) {
-    List<String> all = List.copyOf(names);
-    return all.size() == 1
-        ? all.get(0)
-        : String.join(", ", all.subList(0, all.size() - 1)) + " and " + all.get(all.size() - 1);
+    return Words.list(names);
   }
 }

@@ -26,10 +26,10 @@ import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.internal.BoundedLines;
 import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.internal.bolt.BoltFile;
 import org.etcdbench.core.internal.bolt.DamagedFileException;
 import org.etcdbench.core.observe.logs.LogException;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.jspecify.annotations.Nullable;
 
 /** Reads files, and keeps track of which had evidence, which had none and which were unreadable. */
@@ -229,7 +229,7 @@ final class FileReadings {
                 names.add((sources.size() - MAX_NAMED) + " more");
               }
               found.missing(
-                  "all of " + SlowMembers.list(names),
+                  "all of " + Words.list(names),
                   (sources.size() == 1 ? "It " : "Each ") + problem + ".");
             });
   }

@@ -27,12 +27,12 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
 import org.etcdbench.core.diagnosis.internal.status.Observation.HealthPass;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.observe.metrics.internal.PageClient;
 import org.etcdbench.core.observe.metrics.internal.ServerIds;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHealth;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -94,7 +94,7 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
         .forEach(
             (reason, names) ->
                 found.missing(
-                    "the status of " + SlowMembers.list(names), "Reason: " + reason + "."));
+                    "the status of " + Words.list(names), "Reason: " + reason + "."));
     outputs.add(context, rows);
     outputs.add(context, alarms(statuses, found));
     outputs.add(
@@ -189,7 +189,7 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
     }
     if (!unread.isEmpty()) {
       found.missing(
-          "the metrics of " + SlowMembers.list(unread.values()) + reason,
+          "the metrics of " + Words.list(unread.values()) + reason,
           "Give their --listen-metrics-urls with --metrics-urls, or pass a dump of each.");
     }
     return dumps;

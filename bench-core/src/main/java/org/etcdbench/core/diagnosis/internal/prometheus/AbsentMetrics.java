@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 
 /** Says which checks are impossible because the server does not keep their metrics. */
 final class AbsentMetrics {
@@ -40,9 +40,9 @@ final class AbsentMetrics {
     if (!absent.isEmpty()) {
       found.missing(
           "the history of "
-              + SlowMembers.list(
+              + Words.list(
                   absent.stream().map(name -> Objects.requireNonNull(CHECKS.get(name))).toList()),
-          "Check that Prometheus keeps " + SlowMembers.list(absent) + ".");
+          "Check that Prometheus keeps " + Words.list(absent) + ".");
     }
   }
 }

@@ -21,8 +21,8 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
 import org.etcdbench.core.diagnosis.internal.status.Observation.HealthPass;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.ActiveAlarm;
-import org.etcdbench.core.result.member.SlowMembers;
 
 /** Decides which alarms are still active. Every member reports all, so each is stated once. */
 final class AlarmRules {
@@ -170,7 +170,7 @@ final class AlarmRules {
       found.add(fault.shownBy(Source.STATUS.onCluster(Signal.ALARMS, 1, start + ".")));
       return;
     }
-    String sentence = start + " for " + SlowMembers.list(names) + ".";
+    String sentence = start + " for " + Words.list(names) + ".";
     names.forEach(
         name -> found.add(fault.shownBy(Source.STATUS.on(name, Signal.ALARMS, 1, sentence))));
   }

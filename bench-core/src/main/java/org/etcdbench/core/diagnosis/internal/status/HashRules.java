@@ -25,7 +25,7 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Hash;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Revisions;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 
 /** Judges whether the members hold equal data. */
 final class HashRules {
@@ -181,7 +181,7 @@ final class HashRules {
             .formatted(
                 history.last(),
                 byValue.asMap().entrySet().stream()
-                    .map(one -> one.getKey() + " on " + SlowMembers.list(one.getValue()))
+                    .map(one -> one.getKey() + " on " + Words.list(one.getValue()))
                     .collect(Collectors.joining("; ")));
     // a majority with one hash is taken to be right
     List<String> odd =
@@ -217,7 +217,7 @@ final class HashRules {
         + "Then compare again, because a running compaction also changes a hash: "
         + COMMAND
         + ". Only if the difference remains, remove "
-        + SlowMembers.list(odd)
+        + Words.list(odd)
         + " and add "
         + (odd.size() == 1 ? "it" : "each in turn")
         + " again with an empty data directory. Disarm any alarm last.";
@@ -240,7 +240,7 @@ final class HashRules {
     long revisions = known.values().stream().map(MemberState::revision).distinct().count();
     if (settled && revisions > 1) {
       String each =
-          SlowMembers.list(
+          Words.list(
               known.entrySet().stream()
                   .map(one -> one.getValue().revision() + " on " + one.getKey())
                   .toList());

@@ -22,8 +22,8 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Moment;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.MemberEntry;
-import org.etcdbench.core.result.member.SlowMembers;
 
 /** Counts the voters that are up, and says how many further failures the cluster survives. */
 final class QuorumRules {
@@ -149,7 +149,7 @@ final class QuorumRules {
       String sentence =
           "%s %s no connection to %s."
               .formatted(
-                  SlowMembers.list(unconnected),
+                  Words.list(unconnected),
                   unconnected.size() == 1 ? "has" : "have",
                   member.name());
       found.add(

@@ -26,8 +26,8 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Moment;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.MemberStatus;
-import org.etcdbench.core.result.member.SlowMembers;
 
 /**
  * Judges the latest state that the outputs of etcdctl or running members show, and reports earlier
@@ -175,7 +175,7 @@ public final class StatusRules {
                 one ->
                     one.getKey()
                         + " on "
-                        + SlowMembers.list(
+                        + Words.list(
                             one.getValue().stream().map(MemberCondition::name).toList()))
             .collect(Collectors.joining("; "));
     Problem problem =

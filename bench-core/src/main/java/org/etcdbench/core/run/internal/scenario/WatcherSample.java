@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.diagnosis.internal.WatcherDelays;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberMetrics;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.time.Time;
 
 /** Looks for a lagging watcher after a load was stopped too early to name its bottleneck. */
@@ -46,7 +46,7 @@ final class WatcherSample {
             new Finding(
                 Finding.Code.LAGGING_WATCHER,
                 "a lagging watcher on "
-                    + SlowMembers.list(members)
+                    + Words.list(members)
                     + " may have caused the slow reads"));
   }
 

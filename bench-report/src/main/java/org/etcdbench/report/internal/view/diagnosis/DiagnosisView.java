@@ -16,8 +16,8 @@ import org.etcdbench.core.diagnosis.internal.Ranking;
 import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.log.LogAnalysis;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -240,7 +240,7 @@ public final class DiagnosisView {
                 note(
                     Tone.NEUTRAL,
                     "Not checked",
-                    RowWords.capitalized(SlowMembers.list(one.getValue())) + ". " + one.getKey()))
+                    RowWords.capitalized(Words.list(one.getValue())) + ". " + one.getKey()))
         .toList();
   }
 

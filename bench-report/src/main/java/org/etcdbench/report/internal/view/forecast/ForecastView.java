@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -81,7 +81,7 @@ public final class ForecastView {
     return "etcd "
         + forecast.etcdVersion()
         + ": prediction for "
-        + SlowMembers.list(sizes())
+        + Words.list(sizes())
         + (sizes().equals(List.of("1")) ? " member" : " members")
         + (forecast.change().isEmpty() ? "" : " " + forecast.change())
         + ", from "

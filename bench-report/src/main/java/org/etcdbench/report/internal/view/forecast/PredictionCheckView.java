@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.QuorumText;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;
@@ -74,7 +74,7 @@ public final class PredictionCheckView {
   }
 
   private static String names(List<String> members) {
-    return members.isEmpty() ? "no member" : SlowMembers.list(members);
+    return members.isEmpty() ? "no member" : Words.list(members);
   }
 
   private static Optional<String> otherDisks(Forecast.Members assumed, ActualChange actual) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.report.gate.Candidate;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
@@ -159,7 +159,7 @@ record NormalResult(GateReport report, GatedFigure limiting) {
                 : "No tolerance up to "
                     + MAX_SUGGESTED_PCT
                     + "% covers the variation of "
-                    + SlowMembers.list(tooNoisy)
+                    + Words.list(tooNoisy)
                     + ". Collect more results, or use longer runs."));
   }
 }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.metric.Metric;
@@ -30,7 +30,7 @@ final class PooledPercentiles {
       return "";
     }
     return "The runs of each result are pooled for "
-        + SlowMembers.list(
+        + Words.list(
             Groups.map(
                 pooled,
                 series -> TrendAnswer.name(series.metric()),

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.StepEffect;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.internal.StoredTexts;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;
@@ -107,10 +107,10 @@ public final class ElectionTimeouts {
       return "No election timeout kept the leader through " + event + ".";
     }
     return (kept.size() == 1 ? "An election timeout of " : "Election timeouts of ")
-        + SlowMembers.list(kept)
+        + Words.list(kept)
         + " kept the leader through "
         + event
-        + (lost.isEmpty() ? "." : "; " + SlowMembers.list(lost) + " did not.");
+        + (lost.isEmpty() ? "." : "; " + Words.list(lost) + " did not.");
   }
 
   private static String failover(String event, List<Outcome> outcomes) {
@@ -119,7 +119,7 @@ public final class ElectionTimeouts {
     return "The failover after "
         + event
         + " took "
-        + SlowMembers.list(times)
+        + Words.list(times)
         + (outcomes.get(0).event().runs().size() > 1 ? " (medians)." : ".");
   }
 

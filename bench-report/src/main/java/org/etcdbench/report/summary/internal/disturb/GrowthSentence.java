@@ -3,9 +3,9 @@ package org.etcdbench.report.summary.internal.disturb;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.internal.StoredTexts;
 
 /** Answers how long it took to add members, and whether requests failed. */
@@ -57,9 +57,9 @@ public final class GrowthSentence {
             .toList();
     return (seconds.size() == 1 ? "the join took " : "the joins took ")
         + (repeated || joins.stream().anyMatch(JoinTimes::upperBound) ? "at most " : "")
-        + SlowMembers.list(seconds)
+        + Words.list(seconds)
         + " s"
-        + (behind.isEmpty() ? "" : ", " + SlowMembers.list(behind) + " had not caught up");
+        + (behind.isEmpty() ? "" : ", " + Words.list(behind) + " had not caught up");
   }
 
   /** Other events have their own failures. */

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.LeaseAudit;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.internal.StoredTexts;
 
 /** Describes an audit of leases. */
@@ -92,7 +92,7 @@ public final class LeaseSentences {
           + " runs)";
     }
     return " (on "
-        + SlowMembers.list(
+        + Words.list(
             expired.stream().map(LeaseAudit.Expiry::member).distinct().sorted().toList())
         + (expired.size() == 1 ? ", at " : ", from ")
         + Units.minutesAndSeconds(expired.get(0).atSeconds())

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -102,9 +103,6 @@ public final class Title {
 
   /** Such as {@code 5 and 7}. */
   public static String listed(List<String> values) {
-    int last = values.size() - 1;
-    return last == 0
-        ? values.get(0)
-        : String.join(", ", values.subList(0, last)) + " and " + values.get(last);
+    return Words.list(values);
   }
 }
