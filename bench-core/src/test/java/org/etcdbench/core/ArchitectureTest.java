@@ -113,7 +113,7 @@ class ArchitectureTest {
         knows("record..", "result", "scenario.."),
         knows(
             "observe",
-            "diagnosis.internal",
+            "fault.internal",
             "result.member..",
             "scenario..",
             "observe.metrics..",
@@ -127,9 +127,10 @@ class ArchitectureTest {
             "time.."),
         knows("observe.metrics..", "access..", "cluster", "driver..", "result", "time.."),
         knows("observe.probe..", "cluster", "driver..", "scenario..", "time..", "workload.."),
-        knows("observe.logs..", "diagnosis.internal", "result", "result.log.."),
+        knows("observe.logs..", "fault.internal", "result", "result.log.."),
         knows(
             "preflight..",
+            "fault.internal",
             "diagnosis.internal",
             "diagnosis.internal.status",
             "access..",
@@ -166,11 +167,12 @@ class ArchitectureTest {
 
   private static Stream<ArchRule> diagnosisArrows() {
     return Stream.of(
-        knows("diagnosis.internal", "result", "result.log", "result.member"),
-        knows("diagnosis.internal.status", "diagnosis.internal", "result", "result.member"),
+        knows("fault.internal", "result.log", "result.member"),
+        knows("diagnosis.internal", "fault.internal", "result", "result.log", "result.member"),
+        knows("diagnosis.internal.status", "diagnosis.internal", "fault.internal", "result", "result.member"),
         knows("internal.bolt"),
         knows(
-            "diagnosis.internal.snapshot", "diagnosis.internal", "internal.bolt", "result.member"),
+            "diagnosis.internal.snapshot", "diagnosis.internal", "fault.internal", "internal.bolt", "result.member"),
         knows("diagnosis.internal.prometheus", "access", "diagnosis.internal", "result.member"),
         knows(
             "diagnosis.internal.evidence",
@@ -179,6 +181,7 @@ class ArchitectureTest {
             "cluster.operate",
             "driver",
             "diagnosis.internal..",
+            "fault.internal",
             "observe.logs..",
             "internal.bolt",
             "observe.metrics.internal",
@@ -452,6 +455,7 @@ class ArchitectureTest {
       List.of(
           "",
           ".internal",
+          ".fault.internal",
           ".diagnosis.internal",
           ".diagnosis.internal.prometheus",
           ".internal.bolt",

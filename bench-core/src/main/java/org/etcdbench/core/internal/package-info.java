@@ -1,4 +1,4 @@
-/** Units, number formats, text input and shared limits for all modules. Internal. */
+/** Units, formats, medians, key ranges, text input and limits for all modules. Internal. */
 @NullMarked
 package org.etcdbench.core.internal;
 

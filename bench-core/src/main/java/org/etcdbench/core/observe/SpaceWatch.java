@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.core.diagnosis.internal.AlarmText;
+import org.etcdbench.core.fault.internal.AlarmText;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;

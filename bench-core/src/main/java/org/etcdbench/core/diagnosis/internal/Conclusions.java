@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.jspecify.annotations.Nullable;

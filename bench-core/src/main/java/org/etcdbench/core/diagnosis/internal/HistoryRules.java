@@ -20,6 +20,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.History.Event;
 import org.etcdbench.core.diagnosis.internal.History.Kind;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 
@@ -113,7 +115,7 @@ public final class HistoryRules {
                             Units.period(excess.main().length()),
                             excess.when(history));
                 Problem problem =
-                    fault.shownBy(Source.PROMETHEUS.on(member.getKey(), signal, 0, sentence));
+                    Problem.of(fault, Source.PROMETHEUS.on(member.getKey(), signal, 0, sentence));
                 // a single scrape may have met a start or an ordinary election
                 boolean once =
                     !excess.lasting() && excess.total().compareTo(history.windows().scrape()) <= 0;
@@ -136,8 +138,7 @@ public final class HistoryRules {
         .ifPresent(
             excess ->
                 add(
-                    Fault.QUORUM_LOST
-                        .shownBy(
+                    Problem.of(Fault.QUORUM_LOST, 
                             Source.PROMETHEUS.onCluster(
                                 Signal.VOTERS_DOWN,
                                 (double)
@@ -190,7 +191,7 @@ public final class HistoryRules {
                     .ifPresent(
                         excess ->
                             add(
-                                Fault.PEERS.shownBy(
+                                Problem.of(Fault.PEERS, 
                                     Source.PROMETHEUS.on(
                                         member,
                                         Signal.PEER_FAILURES_PER_SEC,
@@ -249,7 +250,7 @@ public final class HistoryRules {
                 String sentence =
                     member.getKey() + " " + what.apply(value) + " " + excess.when(history) + ".";
                 Problem problem =
-                    fault.shownBy(Source.PROMETHEUS.on(member.getKey(), signal, value, sentence));
+                    Problem.of(fault, Source.PROMETHEUS.on(member.getKey(), signal, value, sentence));
                 boolean critical =
                     signal == Signal.FAILED_REQUEST_SHARE
                         && value > MetricRules.CRITICAL_FAILED_SHARE;
@@ -315,8 +316,7 @@ public final class HistoryRules {
                 .formatted(total, within.applyAsInt(worst), time);
     boolean frequent = within.applyAsInt(worst) >= MetricRules.MANY_LEADER_CHANGES;
     found.add(
-        Fault.ELECTIONS
-            .shownBy(
+        Problem.of(Fault.ELECTIONS, 
                 Source.PROMETHEUS
                     .onCluster(Signal.LEADER_CHANGES, total, evidence)
                     .during(
@@ -332,7 +332,7 @@ public final class HistoryRules {
         .forEach(
             (member, all) ->
                 found.add(
-                    Fault.RESTARTS.shownBy(
+                    Problem.of(Fault.RESTARTS, 
                         Source.PROMETHEUS
                             .on(
                                 member,

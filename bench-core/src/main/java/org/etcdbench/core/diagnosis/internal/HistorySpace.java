@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.QuotaUse;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 
@@ -28,7 +30,7 @@ record HistorySpace(History history, Conclusions found) {
                 member,
                 bytes,
                 MemberState.ifSet((long) history.last(Signal.IN_USE_BYTES, member)),
-                MemberState.quota((long) history.last(Signal.QUOTA_BYTES, member))));
+                QuotaUse.quota((long) history.last(Signal.QUOTA_BYTES, member))));
     rules.compare(sizes);
     history.of(Signal.DB_BYTES).forEach(this::pastQuota);
     Growth.of(history)
@@ -60,7 +62,7 @@ record HistorySpace(History history, Conclusions found) {
     double[] quotas = history.of(Signal.QUOTA_BYTES).get(member);
     double[] shares = new double[sizes.length];
     Arrays.setAll(shares, point -> quotas == null ? Double.NaN : sizes[point] / quotas[point]);
-    Excess.of(history, shares, Excess.Scale.RATE, share -> share > SpaceRules.CRITICAL_SHARE)
+    Excess.of(history, shares, Excess.Scale.RATE, share -> share > QuotaUse.CRITICAL_SHARE)
         .ifPresent(
             excess -> {
               String sentence =
@@ -68,8 +70,7 @@ record HistorySpace(History history, Conclusions found) {
               Evidence evidence =
                   Source.PROMETHEUS.on(member, Signal.QUOTA_SHARE, excess.main().worst(), sentence);
               found.add(
-                  Fault.NEAR_QUOTA
-                      .shownBy(excess.dated(history, evidence))
+                  Problem.of(Fault.NEAR_QUOTA, excess.dated(history, evidence))
                       .titled("a database was near its quota"));
             });
   }
@@ -104,8 +105,7 @@ record HistorySpace(History history, Conclusions found) {
                 full == null ? "" : " At that rate it reaches its quota " + date(full) + ".");
     if (growth.isDue(history)) {
       found.add(
-          Fault.NEAR_QUOTA
-              .shownBy(
+          Problem.of(Fault.NEAR_QUOTA, 
                   Source.PROMETHEUS.on(
                       growth.member(), Signal.GROWTH_BYTES_PER_DAY, growth.bytesPerDay(), sentence))
               .titled("a database is growing toward its quota")

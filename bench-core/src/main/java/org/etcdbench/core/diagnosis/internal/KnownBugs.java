@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 
 /** The consistency bugs of etcd's releases, from its {@code CHANGELOG} directory. */
 public final class KnownBugs {
@@ -27,7 +29,7 @@ public final class KnownBugs {
   private record Bug(int minor, int fixed, Kind kind, String effect) {
     Problem in(Source source, String member, String version) {
       String sentence = "etcd %s %s; 3.%s.%s fixes that.".formatted(version, effect, minor, fixed);
-      Problem problem = Fault.DATA_BUG.shownBy(source.on(member, Signal.KNOWN_BUGS, 1, sentence));
+      Problem problem = Problem.of(Fault.DATA_BUG, source.on(member, Signal.KNOWN_BUGS, 1, sentence));
       return switch (kind) {
         case SERIOUS_DAMAGE -> problem;
         case RARE_DAMAGE -> problem.as(Severity.NOTE);

@@ -4,6 +4,8 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
 
 /**
@@ -131,7 +133,7 @@ public enum LatencyMetric {
     String evidence =
         "On %s, the p99 of %s was %s %s; the limit is %s ms."
             .formatted(member, noun, p99.text(), period, limitMs);
-    Problem problem = fault.shownBy(source.on(member, Signal.of(this), p99.fromMs(), evidence));
+    Problem problem = Problem.of(fault, source.on(member, Signal.of(this), p99.fromMs(), evidence));
     return Optional.of(
         exceeds(p99)
             ? problem.as(

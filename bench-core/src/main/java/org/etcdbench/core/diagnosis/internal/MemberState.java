@@ -71,11 +71,6 @@ public record MemberState(
     return leader || (appliedIndex != null && !lacksLeader());
   }
 
-  /** Converts a quota, which is off if it is negative, and unknown if it is 0. */
-  public static @Nullable Long quota(long bytes) {
-    return bytes < 0 ? Long.valueOf(Long.MAX_VALUE) : ifSet(bytes);
-  }
-
   /** Protobuf does not distinguish zero from an absent field. */
   public static @Nullable Long ifSet(long value) {
     return value > 0 ? Long.valueOf(value) : null;

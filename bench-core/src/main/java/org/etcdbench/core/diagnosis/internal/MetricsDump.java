@@ -12,6 +12,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.fault.internal.QuotaUse;
 import org.etcdbench.core.internal.Units;
 
 /**
@@ -50,7 +51,7 @@ public record MetricsDump(String source, Map<Series, Double> values) implements 
 
   public Optional<Long> quotaBytes() {
     return Optional.ofNullable(
-        MemberState.quota((long) sum("etcd_server_quota_backend_bytes").orElse(0)));
+        QuotaUse.quota((long) sum("etcd_server_quota_backend_bytes").orElse(0)));
   }
 
   public OptionalDouble dbBytes() {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 
 /**
  * A fault with the evidence for it.
@@ -26,6 +28,10 @@ public record Problem(
         evidence.stream().map(Evidence::member).filter(Objects::nonNull).distinct().toList();
     return new Problem(
         fault, fault.severity(), fault, fault.title(), members, evidence, fault.advice(members));
+  }
+
+  public static Problem of(Fault fault, Evidence evidence) {
+    return of(fault, List.of(evidence));
   }
 
   /** The name used in JSON. */

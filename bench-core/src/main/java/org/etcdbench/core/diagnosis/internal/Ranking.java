@@ -1,8 +1,6 @@
 package org.etcdbench.core.diagnosis.internal;
 
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,19 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.QuotaUse;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.result.log.LogAnalysis;
-import org.etcdbench.core.result.log.LogCause;
 
 /**
  * Orders problems from all sources: by severity, and then as {@link Fault} declares them. Causes of
  * slow requests have no fixed order, and rank by the delay that they caused.
  */
 public final class Ranking {
-  /**
-   * Some unexplained delays and stalls are aftereffects of a known cause, so they count for less.
-   */
-  private static final int UNEXPLAINED_DISCOUNT = 4;
-
   /** The symptoms of slow syncs that stay below the 1 s from which etcd logs them. */
   private static final Set<Fault> SIGNS_OF_SLOW_DISK =
       Set.of(Fault.LATE_HEARTBEATS, Fault.MEMBER_STALLED, Fault.UNEXPLAINED);
@@ -50,24 +45,8 @@ public final class Ranking {
     return List.copyOf(byFault.values());
   }
 
-  /** Sorts causes by total delay, except that a full quota comes first as it blocks all writes. */
-  public static List<LogCause> byDelay(Collection<LogCause> causes) {
-    return causes.stream()
-        .sorted(
-            Comparator.comparing((LogCause cause) -> cause.kind() == LogCause.Kind.QUOTA)
-                .thenComparing(Ranking::weight)
-                .reversed())
-        .toList();
-  }
-
-  private static Duration weight(LogCause cause) {
-    boolean vague =
-        cause.kind() == LogCause.Kind.UNEXPLAINED || cause.kind() == LogCause.Kind.MEMBER_STALLED;
-    return cause.held().dividedBy(vague ? UNEXPLAINED_DISCOUNT : 1);
-  }
-
   /**
-   * Gives causes that are sorted {@link #byDelay} the ranks that keep this order. They rank with a
+   * Gives causes that are sorted by delay the ranks that keep this order. They rank with a
    * slow disk, unless they explain less than remains unexplained or delayed nothing.
    */
   public static List<Problem> keepingOrder(List<Problem> causes) {
@@ -125,7 +104,7 @@ public final class Ranking {
         logs != null
             && logs.notChecked().contains(LogAnalysis.NotChecked.QUOTA)
             && problem.severity() != Severity.CRITICAL;
-    if (assumed && quotaBytes != null && quotaBytes > SpaceRules.DEFAULT_QUOTA_BYTES) {
+    if (assumed && quotaBytes != null && quotaBytes > QuotaUse.DEFAULT_QUOTA_BYTES) {
       return Optional.empty();
     }
     if (!diagnosis.recovered()) {

@@ -2,27 +2,15 @@ package org.etcdbench.core.diagnosis.internal;
 
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.QuotaUse;
 import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
 /** Judges database sizes, by the thresholds of etcd's alerts ({@code contrib/mixin}). */
 public final class SpaceRules {
-  static final long DEFAULT_QUOTA_BYTES = 2L << 30;
-  private static final double WARNING_SHARE = 0.8;
-  static final double CRITICAL_SHARE = 0.95;
-
-  /**
-   * A database that is full exceeds its quota by its last writes. A larger one has a higher quota.
-   */
-  private static final double FULL_SHARE = 1.01;
-
   /** Less free space than this is not worth a defragmentation. */
   private static final long NOTABLE_BYTES = 100L << 20;
-
-  private static final String FILLED =
-      "The data in use fills it, so a defragmentation alone frees too little. If the history is already compacted, raise --quota-backend-bytes or delete keys. Then compact, and defragment one member at a time.";
 
   private final Source source;
   private final Conclusions found;
@@ -34,17 +22,21 @@ public final class SpaceRules {
 
   public void check(
       String member, long dbBytes, @Nullable Long inUseBytes, @Nullable Long quotaBytes) {
+    QuotaUse use = new QuotaUse(dbBytes, inUseBytes, quotaBytes);
     if (quotaBytes != null) {
       found.quota(quotaBytes);
-    } else if (dbBytes > FULL_SHARE * DEFAULT_QUOTA_BYTES) {
+    } else if (use.impliesHigherQuota()) {
       found.missing(
           "the quota, which is above the default if no alarm is active",
           "Add a dump of /metrics, which states it.");
     }
-    nearQuota(source, member, dbBytes, inUseBytes, quotaBytes).ifPresent(found::add);
+    if (use.isNearQuota()) {
+      String sentence = member + " has " + use.text() + ".";
+      found.add(Problem.of(Fault.NEAR_QUOTA, source.on(member, Signal.QUOTA_SHARE, use.share(), sentence)).as(use.severity()).titled(use.title()).advising(use.advice()));
+    }
     if (inUseBytes != null && isMostOf(dbBytes - inUseBytes, dbBytes)) {
       found.add(
-          Fault.FRAGMENTED.shownBy(
+          Problem.of(Fault.FRAGMENTED, 
               source.on(
                   member,
                   Signal.IN_USE_BYTES,
@@ -53,49 +45,6 @@ public final class SpaceRules {
                       .formatted(
                           member, Units.decimalBytes(inUseBytes), Units.decimalBytes(dbBytes)))));
     }
-  }
-
-  /**
-   * Compares a database with its quota. An unknown quota is never a reason for a critical problem.
-   */
-  public static Optional<Problem> nearQuota(
-      Source source,
-      String member,
-      long dbBytes,
-      @Nullable Long inUseBytes,
-      @Nullable Long quotaBytes) {
-    long quota = Objects.requireNonNullElse(quotaBytes, DEFAULT_QUOTA_BYTES);
-    double share = (double) dbBytes / quota;
-    if (share <= WARNING_SHARE || (quotaBytes == null && share > FULL_SHARE)) {
-      return Optional.empty();
-    }
-    String sentence = member + " has " + usage(dbBytes, quotaBytes) + ".";
-    Problem problem =
-        Fault.NEAR_QUOTA.shownBy(source.on(member, Signal.QUOTA_SHARE, share, sentence));
-    if (quotaBytes != null && share > CRITICAL_SHARE) {
-      problem =
-          problem
-              .as(Severity.CRITICAL)
-              .titled(share >= 1 ? "a database exceeds its quota" : problem.title());
-    }
-    boolean filled = inUseBytes != null && inUseBytes > WARNING_SHARE * quota;
-    return Optional.of(filled ? problem.advising(FILLED) : problem);
-  }
-
-  /** A size with its share of the quota, in words. */
-  public static String usage(long dbBytes, @Nullable Long quotaBytes) {
-    long quota = Objects.requireNonNullElse(quotaBytes, DEFAULT_QUOTA_BYTES);
-    return "%s, which is %s of %s quota of %s"
-        .formatted(
-            Units.decimalBytes(dbBytes),
-            Units.percent(100.0 * dbBytes / quota, 0),
-            quotaBytes == null ? "the default" : "its",
-            Units.decimalBytes(quota));
-  }
-
-  /** Whether a database is so large that the default quota would be a problem. */
-  public static boolean needsQuota(long dbBytes) {
-    return dbBytes > WARNING_SHARE * DEFAULT_QUOTA_BYTES;
   }
 
   /** Whether a part is over half of a database, and large enough to be worth recovering. */
@@ -122,7 +71,7 @@ public final class SpaceRules {
     long small = Math.max(1, least.getValue());
     if (areUnequal(small, most.getValue())) {
       found.add(
-          Fault.UNEQUAL_SIZES.shownBy(
+          Problem.of(Fault.UNEQUAL_SIZES, 
               source.on(
                   most.getKey(),
                   Signal.DB_BYTES,

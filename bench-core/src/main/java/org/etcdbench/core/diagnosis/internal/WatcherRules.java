@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.WatcherDelays.Threshold;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
 
 /** Judges the slow watchers in one member's dumps of {@code /metrics}. */
@@ -58,7 +60,7 @@ record WatcherRules(String member, Conclusions found) {
       WatcherDelays delays = WatcherDelays.of(counts, threshold);
       if (test.test(delays)) {
         return Optional.of(
-            Fault.LAGGING_WATCHER.shownBy(
+            Problem.of(Fault.LAGGING_WATCHER, 
                 Source.METRICS.on(
                     member,
                     Signal.BLOCKED_APPLIES,

@@ -1,4 +1,4 @@
-/** Internal. The known faults of a cluster, and the rules that find them in evidence. */
+/** Internal. The rules that find faults in evidence, and the ranking of the problems found. */
 @NullMarked
 package org.etcdbench.core.diagnosis.internal;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.fault.internal.Fault;
 
 /** Finds the figures, dates and IDs for the summary of a fault. */
 final class FaultDetails {

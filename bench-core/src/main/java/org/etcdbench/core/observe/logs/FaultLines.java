@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.diagnosis.internal.Fault;
-import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
-import org.etcdbench.core.diagnosis.internal.Symptom;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.KnownSymptoms;
+import org.etcdbench.core.fault.internal.Symptom;
 
 /** Tells which fault, if any, one log entry reports. */
 final class FaultLines {

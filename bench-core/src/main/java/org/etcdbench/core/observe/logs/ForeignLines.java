@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.diagnosis.internal.Fault;
-import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
-import org.etcdbench.core.diagnosis.internal.Phrases;
-import org.etcdbench.core.diagnosis.internal.Symptom;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.KnownSymptoms;
+import org.etcdbench.core.fault.internal.Phrases;
+import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.observe.logs.internal.LogSigns;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,12 @@ package org.etcdbench.core.observe.logs;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -16,8 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.etcdbench.core.diagnosis.internal.Fault;
-import org.etcdbench.core.diagnosis.internal.Ranking;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
@@ -33,6 +34,11 @@ public final class LogAnalyzer {
 
   /** The limit on unattributed requests across all members. Each takes about 500 bytes. */
   private static final int MAX_OPEN_REQUESTS = 60_000;
+
+  /**
+   * Some unexplained delays and stalls are aftereffects of a known cause, so they count for less.
+   */
+  private static final int UNEXPLAINED_DISCOUNT = 4;
 
   private final LocalDate latest;
   private final MemberTally.Shared shared =
@@ -247,7 +253,23 @@ public final class LogAnalyzer {
       all.computeIfPresent(
           Kind.UNEXPLAINED, (kind, cause) -> cause.waitingRequests() > 0 ? cause : null);
     }
-    return Ranking.byDelay(all.values());
+    return byDelay(all.values());
+  }
+
+  /** Sorts causes by total delay, except that a full quota comes first as it blocks all writes. */
+  private static List<LogCause> byDelay(Collection<LogCause> causes) {
+    return causes.stream()
+        .sorted(
+            Comparator.comparing((LogCause cause) -> cause.kind() == Kind.QUOTA)
+                .thenComparing(LogAnalyzer::weight)
+                .reversed())
+        .toList();
+  }
+
+  private static Duration weight(LogCause cause) {
+    boolean vague =
+        cause.kind() == Kind.UNEXPLAINED || cause.kind() == Kind.MEMBER_STALLED;
+    return cause.held().dividedBy(vague ? UNEXPLAINED_DISCOUNT : 1);
   }
 
   private static LoggedMember both(LoggedMember one, LoggedMember other) {

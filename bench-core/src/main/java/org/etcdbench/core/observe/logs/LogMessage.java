@@ -1,16 +1,16 @@
 package org.etcdbench.core.observe.logs;
 
-import static org.etcdbench.core.diagnosis.internal.Versions.ALL;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_4;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_4_TO_3_5;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_4_TO_3_6;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_5;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_6;
-import static org.etcdbench.core.diagnosis.internal.Versions.ONLY_3_4;
-import static org.etcdbench.core.diagnosis.internal.Versions.UNTIL_3_4;
-import static org.etcdbench.core.diagnosis.internal.Versions.UNTIL_3_5;
+import static org.etcdbench.core.fault.internal.Versions.ALL;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_4;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_4_TO_3_5;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_4_TO_3_6;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_5;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_6;
+import static org.etcdbench.core.fault.internal.Versions.ONLY_3_4;
+import static org.etcdbench.core.fault.internal.Versions.UNTIL_3_4;
+import static org.etcdbench.core.fault.internal.Versions.UNTIL_3_5;
 
-import org.etcdbench.core.diagnosis.internal.Phrases;
+import org.etcdbench.core.fault.internal.Phrases;
 
 /** The messages that mark the events of a member's life, with the versions that print them. */
 enum LogMessage {

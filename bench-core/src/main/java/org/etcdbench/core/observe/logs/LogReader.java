@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
-import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.BoundedLines;
 import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.result.log.LogSource;

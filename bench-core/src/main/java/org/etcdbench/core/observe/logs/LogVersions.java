@@ -1,8 +1,8 @@
 package org.etcdbench.core.observe.logs;
 
 import java.util.List;
-import org.etcdbench.core.diagnosis.internal.Phrases;
-import org.etcdbench.core.diagnosis.internal.Versions;
+import org.etcdbench.core.fault.internal.Phrases;
+import org.etcdbench.core.fault.internal.Versions;
 
 /** Tells from a line which versions of etcd can have logged it. */
 final class LogVersions {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.diagnosis.internal.Fault;
-import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.KnownSymptoms;
 import org.etcdbench.core.observe.logs.internal.LogSigns;
 import org.etcdbench.core.result.LogEvents;
 

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.etcdbench.core.diagnosis.internal.Fault;
-import org.etcdbench.core.diagnosis.internal.Symptom;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
-import org.etcdbench.core.diagnosis.internal.Fault;
-import org.etcdbench.core.diagnosis.internal.Symptom;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Symptom;
 
 /** Finds a member that receives the signal to stop more often than maintenance explains. */
 final class RepeatedStops {

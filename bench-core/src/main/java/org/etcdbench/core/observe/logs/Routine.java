@@ -1,15 +1,15 @@
 package org.etcdbench.core.observe.logs;
 
-import static org.etcdbench.core.diagnosis.internal.Versions.ALL;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_4;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_5;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_6;
-import static org.etcdbench.core.diagnosis.internal.Versions.ONLY_3_3;
-import static org.etcdbench.core.diagnosis.internal.Versions.UNTIL_3_4;
+import static org.etcdbench.core.fault.internal.Versions.ALL;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_4;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_5;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_6;
+import static org.etcdbench.core.fault.internal.Versions.ONLY_3_3;
+import static org.etcdbench.core.fault.internal.Versions.UNTIL_3_4;
 
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.diagnosis.internal.Phrases;
+import org.etcdbench.core.fault.internal.Phrases;
 
 /** The kinds of warning and error that healthy clusters log too. The first that matches applies. */
 enum Routine {

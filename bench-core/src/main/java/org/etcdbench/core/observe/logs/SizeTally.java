@@ -8,11 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.etcdbench.core.diagnosis.internal.MemberState;
-import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.Severity;
-import org.etcdbench.core.diagnosis.internal.Source;
-import org.etcdbench.core.diagnosis.internal.SpaceRules;
+import java.util.stream.Stream;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.QuotaUse;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.observe.logs.LogClock.Place;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +30,7 @@ final class SizeTally {
 
   private record Quota(long bytes, Place place) {}
 
-  /** A member whose database is near its quota. */
-  private record Finding(String member, Size size, Problem problem) {}
+  private record Database(String member, Size size, QuotaUse use) {}
 
   private final Map<String, Size> sizes = new LinkedHashMap<>();
   private final Map<String, Quota> quotas = new HashMap<>();
@@ -51,7 +49,7 @@ final class SizeTally {
                   entry
                       .fields()
                       .getOrDefault("quota-size-bytes", entry.text("quota-backend-bytes"))))
-          .map(MemberState::quota)
+          .map(QuotaUse::quota)
           .ifPresent(
               bytes ->
                   quotas.merge(
@@ -65,34 +63,28 @@ final class SizeTally {
    * Whether a database is large enough for its quota to matter, and the log does not state that.
    */
   boolean lacksQuota() {
-    return sizes.entrySet().stream()
-        .anyMatch(
-            one ->
-                !quotas.containsKey(one.getKey())
-                    && SpaceRules.needsQuota(one.getValue().dbBytes()));
+    return databases().anyMatch(one -> one.use().needsQuota());
   }
 
   /** The databases that are near their quota. The summary describes the worst. */
   Optional<LogFault> fault() {
-    List<Finding> findings =
-        sizes.entrySet().stream()
-            .flatMap(one -> judge(one.getKey(), one.getValue()).stream())
+    List<Database> findings = databases().filter(one -> one.use().isNearQuota())
             .sorted(
-                Comparator.comparing((Finding one) -> one.problem().severity())
+                Comparator.comparing((Database one) -> one.use().severity())
                     .thenComparingLong(one -> -one.size().dbBytes()))
             .toList();
     if (findings.isEmpty()) {
       return Optional.empty();
     }
-    Finding worst = findings.get(0);
-    Problem problem = worst.problem();
+    Database worst = findings.get(0);
+    QuotaUse use = worst.use();
     Size size = worst.size();
     return Optional.of(
         new LogFault(
-            problem.code(),
-            problem.title()
+            Fault.NEAR_QUOTA.code(),
+            use.title()
                 + " ("
-                + SpaceRules.usage(size.dbBytes(), quotaBytes(worst.member()))
+                + use.text()
                 + ")",
             LogTexts.excerpt(example(size.entry())),
             false,
@@ -103,8 +95,8 @@ final class SizeTally {
                             one.member(), 1, one.size().place().at(), one.size().place().at()))
                 .toList(),
             false,
-            problem.severity() == Severity.CRITICAL,
-            problem.advice()));
+            use.severity() == Severity.CRITICAL,
+            use.advice()));
   }
 
   private static String example(LogEntry entry) {
@@ -115,10 +107,12 @@ final class SizeTally {
             false));
   }
 
-  private Optional<Finding> judge(String member, Size size) {
-    return SpaceRules.nearQuota(
-            Source.LOG, member, size.dbBytes(), size.inUseBytes(), quotaBytes(member))
-        .map(problem -> new Finding(member, size, problem));
+  private Stream<Database> databases() {
+    return sizes.entrySet().stream().map(one -> database(one.getKey(), one.getValue()));
+  }
+
+  private Database database(String member, Size size) {
+    return new Database(member, size, new QuotaUse(size.dbBytes(), size.inUseBytes(), quotaBytes(member)));
   }
 
   private @Nullable Long quotaBytes(String member) {

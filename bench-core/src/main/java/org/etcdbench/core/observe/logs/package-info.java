@@ -2,7 +2,8 @@
  * Reads etcd's logs: the entries that managed members wrote during a measurement, and the logs that
  * users bring.
  *
- * <p>Must not depend on the load, its driver or how the events affect a result.
+ * <p>Must not depend on the load, its driver, {@code core.diagnosis} or how the events affect a
+ * result.
  *
  * <p>Internal; API that was already released remains available.
  */

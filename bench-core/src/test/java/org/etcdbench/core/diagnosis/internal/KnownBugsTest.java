@@ -2,6 +2,8 @@ package org.etcdbench.core.diagnosis.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.EtcdForTests;
-import org.etcdbench.core.diagnosis.internal.KnownSymptoms;
-import org.etcdbench.core.diagnosis.internal.Phrases;
-import org.etcdbench.core.diagnosis.internal.Symptom;
+import org.etcdbench.core.fault.internal.KnownSymptoms;
+import org.etcdbench.core.fault.internal.Phrases;
+import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.junit.jupiter.params.ParameterizedTest;
 

@@ -2,7 +2,7 @@ package org.etcdbench.report.internal.logs;
 
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.diagnosis.internal.Fault;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;

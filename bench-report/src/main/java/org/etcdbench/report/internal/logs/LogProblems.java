@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.Evidence;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Ranking;
-import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
@@ -161,8 +161,7 @@ public final class LogProblems {
     LogTimeline timeline = logs.timeline();
 
     Fault fault = Fault.of(cause.kind());
-    return fault
-        .shownBy(timeline == null ? held : held.during(timeline.first(), timeline.last()))
+    return Problem.of(fault, timeline == null ? held : held.during(timeline.first(), timeline.last()))
         .advising(text.advice())
         .as(isOrdinary(cause, logs) ? Severity.NOTE : fault.severity());
   }

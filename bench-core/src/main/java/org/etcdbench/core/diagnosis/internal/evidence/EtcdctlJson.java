@@ -13,6 +13,7 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Alarms;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Hash;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Listed;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
+import org.etcdbench.core.fault.internal.QuotaUse;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
 
@@ -84,7 +85,7 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
             MemberState.ifSet(status.at("/header/revision").asLong()),
             status.path("dbSize").asLong(),
             MemberState.ifSet(status.path("dbSizeInUse").asLong()),
-            MemberState.quota(status.path("dbSizeQuota").asLong()),
+            QuotaUse.quota(status.path("dbSizeQuota").asLong()),
             // etcd 3.3 reports no errors, and omits an unknown leader
             status.has("leader") || status.has("errors")
                 ? String.join(", ", texts(status.path("errors")))

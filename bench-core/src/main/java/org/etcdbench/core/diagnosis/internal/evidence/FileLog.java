@@ -3,10 +3,10 @@ package org.etcdbench.core.diagnosis.internal.evidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.MemberState;
-import org.etcdbench.core.diagnosis.internal.Phrases;
-import org.etcdbench.core.diagnosis.internal.Versions;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Phrases;
+import org.etcdbench.core.fault.internal.Versions;
 import org.etcdbench.core.observe.logs.LogException;
 import org.etcdbench.core.observe.logs.LogInput;
 

@@ -13,10 +13,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.LatencyMetric;
+import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +109,7 @@ final class FioOutput {
               .formatted(result.getKey(), Units.time(result.getValue()), limitMs);
       if (result.getValue() >= limitMs) {
         found.add(
-            Fault.SLOW_DISK.shownBy(
+            Problem.of(Fault.SLOW_DISK, 
                 Source.DISK_TEST.onCluster(Signal.WAL_SYNC_P99_MS, result.getValue(), sentence)));
       } else {
         found.fact(sentence);

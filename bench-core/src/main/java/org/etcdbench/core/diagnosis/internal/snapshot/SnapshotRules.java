@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.SpaceRules;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.ActiveAlarm;
 
@@ -46,7 +46,7 @@ public final class SnapshotRules {
 
   private static Problem alarm(Snapshot snapshot, ActiveAlarm alarm) {
     Fault fault = alarm.noSpace() ? Fault.QUOTA : Fault.CORRUPTION;
-    return fault.shownBy(
+    return Problem.of(fault, 
         Source.SNAPSHOT.on(
             snapshot.file(),
             Signal.ALARMS,
@@ -59,8 +59,7 @@ public final class SnapshotRules {
     String sentence =
         file
             + " was read from its other meta page, as etcd would read it, and may lack its last transaction.";
-    return Fault.DAMAGED_DATA
-        .shownBy(Source.SNAPSHOT.on(file, Signal.ERRORS, 1, sentence))
+    return Problem.of(Fault.DAMAGED_DATA, Source.SNAPSHOT.on(file, Signal.ERRORS, 1, sentence))
         .as(Severity.NOTE)
         .titled("a meta page of a database is invalid")
         .advising(
@@ -87,8 +86,7 @@ public final class SnapshotRules {
                         + " earlier");
     // a busy cluster has much history between its regular compactions
     found.add(
-        Fault.UNCOMPACTED
-            .shownBy(
+        Problem.of(Fault.UNCOMPACTED, 
                 Source.SNAPSHOT.on(
                     snapshot.file(),
                     Signal.HISTORY_BYTES,
@@ -127,8 +125,7 @@ public final class SnapshotRules {
     String sentence =
         "%s and %s are both at revision %s, but their live data differs."
             .formatted(first.file(), second.file(), Units.number(first.origin().revision()));
-    return Fault.CORRUPTION
-        .shownBy(
+    return Problem.of(Fault.CORRUPTION, 
             Source.SNAPSHOT.onCluster(
                 Signal.REVISIONS, (double) first.origin().revision(), sentence))
         .as(Severity.WARNING)

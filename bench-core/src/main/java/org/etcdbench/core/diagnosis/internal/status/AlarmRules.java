@@ -9,9 +9,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.diagnosis.internal.AlarmText;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
@@ -21,6 +19,8 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
 import org.etcdbench.core.diagnosis.internal.status.Observation.HealthPass;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.AlarmText;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.ActiveAlarm;
 
@@ -167,12 +167,12 @@ final class AlarmRules {
             .toList();
     String start = "The " + kind + " alarm is active";
     if (names.isEmpty()) {
-      found.add(fault.shownBy(Source.STATUS.onCluster(Signal.ALARMS, 1, start + ".")));
+      found.add(Problem.of(fault, Source.STATUS.onCluster(Signal.ALARMS, 1, start + ".")));
       return;
     }
     String sentence = start + " for " + Words.list(names) + ".";
     names.forEach(
-        name -> found.add(fault.shownBy(Source.STATUS.on(name, Signal.ALARMS, 1, sentence))));
+        name -> found.add(Problem.of(fault, Source.STATUS.on(name, Signal.ALARMS, 1, sentence))));
   }
 
   private String nameOf(String id) {
@@ -185,9 +185,8 @@ final class AlarmRules {
   /** Disarming repairs nothing, so data that differed may still differ. */
   private static void cleared(String kind, boolean dataVerified, Conclusions found) {
     Problem problem =
-        FAULTS
-            .getOrDefault(kind, Fault.MEMBER_DOWN)
-            .shownBy(
+        Problem.of(FAULTS
+            .getOrDefault(kind, Fault.MEMBER_DOWN), 
                 Source.STATUS.onCluster(
                     Signal.ALARMS, 0, "The " + kind + " alarm was active, and has been cleared."));
     if (kind.equals(CORRUPT) && !dataVerified) {

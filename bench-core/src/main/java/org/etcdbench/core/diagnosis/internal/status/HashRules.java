@@ -15,16 +15,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
 import org.etcdbench.core.diagnosis.internal.Evidence;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Hash;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Revisions;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Words;
 
 /** Judges whether the members hold equal data. */
@@ -246,7 +246,7 @@ final class HashRules {
                   .toList());
       found.add(
           suspicion(
-              Fault.CORRUPTION.shownBy(
+              Problem.of(Fault.CORRUPTION, 
                   Source.STATUS.onCluster(
                       Signal.REVISIONS,
                       (double) revisions,

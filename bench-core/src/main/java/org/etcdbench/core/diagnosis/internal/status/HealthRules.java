@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
 import org.etcdbench.core.diagnosis.internal.status.Observation.HealthPass;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
 
 /** Judges the requests that members failed or served slowly. */
@@ -73,9 +73,8 @@ record HealthRules(Conclusions found) {
   /** The problem that an error of a member shows. */
   static Problem problem(String member, String error) {
     Fault other = error.contains(MemberState.NO_LEADER) ? Fault.NO_LEADER : Fault.MEMBER_DOWN;
-    return Fault.reportedBy(error)
-        .orElse(other)
-        .shownBy(Source.STATUS.on(member, Signal.ERRORS, 1, member + ": " + error + "."));
+    return Problem.of(Fault.reportedBy(error)
+        .orElse(other), Source.STATUS.on(member, Signal.ERRORS, 1, member + ": " + error + "."));
   }
 
   private static Problem failure(MemberCondition member, String error, boolean noneServed) {
@@ -106,12 +105,12 @@ record HealthRules(Conclusions found) {
     if (outages >= REPEATED) {
       String sentence = member.name() + " failed and recovered " + outages + " times.";
       found.add(
-          Fault.MEMBER_DOWN.shownBy(
+          Problem.of(Fault.MEMBER_DOWN, 
               Source.STATUS.on(member.name(), Signal.ERRORS, (double) outages, sentence)));
     } else {
       String sentence = member.name() + " failed a request, and answered again later.";
       found.ended(
-          Fault.MEMBER_DOWN.shownBy(Source.STATUS.on(member.name(), Signal.ERRORS, 1, sentence)));
+          Problem.of(Fault.MEMBER_DOWN, Source.STATUS.on(member.name(), Signal.ERRORS, 1, sentence)));
     }
   }
 
@@ -164,8 +163,7 @@ record HealthRules(Conclusions found) {
     String sentence =
         "The health check took %s on %s; the limit is %s s."
             .formatted(Units.time(tookMs), member, SLOW.toSeconds());
-    return Fault.SLOW_REQUESTS
-        .shownBy(Source.STATUS.on(member, Signal.HEALTH_CHECK_MS, tookMs, sentence))
+    return Problem.of(Fault.SLOW_REQUESTS, Source.STATUS.on(member, Signal.HEALTH_CHECK_MS, tookMs, sentence))
         .titled("a health check was slow")
         .advising(
             "Repeat the check, because an election also delays it. If it stays slow, add that member's log and metrics.");

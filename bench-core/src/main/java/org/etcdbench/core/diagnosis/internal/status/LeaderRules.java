@@ -6,14 +6,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 
 /** Judges who leads the cluster, and tells an election from members that lead separate clusters. */
 final class LeaderRules {
@@ -65,7 +65,7 @@ final class LeaderRules {
     boolean atOnce = current.stream().map(one -> one.when().number()).distinct().count() == 1;
     if (hasAllStatuses && atOnce) {
       found.add(
-          Fault.NO_LEADER.shownBy(
+          Problem.of(Fault.NO_LEADER, 
               Source.STATUS.onCluster(Signal.LEADERS, 0, "No member reports being the leader.")));
     } else if (!current.isEmpty() && members.stream().noneMatch(MemberCondition::isLeaderless)) {
       found.missing(
@@ -118,8 +118,7 @@ final class LeaderRules {
   }
 
   private static Problem rivalry(Claim older, Claim newer, String rest) {
-    return Fault.CLUSTER_MISMATCH
-        .shownBy(
+    return Problem.of(Fault.CLUSTER_MISMATCH, 
             Source.STATUS.onCluster(
                 Signal.LEADERS, 2, older.words() + " and " + newer.words() + rest))
         .titled("several members report being the leader")
@@ -152,8 +151,7 @@ final class LeaderRules {
             ? change
             : change + " That was the last of at least " + (byTerm.size() - 1) + " elections.";
     found.add(
-        Fault.ELECTIONS
-            .shownBy(Source.STATUS.onCluster(Signal.LEADER_CHANGES, byTerm.size() - 1.0, sentence))
+        Problem.of(Fault.ELECTIONS, Source.STATUS.onCluster(Signal.LEADER_CHANGES, byTerm.size() - 1.0, sentence))
             .as(Severity.NOTE));
   }
 }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.KnownBugs;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
@@ -22,6 +21,7 @@ import org.etcdbench.core.diagnosis.internal.SpaceRules;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.Fault;
 
 /** Judges the status of one member by itself. */
 record MemberRules(MemberCondition member, Conclusions found) {
@@ -78,7 +78,7 @@ record MemberRules(MemberCondition member, Conclusions found) {
             "%s and %s both have the ID %s, but lead with different terms or indexes."
                 .formatted(one.name(), other.name(), one.id());
         found.add(
-            Fault.CLUSTER_MISMATCH.shownBy(Source.STATUS.onCluster(Signal.LEADERS, 2, sentence)));
+            Problem.of(Fault.CLUSTER_MISMATCH, Source.STATUS.onCluster(Signal.LEADERS, 2, sentence)));
         return;
       }
     }

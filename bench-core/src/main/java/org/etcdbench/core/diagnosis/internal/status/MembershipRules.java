@@ -4,10 +4,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
-import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.result.member.MemberEntry;
 
 /** Judges the member list and the members' versions, and says which members were not asked. */
@@ -39,7 +40,7 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
 
   private void even(long voters) {
     found.add(
-        Fault.MEMBERSHIP.shownBy(
+        Problem.of(Fault.MEMBERSHIP, 
             Source.STATUS.onCluster(
                 Signal.VOTERS,
                 (double) voters,
@@ -50,7 +51,7 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
     boolean answered = member.answers().findAny().isPresent();
     if (!entry.started() && !answered) {
       String sentence = "Member " + entry.id() + " was added but has never started.";
-      found.add(Fault.MEMBERSHIP.shownBy(Source.STATUS.on(entry.id(), Signal.UP, 0, sentence)));
+      found.add(Problem.of(Fault.MEMBERSHIP, Source.STATUS.on(entry.id(), Signal.UP, 0, sentence)));
       return;
     }
     String name = member.member().listedName().orElse(member.name());
@@ -75,8 +76,7 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
     List<Set<Member>> lists = List.copyOf(membership.versions());
     if (lists.stream().anyMatch(list -> Collections.disjoint(list, lists.get(0)))) {
       found.add(
-          Fault.CLUSTER_MISMATCH
-              .shownBy(
+          Problem.of(Fault.CLUSTER_MISMATCH, 
                   Source.STATUS.onCluster(
                       Signal.CLUSTER_IDS, 2, "Two member lists have no member in common."))
               .as(Severity.WARNING)
@@ -103,7 +103,7 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
             .toList();
     if (versions.size() > 1) {
       found.add(
-          Fault.MEMBERSHIP.shownBy(
+          Problem.of(Fault.MEMBERSHIP, 
               Source.STATUS.onCluster(
                   Signal.VERSIONS,
                   versions.size(),

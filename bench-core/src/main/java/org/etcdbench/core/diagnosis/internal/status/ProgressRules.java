@@ -6,12 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.MemberState;
+import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Units;
 
 /** Judges how far each member has come in the raft log. */
@@ -75,7 +76,7 @@ final class ProgressRules {
             .formatted(
                 member, Units.number(entries), certain ? "" : ", unless its status is just older");
     found.add(
-        Fault.APPLY_LAG.shownBy(
+        Problem.of(Fault.APPLY_LAG, 
             Source.STATUS.on(member, Signal.UNAPPLIED_ENTRIES, (double) entries, sentence)));
     return true;
   }

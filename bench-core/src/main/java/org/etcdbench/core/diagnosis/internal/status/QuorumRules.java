@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Quorum;
 import org.etcdbench.core.diagnosis.internal.Signal;
@@ -22,6 +21,7 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Moment;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.MemberEntry;
 
@@ -67,7 +67,7 @@ final class QuorumRules {
       if (complete && down > 0 && 2 * down >= voters.size()) {
         String sentence = down + " of " + voters.size() + " voters do not serve requests.";
         Problem lost =
-            Fault.QUORUM_LOST.shownBy(Source.STATUS.onCluster(Signal.VOTERS_DOWN, down, sentence));
+            Problem.of(Fault.QUORUM_LOST, Source.STATUS.onCluster(Signal.VOTERS_DOWN, down, sentence));
         found.add(TlsAdvice.appliesTo(members) ? TlsAdvice.addTo(lost) : lost);
         found.quorum(new Quorum(voters.size(), states.count(State.UP), down, true));
       }
@@ -153,7 +153,7 @@ final class QuorumRules {
                   unconnected.size() == 1 ? "has" : "have",
                   member.name());
       found.add(
-          Fault.MEMBER_DOWN.shownBy(Source.METRICS.on(member.name(), Signal.UP, 0, sentence)));
+          Problem.of(Fault.MEMBER_DOWN, Source.METRICS.on(member.name(), Signal.UP, 0, sentence)));
       return State.DOWN;
     }
     return answered || !connected.isEmpty() ? State.UP : State.UNKNOWN;

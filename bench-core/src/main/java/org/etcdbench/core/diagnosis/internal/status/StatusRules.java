@@ -12,12 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Quorum;
-import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.SpaceRules;
@@ -26,6 +24,8 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Moment;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.MemberStatus;
 
@@ -179,7 +179,7 @@ public final class StatusRules {
                             one.getValue().stream().map(MemberCondition::name).toList()))
             .collect(Collectors.joining("; "));
     Problem problem =
-        Fault.CLUSTER_MISMATCH.shownBy(
+        Problem.of(Fault.CLUSTER_MISMATCH, 
             Source.STATUS.onCluster(
                 Signal.CLUSTER_IDS, byId.keySet().size(), "The cluster IDs differ: " + each + "."));
     return mixed || !whole.containsAll(byId.keySet())
@@ -199,7 +199,7 @@ public final class StatusRules {
                 + id
                 + member.listedName().map(name -> " (" + name + ")").orElse("")
                 + " has left the cluster.";
-        found.add(Fault.RESOLVED.shownBy(Source.STATUS.on(id, Signal.UP, 0, sentence)));
+        found.add(Problem.of(Fault.RESOLVED, Source.STATUS.on(id, Signal.UP, 0, sentence)));
       }
     }
   }

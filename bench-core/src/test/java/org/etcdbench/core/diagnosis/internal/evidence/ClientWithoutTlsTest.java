@@ -5,7 +5,7 @@ import static org.etcdbench.core.diagnosis.internal.evidence.DiagnoserTest.diagn
 import static org.etcdbench.core.diagnosis.internal.evidence.DiagnoserTest.resource;
 
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.fault.internal.Severity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

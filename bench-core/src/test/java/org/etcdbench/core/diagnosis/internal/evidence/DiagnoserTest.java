@@ -18,7 +18,7 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,7 +8,7 @@ import static org.etcdbench.core.diagnosis.internal.evidence.DiagnoserTest.serio
 import java.util.List;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.Problem;
-import org.etcdbench.core.diagnosis.internal.Severity;
+import org.etcdbench.core.fault.internal.Severity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

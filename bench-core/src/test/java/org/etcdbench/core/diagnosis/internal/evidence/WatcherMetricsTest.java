@@ -6,12 +6,12 @@ import static org.etcdbench.core.diagnosis.internal.evidence.DiagnoserTest.serio
 
 import java.util.List;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
-import org.etcdbench.core.diagnosis.internal.Fault;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Ranking;
-import org.etcdbench.core.diagnosis.internal.Severity;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,7 +76,7 @@ class WatcherMetricsTest {
   @Test
   void oneDumpAfterALongUptimeIsANoteUntilALogShowsUnexplainedDelays() throws Exception {
     ClusterDiagnosis found = diagnose(dump(1, 21, 900_000, 0, 29_000));
-    Problem logged = Fault.UNEXPLAINED.shownBy(Source.LOG.onCluster(Signal.LOG_LINES, 21, "Slow."));
+    Problem logged = Problem.of(Fault.UNEXPLAINED, Source.LOG.onCluster(Signal.LOG_LINES, 21, "Slow."));
 
     assertThat(serious(found)).isEmpty();
     assertThat(Ranking.of(List.of(logged), found))

@@ -1,4 +1,4 @@
-package org.etcdbench.core.diagnosis.internal;
+package org.etcdbench.core.fault.internal;
 
 import java.util.List;
 import java.util.Locale;
@@ -125,7 +125,7 @@ public enum Fault {
       Severity.WARNING,
       "a lagging watcher delayed writes",
       "A member reads a watcher's whole backlog again and again, and its writes wait meanwhile. Find the client that watches that member from an old revision, and have it list the keys and watch from the current revision. Frequent compaction limits how far a watcher can fall behind."),
-  /** The first of the causes of slow requests, which {@link Ranking} orders by their delay. */
+  /** The first of the causes of slow requests, which rank by their delay. */
   SLOW_DISK(
       Severity.WARNING,
       "slow disk",
@@ -267,8 +267,4 @@ public enum Fault {
         "{members}", members.isEmpty() ? "see its log" : Words.list(members));
   }
 
-  /** An occurrence with the usual severity and title. */
-  public Problem shownBy(Evidence evidence) {
-    return Problem.of(this, List.of(evidence));
-  }
 }

@@ -1,11 +1,11 @@
-package org.etcdbench.core.diagnosis.internal;
+package org.etcdbench.core.fault.internal;
 
-import static org.etcdbench.core.diagnosis.internal.Versions.ALL;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_4;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_4_TO_3_6;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_5;
-import static org.etcdbench.core.diagnosis.internal.Versions.FROM_3_6;
-import static org.etcdbench.core.diagnosis.internal.Versions.UNTIL_3_4;
+import static org.etcdbench.core.fault.internal.Versions.ALL;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_4;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_4_TO_3_6;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_5;
+import static org.etcdbench.core.fault.internal.Versions.FROM_3_6;
+import static org.etcdbench.core.fault.internal.Versions.UNTIL_3_4;
 
 import java.util.List;
 

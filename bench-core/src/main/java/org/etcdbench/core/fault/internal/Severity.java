@@ -1,4 +1,4 @@
-package org.etcdbench.core.diagnosis.internal;
+package org.etcdbench.core.fault.internal;
 
 /** How urgent a problem is, starting with the most urgent. */
 public enum Severity {

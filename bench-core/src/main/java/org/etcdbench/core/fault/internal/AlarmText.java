@@ -1,4 +1,4 @@
-package org.etcdbench.core.diagnosis.internal;
+package org.etcdbench.core.fault.internal;
 
 import java.math.BigInteger;
 import java.util.List;
