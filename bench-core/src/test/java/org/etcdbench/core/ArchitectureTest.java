@@ -432,6 +432,19 @@ class ArchitectureTest {
         .check(PRODUCTION);
   }
 
+  /** To {@link #hasNoCycles}, a.x → b.y and b.z → a.x form no cycle, because b.y is not b.z. */
+  @Test
+  void hasNoCyclesBetweenTopLevelPackages() {
+    slices()
+        .matching(CORE + ".(*)..")
+        .should()
+        .beFreeOfCycles()
+        // observe needs cluster, and this provider in it reads metrics; both have released types
+        .ignoreDependency(
+            resideInAPackage(in("cluster.ssh")), resideInAPackage(in("observe.metrics..")))
+        .check(PRODUCTION);
+  }
+
   @Test
   void noClassOfRunIsInACycleWithItsImplementationExceptTheListener() {
     // the released method RunListener.both must create an implementation of its own interface
