@@ -75,7 +75,7 @@ class ArchitectureTest {
                             REPORT,
                             "org.etcdbench.core.internal",
                             "org.etcdbench.core.diagnosis.internal",
-"org.etcdbench.core.fault.internal",
+                            "org.etcdbench.core.fault.internal",
                             "org.etcdbench.core.result",
                             "org.etcdbench.core.result.internal",
                             "org.etcdbench.core.result.log",

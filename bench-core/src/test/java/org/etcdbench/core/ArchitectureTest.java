@@ -169,10 +169,19 @@ class ArchitectureTest {
     return Stream.of(
         knows("fault.internal", "result.log", "result.member"),
         knows("diagnosis.internal", "fault.internal", "result", "result.log", "result.member"),
-        knows("diagnosis.internal.status", "diagnosis.internal", "fault.internal", "result", "result.member"),
+        knows(
+            "diagnosis.internal.status",
+            "diagnosis.internal",
+            "fault.internal",
+            "result",
+            "result.member"),
         knows("internal.bolt"),
         knows(
-            "diagnosis.internal.snapshot", "diagnosis.internal", "fault.internal", "internal.bolt", "result.member"),
+            "diagnosis.internal.snapshot",
+            "diagnosis.internal",
+            "fault.internal",
+            "internal.bolt",
+            "result.member"),
         knows("diagnosis.internal.prometheus", "access", "diagnosis.internal", "result.member"),
         knows(
             "diagnosis.internal.evidence",

@@ -42,8 +42,6 @@ public final class Recovery {
     if (lastNs.size() > STEADY.toSeconds()) {
       lastNs.removeFirst();
     }
-    return lastNs.size() == STEADY.toSeconds()
-        && Median.upper(lastNs)
-            <= usualNs * TOLERANCE;
+    return lastNs.size() == STEADY.toSeconds() && Median.upper(lastNs) <= usualNs * TOLERANCE;
   }
 }

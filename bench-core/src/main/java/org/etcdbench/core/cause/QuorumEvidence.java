@@ -103,7 +103,10 @@ final class QuorumEvidence {
     if (delayed.isEmpty()) {
       return Optional.empty();
     }
-    List<String> evidence = Median.upper(delayed, Comparator.comparingDouble(QuorumRun::latencyMs)).text(slow).clauses();
+    List<String> evidence =
+        Median.upper(delayed, Comparator.comparingDouble(QuorumRun::latencyMs))
+            .text(slow)
+            .clauses();
     return Optional.of(
         (delayed.size() < allRuns ? " in " + delayed.size() + " of " + allRuns + " runs" : "")
             + ": "

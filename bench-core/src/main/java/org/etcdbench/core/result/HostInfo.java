@@ -58,7 +58,9 @@ public record HostInfo(
 
   /** The round trip to the median other host; empty if none was timed. */
   public OptionalDouble typicalRoundTripMs() {
-    return roundTripMs.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(Median.lower(roundTripMs.values()));
+    return roundTripMs.isEmpty()
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(Median.lower(roundTripMs.values()));
   }
 
   /** Rounded to whole GiB, because kernels reserve different amounts. */

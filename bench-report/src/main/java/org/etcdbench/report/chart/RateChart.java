@@ -227,8 +227,7 @@ public record RateChart(
             trial ->
                 byRate.computeIfAbsent(trial.perSec(), rate -> new ArrayList<>()).add(trial.ms()));
     List<Point> points = new ArrayList<>();
-    byRate.forEach(
-        (perSec, all) -> points.add(new Point(perSec, Median.lower(all))));
+    byRate.forEach((perSec, all) -> points.add(new Point(perSec, Median.lower(all))));
     String path = LinePath.of(points, xs, ys);
     if (!path.isEmpty()) {
       svg.path(path).ink(Ink.MUTED).stroked(1.25).attr("stroke-linejoin", "round").end();

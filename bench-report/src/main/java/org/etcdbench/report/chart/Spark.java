@@ -22,8 +22,7 @@ public final class Spark {
    * @param values at least one, all finite
    */
   public static String svg(double[] values) {
-    double middle =
-        Median.upper(values);
+    double middle = Median.upper(values);
     double low = Math.min(Arrays.stream(values).min().orElseThrow(), middle * (1 - EVEN));
     double high = Math.max(Arrays.stream(values).max().orElseThrow(), middle * (1 + EVEN));
     double unit = high > low ? (HEIGHT - 2 * EDGE) / (high - low) : 0;

@@ -97,7 +97,8 @@ public record MeasuredWrites(ScenarioResult row, List<QuorumRun> runs, SlowMembe
   /** The run with the median latency, among those that slow members delayed if there are any. */
   public QuorumRun typicalRun() {
     List<QuorumRun> delayed = delayedRuns();
-    return Median.upper(delayed.isEmpty() ? runs : delayed, Comparator.comparingDouble(QuorumRun::latencyMs));
+    return Median.upper(
+        delayed.isEmpty() ? runs : delayed, Comparator.comparingDouble(QuorumRun::latencyMs));
   }
 
   List<QuorumRun> delayedRuns() {

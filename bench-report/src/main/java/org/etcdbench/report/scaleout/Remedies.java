@@ -94,8 +94,7 @@ record Remedies(WriteModel model, UnaryOperator<Quorum> cluster) {
     return names.stream().noneMatch(this::isCurrent)
             || typical.voters() - names.size() < MIN_MEMBERS
         ? Optional.empty()
-        : Optional.of(
-            new Step("do without " + Words.list(names), quorum -> quorum.without(names)));
+        : Optional.of(new Step("do without " + Words.list(names), quorum -> quorum.without(names)));
   }
 
   /** Unless syncs vary much, the steady model spares the simulation of most steps. */

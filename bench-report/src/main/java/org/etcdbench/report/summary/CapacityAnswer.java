@@ -157,7 +157,8 @@ public record CapacityAnswer(
     if (all.isEmpty()) {
       return Optional.empty();
     }
-    CapacityEstimate median = Median.lower(all, Comparator.comparingDouble(CapacityEstimate::perSec));
+    CapacityEstimate median =
+        Median.lower(all, Comparator.comparingDouble(CapacityEstimate::perSec));
     return Optional.of(
         new CapacityEstimate(
             median.perSec(),

@@ -191,11 +191,7 @@ public record DisturbedEvent(List<DisturbStep> runs) {
       int count = ascending.length;
       return count == 0
           ? Optional.empty()
-          : Optional.of(
-              new Range(
-                  Median.of(ascending),
-                  ascending[0],
-                  ascending[count - 1]));
+          : Optional.of(new Range(Median.of(ascending), ascending[0], ascending[count - 1]));
     }
   }
 }

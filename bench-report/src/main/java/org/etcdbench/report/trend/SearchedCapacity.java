@@ -90,8 +90,6 @@ record SearchedCapacity(Scenario scenario, String targets, List<CapacityResult> 
             .flatMap(search -> search.estimated().stream())
             .mapToDouble(CapacityEstimate::perSec)
             .toArray();
-    return known
-        ? OptionalDouble.of(Median.lower(perSec))
-        : OptionalDouble.empty();
+    return known ? OptionalDouble.of(Median.lower(perSec)) : OptionalDouble.empty();
   }
 }

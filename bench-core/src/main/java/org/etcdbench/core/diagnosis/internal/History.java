@@ -130,9 +130,7 @@ public record History(
   /** The median over the members, which a member that catches up after a restart does not move. */
   public double[] median(Signal signal) {
     double[] medians = new double[points];
-    Arrays.setAll(
-        medians,
-        point -> Median.lower(known(signal, point).toArray()));
+    Arrays.setAll(medians, point -> Median.lower(known(signal, point).toArray()));
     return medians;
   }
 

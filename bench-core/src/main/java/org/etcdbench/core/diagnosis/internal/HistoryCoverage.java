@@ -75,9 +75,7 @@ final class HistoryCoverage {
             && (metric != LatencyMetric.ROUND_TRIP || members.size() != 1);
     if (expected && (with.isEmpty() || !without.isEmpty())) {
       found.missing(
-          "the history of "
-              + metric.noun()
-              + (with.isEmpty() ? "" : " on " + Words.list(without)),
+          "the history of " + metric.noun() + (with.isEmpty() ? "" : " on " + Words.list(without)),
           "Check that Prometheus keeps the buckets of etcd's histograms.");
     }
   }

@@ -138,7 +138,8 @@ public final class HistoryRules {
         .ifPresent(
             excess ->
                 add(
-                    Problem.of(Fault.QUORUM_LOST, 
+                    Problem.of(
+                            Fault.QUORUM_LOST,
                             Source.PROMETHEUS.onCluster(
                                 Signal.VOTERS_DOWN,
                                 (double)
@@ -191,7 +192,8 @@ public final class HistoryRules {
                     .ifPresent(
                         excess ->
                             add(
-                                Problem.of(Fault.PEERS, 
+                                Problem.of(
+                                    Fault.PEERS,
                                     Source.PROMETHEUS.on(
                                         member,
                                         Signal.PEER_FAILURES_PER_SEC,
@@ -250,7 +252,8 @@ public final class HistoryRules {
                 String sentence =
                     member.getKey() + " " + what.apply(value) + " " + excess.when(history) + ".";
                 Problem problem =
-                    Problem.of(fault, Source.PROMETHEUS.on(member.getKey(), signal, value, sentence));
+                    Problem.of(
+                        fault, Source.PROMETHEUS.on(member.getKey(), signal, value, sentence));
                 boolean critical =
                     signal == Signal.FAILED_REQUEST_SHARE
                         && value > MetricRules.CRITICAL_FAILED_SHARE;
@@ -316,7 +319,8 @@ public final class HistoryRules {
                 .formatted(total, within.applyAsInt(worst), time);
     boolean frequent = within.applyAsInt(worst) >= MetricRules.MANY_LEADER_CHANGES;
     found.add(
-        Problem.of(Fault.ELECTIONS, 
+        Problem.of(
+                Fault.ELECTIONS,
                 Source.PROMETHEUS
                     .onCluster(Signal.LEADER_CHANGES, total, evidence)
                     .during(
@@ -332,7 +336,8 @@ public final class HistoryRules {
         .forEach(
             (member, all) ->
                 found.add(
-                    Problem.of(Fault.RESTARTS, 
+                    Problem.of(
+                        Fault.RESTARTS,
                         Source.PROMETHEUS
                             .on(
                                 member,

@@ -105,7 +105,8 @@ record HistorySpace(History history, Conclusions found) {
                 full == null ? "" : " At that rate it reaches its quota " + date(full) + ".");
     if (growth.isDue(history)) {
       found.add(
-          Problem.of(Fault.NEAR_QUOTA, 
+          Problem.of(
+                  Fault.NEAR_QUOTA,
                   Source.PROMETHEUS.on(
                       growth.member(), Signal.GROWTH_BYTES_PER_DAY, growth.bytesPerDay(), sentence))
               .titled("a database is growing toward its quota")

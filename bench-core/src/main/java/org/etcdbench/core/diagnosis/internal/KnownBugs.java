@@ -29,7 +29,8 @@ public final class KnownBugs {
   private record Bug(int minor, int fixed, Kind kind, String effect) {
     Problem in(Source source, String member, String version) {
       String sentence = "etcd %s %s; 3.%s.%s fixes that.".formatted(version, effect, minor, fixed);
-      Problem problem = Problem.of(Fault.DATA_BUG, source.on(member, Signal.KNOWN_BUGS, 1, sentence));
+      Problem problem =
+          Problem.of(Fault.DATA_BUG, source.on(member, Signal.KNOWN_BUGS, 1, sentence));
       return switch (kind) {
         case SERIOUS_DAMAGE -> problem;
         case RARE_DAMAGE -> problem.as(Severity.NOTE);

@@ -152,7 +152,8 @@ public final class MetricRules {
               increase -> periods.add(0, new Period(increase, words, interval)),
               () ->
                   found.add(
-                      Problem.of(Fault.RESTARTS, 
+                      Problem.of(
+                          Fault.RESTARTS,
                           Source.METRICS.on(
                               member,
                               Signal.RESTARTS,
@@ -226,7 +227,8 @@ public final class MetricRules {
           "On %s, the p99 of logins was %s %s; the limit is %s ms."
               .formatted(member, slow.get().text(), period.words(), Units.number(MAX_LOGIN_MS));
       found.add(
-          Problem.of(Fault.AUTHENTICATION, 
+          Problem.of(
+                  Fault.AUTHENTICATION,
                   Source.METRICS.on(member, Signal.LOGIN_P99_MS, slow.get().fromMs(), sentence))
               .titled("logins were slow"));
     }
@@ -264,7 +266,8 @@ public final class MetricRules {
     if (all >= LatencyMetric.MIN_SAMPLES && failed > MAX_FAILED_SHARE * all) {
       boolean critical = current && failed > CRITICAL_FAILED_SHARE * all;
       found.add(
-          Problem.of(Fault.FAILED_REQUESTS, 
+          Problem.of(
+                  Fault.FAILED_REQUESTS,
                   Source.METRICS.on(
                       member,
                       Signal.FAILED_REQUEST_SHARE,
@@ -280,7 +283,8 @@ public final class MetricRules {
     double all = APPLIED.stream().mapToDouble(name -> period.counts().sum(name).orElse(0)).sum();
     if (slow >= MIN_SLOW_APPLIES && slow <= all && slow > MAX_SLOW_APPLY_SHARE * all) {
       found.add(
-          Problem.of(Fault.SLOW_REQUESTS, 
+          Problem.of(
+              Fault.SLOW_REQUESTS,
               Source.METRICS.on(
                   member,
                   Signal.SLOW_APPLY_SHARE,
@@ -299,7 +303,8 @@ public final class MetricRules {
               .filter(time -> proposals > MAX_FAILED_PROPOSALS_PER_SEC * time.toSeconds())
               .isPresent();
       found.add(
-          Problem.of(Fault.FAILED_REQUESTS, 
+          Problem.of(
+                  Fault.FAILED_REQUESTS,
                   Source.METRICS.on(
                       member,
                       Signal.FAILED_PROPOSALS,
@@ -324,7 +329,8 @@ public final class MetricRules {
         boolean frequent =
             (windows > 0 || !total) && changes >= MANY_LEADER_CHANGES * Math.max(1, windows);
         found.add(
-            Problem.of(Fault.ELECTIONS, 
+            Problem.of(
+                    Fault.ELECTIONS,
                     Source.METRICS.on(
                         member,
                         Signal.LEADER_CHANGES,
@@ -340,7 +346,8 @@ public final class MetricRules {
   private void gauges(MetricsDump dump) {
     if (dump.lacksLeader()) {
       found.add(
-          Problem.of(Fault.NO_LEADER, 
+          Problem.of(
+              Fault.NO_LEADER,
               Source.METRICS.on(
                   member, Signal.HAS_LEADER, 0, member + " reports that it has no leader.")));
     }
@@ -360,7 +367,8 @@ public final class MetricRules {
     double limit = dump.sum("process_max_fds").orElse(Double.NaN);
     if (open > MAX_FILES_SHARE * limit) {
       found.add(
-          Problem.of(Fault.FEW_FILES, 
+          Problem.of(
+              Fault.FEW_FILES,
               Source.METRICS.on(
                   member,
                   Signal.FILES_SHARE,
@@ -372,7 +380,8 @@ public final class MetricRules {
             - dump.sum("etcd_server_proposals_applied_total").orElse(Double.NaN);
     if (unapplied > MemberState.MAX_UNAPPLIED) {
       found.add(
-          Problem.of(Fault.APPLY_LAG, 
+          Problem.of(
+              Fault.APPLY_LAG,
               Source.METRICS.on(
                   member,
                   Signal.UNAPPLIED_ENTRIES,

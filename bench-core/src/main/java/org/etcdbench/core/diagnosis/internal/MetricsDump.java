@@ -20,7 +20,8 @@ import org.etcdbench.core.internal.Units;
  *
  * @param source names the member if nothing else does
  */
-public record MetricsDump(String source, Map<Series, Double> values) implements WatcherDelays.Counts {
+public record MetricsDump(String source, Map<Series, Double> values)
+    implements WatcherDelays.Counts {
   private static final String STARTED = "process_start_time_seconds";
   private static final String HAS_LEADER = "etcd_server_has_leader";
 
@@ -153,7 +154,8 @@ public record MetricsDump(String source, Map<Series, Double> values) implements 
     OptionalDouble below =
         sum(
             histogram + "_bucket",
-            labels -> Objects.equals(Doubles.tryParse(labels.getOrDefault("le", "")), boundSeconds));
+            labels ->
+                Objects.equals(Doubles.tryParse(labels.getOrDefault("le", "")), boundSeconds));
     return all.isPresent() && below.isPresent()
         ? OptionalDouble.of(Math.max(0, all.getAsDouble() - below.getAsDouble()))
         : OptionalDouble.empty();

@@ -46,8 +46,8 @@ public final class Ranking {
   }
 
   /**
-   * Gives causes that are sorted by delay the ranks that keep this order. They rank with a
-   * slow disk, unless they explain less than remains unexplained or delayed nothing.
+   * Gives causes that are sorted by delay the ranks that keep this order. They rank with a slow
+   * disk, unless they explain less than remains unexplained or delayed nothing.
    */
   public static List<Problem> keepingOrder(List<Problem> causes) {
     List<Problem> ranked = new ArrayList<>();

@@ -32,11 +32,16 @@ public final class SpaceRules {
     }
     if (use.isNearQuota()) {
       String sentence = member + " has " + use.text() + ".";
-      found.add(Problem.of(Fault.NEAR_QUOTA, source.on(member, Signal.QUOTA_SHARE, use.share(), sentence)).as(use.severity()).titled(use.title()).advising(use.advice()));
+      found.add(
+          Problem.of(Fault.NEAR_QUOTA, source.on(member, Signal.QUOTA_SHARE, use.share(), sentence))
+              .as(use.severity())
+              .titled(use.title())
+              .advising(use.advice()));
     }
     if (inUseBytes != null && isMostOf(dbBytes - inUseBytes, dbBytes)) {
       found.add(
-          Problem.of(Fault.FRAGMENTED, 
+          Problem.of(
+              Fault.FRAGMENTED,
               source.on(
                   member,
                   Signal.IN_USE_BYTES,
@@ -71,7 +76,8 @@ public final class SpaceRules {
     long small = Math.max(1, least.getValue());
     if (areUnequal(small, most.getValue())) {
       found.add(
-          Problem.of(Fault.UNEQUAL_SIZES, 
+          Problem.of(
+              Fault.UNEQUAL_SIZES,
               source.on(
                   most.getKey(),
                   Signal.DB_BYTES,

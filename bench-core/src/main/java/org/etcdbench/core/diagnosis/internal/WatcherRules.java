@@ -43,7 +43,8 @@ record WatcherRules(String member, Conclusions found) {
                                     .titled("a lagging watcher may have delayed writes")));
     if (problem.isPresent()) {
       found.add(problem.get());
-    } else if (Stream.of(WatcherDelays.EVENTS, WatcherDelays.SLOW_APPLIES, WatcherDelays.COMMITS + "_bucket")
+    } else if (Stream.of(
+                WatcherDelays.EVENTS, WatcherDelays.SLOW_APPLIES, WatcherDelays.COMMITS + "_bucket")
             .allMatch(name -> last.sum(name).isPresent())
         && (recent.isPresent() || WatcherDelays.of(last, Threshold.LONG).blocked() == 0)) {
       found.fact(state + ", with no sign that writes waited for a watcher " + period + ".");
@@ -60,7 +61,8 @@ record WatcherRules(String member, Conclusions found) {
       WatcherDelays delays = WatcherDelays.of(counts, threshold);
       if (test.test(delays)) {
         return Optional.of(
-            Problem.of(Fault.LAGGING_WATCHER, 
+            Problem.of(
+                Fault.LAGGING_WATCHER,
                 Source.METRICS.on(
                     member,
                     Signal.BLOCKED_APPLIES,
@@ -76,5 +78,4 @@ record WatcherRules(String member, Conclusions found) {
     }
     return Optional.empty();
   }
-
 }

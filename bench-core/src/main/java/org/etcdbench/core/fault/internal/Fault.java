@@ -263,8 +263,6 @@ public enum Fault {
 
   /** The advice for these affected members, which it names if it concerns their data. */
   public String advice(List<String> members) {
-    return advice.replace(
-        "{members}", members.isEmpty() ? "see its log" : Words.list(members));
+    return advice.replace("{members}", members.isEmpty() ? "see its log" : Words.list(members));
   }
-
 }

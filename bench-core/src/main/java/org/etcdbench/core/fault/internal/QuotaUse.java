@@ -34,7 +34,9 @@ public record QuotaUse(long dbBytes, @Nullable Long inUseBytes, @Nullable Long q
     return (double) dbBytes / limitBytes();
   }
 
-  /** Whether the quota is unknown, and the database so large that the default would be a problem. */
+  /**
+   * Whether the quota is unknown, and the database so large that the default would be a problem.
+   */
   public boolean needsQuota() {
     return quotaBytes == null && share() > WARNING_SHARE;
   }

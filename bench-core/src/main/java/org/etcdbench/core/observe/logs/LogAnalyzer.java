@@ -267,8 +267,7 @@ public final class LogAnalyzer {
   }
 
   private static Duration weight(LogCause cause) {
-    boolean vague =
-        cause.kind() == Kind.UNEXPLAINED || cause.kind() == Kind.MEMBER_STALLED;
+    boolean vague = cause.kind() == Kind.UNEXPLAINED || cause.kind() == Kind.MEMBER_STALLED;
     return cause.held().dividedBy(vague ? UNEXPLAINED_DISCOUNT : 1);
   }
 

@@ -68,7 +68,9 @@ final class SizeTally {
 
   /** The databases that are near their quota. The summary describes the worst. */
   Optional<LogFault> fault() {
-    List<Database> findings = databases().filter(one -> one.use().isNearQuota())
+    List<Database> findings =
+        databases()
+            .filter(one -> one.use().isNearQuota())
             .sorted(
                 Comparator.comparing((Database one) -> one.use().severity())
                     .thenComparingLong(one -> -one.size().dbBytes()))
@@ -82,10 +84,7 @@ final class SizeTally {
     return Optional.of(
         new LogFault(
             Fault.NEAR_QUOTA.code(),
-            use.title()
-                + " ("
-                + use.text()
-                + ")",
+            use.title() + " (" + use.text() + ")",
             LogTexts.excerpt(example(size.entry())),
             false,
             findings.stream()
@@ -112,7 +111,8 @@ final class SizeTally {
   }
 
   private Database database(String member, Size size) {
-    return new Database(member, size, new QuotaUse(size.dbBytes(), size.inUseBytes(), quotaBytes(member)));
+    return new Database(
+        member, size, new QuotaUse(size.dbBytes(), size.inUseBytes(), quotaBytes(member)));
   }
 
   private @Nullable Long quotaBytes(String member) {

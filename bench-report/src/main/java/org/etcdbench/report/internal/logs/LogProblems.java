@@ -161,7 +161,8 @@ public final class LogProblems {
     LogTimeline timeline = logs.timeline();
 
     Fault fault = Fault.of(cause.kind());
-    return Problem.of(fault, timeline == null ? held : held.during(timeline.first(), timeline.last()))
+    return Problem.of(
+            fault, timeline == null ? held : held.during(timeline.first(), timeline.last()))
         .advising(text.advice())
         .as(isOrdinary(cause, logs) ? Severity.NOTE : fault.severity());
   }

@@ -109,7 +109,8 @@ final class FioOutput {
               .formatted(result.getKey(), Units.time(result.getValue()), limitMs);
       if (result.getValue() >= limitMs) {
         found.add(
-            Problem.of(Fault.SLOW_DISK, 
+            Problem.of(
+                Fault.SLOW_DISK,
                 Source.DISK_TEST.onCluster(Signal.WAL_SYNC_P99_MS, result.getValue(), sentence)));
       } else {
         found.fact(sentence);

@@ -93,8 +93,7 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
         .asMap()
         .forEach(
             (reason, names) ->
-                found.missing(
-                    "the status of " + Words.list(names), "Reason: " + reason + "."));
+                found.missing("the status of " + Words.list(names), "Reason: " + reason + "."));
     outputs.add(context, rows);
     outputs.add(context, alarms(statuses, found));
     outputs.add(

@@ -46,7 +46,8 @@ public final class SnapshotRules {
 
   private static Problem alarm(Snapshot snapshot, ActiveAlarm alarm) {
     Fault fault = alarm.noSpace() ? Fault.QUOTA : Fault.CORRUPTION;
-    return Problem.of(fault, 
+    return Problem.of(
+        fault,
         Source.SNAPSHOT.on(
             snapshot.file(),
             Signal.ALARMS,
@@ -86,7 +87,8 @@ public final class SnapshotRules {
                         + " earlier");
     // a busy cluster has much history between its regular compactions
     found.add(
-        Problem.of(Fault.UNCOMPACTED, 
+        Problem.of(
+                Fault.UNCOMPACTED,
                 Source.SNAPSHOT.on(
                     snapshot.file(),
                     Signal.HISTORY_BYTES,
@@ -125,7 +127,8 @@ public final class SnapshotRules {
     String sentence =
         "%s and %s are both at revision %s, but their live data differs."
             .formatted(first.file(), second.file(), Units.number(first.origin().revision()));
-    return Problem.of(Fault.CORRUPTION, 
+    return Problem.of(
+            Fault.CORRUPTION,
             Source.SNAPSHOT.onCluster(
                 Signal.REVISIONS, (double) first.origin().revision(), sentence))
         .as(Severity.WARNING)

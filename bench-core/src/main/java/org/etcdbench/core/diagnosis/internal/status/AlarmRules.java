@@ -185,10 +185,10 @@ final class AlarmRules {
   /** Disarming repairs nothing, so data that differed may still differ. */
   private static void cleared(String kind, boolean dataVerified, Conclusions found) {
     Problem problem =
-        Problem.of(FAULTS
-            .getOrDefault(kind, Fault.MEMBER_DOWN), 
-                Source.STATUS.onCluster(
-                    Signal.ALARMS, 0, "The " + kind + " alarm was active, and has been cleared."));
+        Problem.of(
+            FAULTS.getOrDefault(kind, Fault.MEMBER_DOWN),
+            Source.STATUS.onCluster(
+                Signal.ALARMS, 0, "The " + kind + " alarm was active, and has been cleared."));
     if (kind.equals(CORRUPT) && !dataVerified) {
       found.add(HashRules.suspicion(problem));
     } else {

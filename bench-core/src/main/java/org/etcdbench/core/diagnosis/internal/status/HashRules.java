@@ -246,7 +246,8 @@ final class HashRules {
                   .toList());
       found.add(
           suspicion(
-              Problem.of(Fault.CORRUPTION, 
+              Problem.of(
+                  Fault.CORRUPTION,
                   Source.STATUS.onCluster(
                       Signal.REVISIONS,
                       (double) revisions,

@@ -73,8 +73,9 @@ record HealthRules(Conclusions found) {
   /** The problem that an error of a member shows. */
   static Problem problem(String member, String error) {
     Fault other = error.contains(MemberState.NO_LEADER) ? Fault.NO_LEADER : Fault.MEMBER_DOWN;
-    return Problem.of(Fault.reportedBy(error)
-        .orElse(other), Source.STATUS.on(member, Signal.ERRORS, 1, member + ": " + error + "."));
+    return Problem.of(
+        Fault.reportedBy(error).orElse(other),
+        Source.STATUS.on(member, Signal.ERRORS, 1, member + ": " + error + "."));
   }
 
   private static Problem failure(MemberCondition member, String error, boolean noneServed) {
@@ -105,12 +106,14 @@ record HealthRules(Conclusions found) {
     if (outages >= REPEATED) {
       String sentence = member.name() + " failed and recovered " + outages + " times.";
       found.add(
-          Problem.of(Fault.MEMBER_DOWN, 
+          Problem.of(
+              Fault.MEMBER_DOWN,
               Source.STATUS.on(member.name(), Signal.ERRORS, (double) outages, sentence)));
     } else {
       String sentence = member.name() + " failed a request, and answered again later.";
       found.ended(
-          Problem.of(Fault.MEMBER_DOWN, Source.STATUS.on(member.name(), Signal.ERRORS, 1, sentence)));
+          Problem.of(
+              Fault.MEMBER_DOWN, Source.STATUS.on(member.name(), Signal.ERRORS, 1, sentence)));
     }
   }
 
@@ -163,7 +166,8 @@ record HealthRules(Conclusions found) {
     String sentence =
         "The health check took %s on %s; the limit is %s s."
             .formatted(Units.time(tookMs), member, SLOW.toSeconds());
-    return Problem.of(Fault.SLOW_REQUESTS, Source.STATUS.on(member, Signal.HEALTH_CHECK_MS, tookMs, sentence))
+    return Problem.of(
+            Fault.SLOW_REQUESTS, Source.STATUS.on(member, Signal.HEALTH_CHECK_MS, tookMs, sentence))
         .titled("a health check was slow")
         .advising(
             "Repeat the check, because an election also delays it. If it stays slow, add that member's log and metrics.");

@@ -65,7 +65,8 @@ final class LeaderRules {
     boolean atOnce = current.stream().map(one -> one.when().number()).distinct().count() == 1;
     if (hasAllStatuses && atOnce) {
       found.add(
-          Problem.of(Fault.NO_LEADER, 
+          Problem.of(
+              Fault.NO_LEADER,
               Source.STATUS.onCluster(Signal.LEADERS, 0, "No member reports being the leader.")));
     } else if (!current.isEmpty() && members.stream().noneMatch(MemberCondition::isLeaderless)) {
       found.missing(
@@ -118,7 +119,8 @@ final class LeaderRules {
   }
 
   private static Problem rivalry(Claim older, Claim newer, String rest) {
-    return Problem.of(Fault.CLUSTER_MISMATCH, 
+    return Problem.of(
+            Fault.CLUSTER_MISMATCH,
             Source.STATUS.onCluster(
                 Signal.LEADERS, 2, older.words() + " and " + newer.words() + rest))
         .titled("several members report being the leader")
@@ -151,7 +153,9 @@ final class LeaderRules {
             ? change
             : change + " That was the last of at least " + (byTerm.size() - 1) + " elections.";
     found.add(
-        Problem.of(Fault.ELECTIONS, Source.STATUS.onCluster(Signal.LEADER_CHANGES, byTerm.size() - 1.0, sentence))
+        Problem.of(
+                Fault.ELECTIONS,
+                Source.STATUS.onCluster(Signal.LEADER_CHANGES, byTerm.size() - 1.0, sentence))
             .as(Severity.NOTE));
   }
 }

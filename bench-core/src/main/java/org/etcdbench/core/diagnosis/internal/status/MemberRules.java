@@ -78,7 +78,8 @@ record MemberRules(MemberCondition member, Conclusions found) {
             "%s and %s both have the ID %s, but lead with different terms or indexes."
                 .formatted(one.name(), other.name(), one.id());
         found.add(
-            Problem.of(Fault.CLUSTER_MISMATCH, Source.STATUS.onCluster(Signal.LEADERS, 2, sentence)));
+            Problem.of(
+                Fault.CLUSTER_MISMATCH, Source.STATUS.onCluster(Signal.LEADERS, 2, sentence)));
         return;
       }
     }

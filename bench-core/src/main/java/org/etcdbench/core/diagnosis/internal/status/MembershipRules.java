@@ -40,7 +40,8 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
 
   private void even(long voters) {
     found.add(
-        Problem.of(Fault.MEMBERSHIP, 
+        Problem.of(
+            Fault.MEMBERSHIP,
             Source.STATUS.onCluster(
                 Signal.VOTERS,
                 (double) voters,
@@ -76,7 +77,8 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
     List<Set<Member>> lists = List.copyOf(membership.versions());
     if (lists.stream().anyMatch(list -> Collections.disjoint(list, lists.get(0)))) {
       found.add(
-          Problem.of(Fault.CLUSTER_MISMATCH, 
+          Problem.of(
+                  Fault.CLUSTER_MISMATCH,
                   Source.STATUS.onCluster(
                       Signal.CLUSTER_IDS, 2, "Two member lists have no member in common."))
               .as(Severity.WARNING)
@@ -103,7 +105,8 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
             .toList();
     if (versions.size() > 1) {
       found.add(
-          Problem.of(Fault.MEMBERSHIP, 
+          Problem.of(
+              Fault.MEMBERSHIP,
               Source.STATUS.onCluster(
                   Signal.VERSIONS,
                   versions.size(),

@@ -76,7 +76,8 @@ final class ProgressRules {
             .formatted(
                 member, Units.number(entries), certain ? "" : ", unless its status is just older");
     found.add(
-        Problem.of(Fault.APPLY_LAG, 
+        Problem.of(
+            Fault.APPLY_LAG,
             Source.STATUS.on(member, Signal.UNAPPLIED_ENTRIES, (double) entries, sentence)));
     return true;
   }

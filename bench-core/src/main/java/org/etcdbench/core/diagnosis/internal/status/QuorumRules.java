@@ -67,7 +67,8 @@ final class QuorumRules {
       if (complete && down > 0 && 2 * down >= voters.size()) {
         String sentence = down + " of " + voters.size() + " voters do not serve requests.";
         Problem lost =
-            Problem.of(Fault.QUORUM_LOST, Source.STATUS.onCluster(Signal.VOTERS_DOWN, down, sentence));
+            Problem.of(
+                Fault.QUORUM_LOST, Source.STATUS.onCluster(Signal.VOTERS_DOWN, down, sentence));
         found.add(TlsAdvice.appliesTo(members) ? TlsAdvice.addTo(lost) : lost);
         found.quorum(new Quorum(voters.size(), states.count(State.UP), down, true));
       }
@@ -149,9 +150,7 @@ final class QuorumRules {
       String sentence =
           "%s %s no connection to %s."
               .formatted(
-                  Words.list(unconnected),
-                  unconnected.size() == 1 ? "has" : "have",
-                  member.name());
+                  Words.list(unconnected), unconnected.size() == 1 ? "has" : "have", member.name());
       found.add(
           Problem.of(Fault.MEMBER_DOWN, Source.METRICS.on(member.name(), Signal.UP, 0, sentence)));
       return State.DOWN;

@@ -175,11 +175,11 @@ public final class StatusRules {
                 one ->
                     one.getKey()
                         + " on "
-                        + Words.list(
-                            one.getValue().stream().map(MemberCondition::name).toList()))
+                        + Words.list(one.getValue().stream().map(MemberCondition::name).toList()))
             .collect(Collectors.joining("; "));
     Problem problem =
-        Problem.of(Fault.CLUSTER_MISMATCH, 
+        Problem.of(
+            Fault.CLUSTER_MISMATCH,
             Source.STATUS.onCluster(
                 Signal.CLUSTER_IDS, byId.keySet().size(), "The cluster IDs differ: " + each + "."));
     return mixed || !whole.containsAll(byId.keySet())

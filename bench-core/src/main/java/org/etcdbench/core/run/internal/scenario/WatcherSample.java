@@ -45,9 +45,7 @@ final class WatcherSample {
         : Optional.of(
             new Finding(
                 Finding.Code.LAGGING_WATCHER,
-                "a lagging watcher on "
-                    + Words.list(members)
-                    + " may have caused the slow reads"));
+                "a lagging watcher on " + Words.list(members) + " may have caused the slow reads"));
   }
 
   private static boolean hasSlowWatcher(MemberMetrics member) {

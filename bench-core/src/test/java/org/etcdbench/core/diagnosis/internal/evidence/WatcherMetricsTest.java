@@ -76,7 +76,8 @@ class WatcherMetricsTest {
   @Test
   void oneDumpAfterALongUptimeIsANoteUntilALogShowsUnexplainedDelays() throws Exception {
     ClusterDiagnosis found = diagnose(dump(1, 21, 900_000, 0, 29_000));
-    Problem logged = Problem.of(Fault.UNEXPLAINED, Source.LOG.onCluster(Signal.LOG_LINES, 21, "Slow."));
+    Problem logged =
+        Problem.of(Fault.UNEXPLAINED, Source.LOG.onCluster(Signal.LOG_LINES, 21, "Slow."));
 
     assertThat(serious(found)).isEmpty();
     assertThat(Ranking.of(List.of(logged), found))

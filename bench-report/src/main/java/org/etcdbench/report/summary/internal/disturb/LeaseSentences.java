@@ -92,8 +92,7 @@ public final class LeaseSentences {
           + " runs)";
     }
     return " (on "
-        + Words.list(
-            expired.stream().map(LeaseAudit.Expiry::member).distinct().sorted().toList())
+        + Words.list(expired.stream().map(LeaseAudit.Expiry::member).distinct().sorted().toList())
         + (expired.size() == 1 ? ", at " : ", from ")
         + Units.minutesAndSeconds(expired.get(0).atSeconds())
         + ")";
