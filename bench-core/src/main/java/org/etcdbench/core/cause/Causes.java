@@ -135,6 +135,7 @@ public final class Causes {
     return medians;
   }
 
+  /** {@code Median.of} rounds the last bit differently, which would change stored indicators. */
   static double median(List<Double> values) {
     double[] sorted = values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
     int middle = sorted.length / 2;

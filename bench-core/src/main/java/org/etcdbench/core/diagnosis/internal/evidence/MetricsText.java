@@ -24,6 +24,9 @@ import org.etcdbench.core.diagnosis.internal.MetricsDump;
 /**
  * Splits saved metrics into one dump for each member and time. Unlike a scrape, the text may be an
  * excerpt, have prompts between its lines, or be several pages in a row. Stateful.
+ *
+ * <p>The parser of scrapes, {@code TextFormat}, is too strict for this text: it rejects a sample
+ * whose labels a user has redacted or shortened.
  */
 final class MetricsText {
   /** The API server has metrics that begin with etcd too, and every Go program has the others. */
