@@ -178,7 +178,7 @@ class ScaleOutIT {
       EtcdProcesses.kill(List.of(EtcdProcesses.member(directory, "m3")));
 
       assertThat(predict(cluster, "--replace m3").endsWith(ExitCode.FAILED).err())
-          .containsPattern("m3 .* etcdctl member remove \\p{XDigit}+");
+          .containsPattern("(?s)m3 .* etcdctl \\S+ member remove \\p{XDigit}+");
       assertThat(directory.resolve("results/latest")).doesNotExist();
     }
   }

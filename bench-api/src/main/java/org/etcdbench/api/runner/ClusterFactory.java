@@ -14,6 +14,7 @@ import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.NoClusters;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
+import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.cluster.local.DatabaseBuilder;
 import org.etcdbench.core.cluster.local.DatabaseCache;
 import org.etcdbench.core.cluster.local.LocalClusters;
@@ -61,7 +62,8 @@ final class ClusterFactory {
       throws ClusterException, InterruptedException {
     Plan plan = job.plan();
     if (existing.isPresent()) {
-      return existing.get().provider(job, result.id(), listener);
+      GrowthAdvice advice = LargestTotal.of(job.writes(), options.invocation());
+      return existing.get().provider(job, result.id(), advice, listener);
     }
     if (plan.drivers().contains(DriverKind.LOOPBACK)) {
       return new NoClusters();

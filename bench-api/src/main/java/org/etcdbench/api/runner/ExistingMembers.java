@@ -21,6 +21,7 @@ import org.etcdbench.core.cluster.existing.ExistingClusters;
 import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.cluster.existing.LeftoverCheck;
 import org.etcdbench.core.cluster.existing.RunPrefix;
+import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.cluster.operate.MemberUrls;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.driver.Endpoint;
@@ -160,7 +161,7 @@ record ExistingMembers(
         : Duration.ofNanos(Math.round(seconds.get(seconds.size() / 2) * Units.NS_PER_S));
   }
 
-  ClusterProvider provider(Job job, String resultId, RunnerListener listener)
+  ClusterProvider provider(Job job, String resultId, GrowthAdvice advice, RunnerListener listener)
       throws InterruptedException {
     MemberFacts facts = pages(job.plan()).facts(safety.quotaBytes(), access, time);
     // the process ID and clock distinguish runs that start in the same second
@@ -188,6 +189,7 @@ record ExistingMembers(
         access,
         facts,
         time,
-        new LeftoverCheck(safety.removeLeftovers(), listener::progress));
+        new LeftoverCheck(safety.removeLeftovers(), listener::progress),
+        advice);
   }
 }

@@ -1,7 +1,6 @@
 package org.etcdbench.cli.members;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
@@ -92,13 +91,13 @@ public final class DefragCommand extends MemberCommand {
         cluster.listed().orElse(List.of()).stream()
             .filter(one -> !one.learner() && !one.proxy())
             .toList();
+    List<String> down = fitness.missingAmong(voters);
+    if (!down.isEmpty()) {
+      throw new ClusterException(
+          String.join("; ", down)
+              + "; nothing was defragmented, because that could leave the cluster without a quorum; start or reconnect every voting member first");
+    }
     for (MemberEntry voter : voters) {
-      Optional<String> down = fitness.missing(voter);
-      if (down.isPresent()) {
-        throw new ClusterException(
-            down.get()
-                + "; nothing was defragmented, because that could leave the cluster without a quorum");
-      }
       if (strict.missing(voter).isPresent()) {
         err()
             .println(

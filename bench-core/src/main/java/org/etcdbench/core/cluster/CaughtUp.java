@@ -2,6 +2,8 @@ package org.etcdbench.core.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.internal.Alike;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 
@@ -16,6 +18,31 @@ public final class CaughtUp {
 
   /** Returns a message for each responding member that did not catch up in time. */
   public static List<String> await(ControlPlane control, Time time) throws InterruptedException {
+    Lag lag = lag(control, time);
+    return lag.behind().stream().map(status -> sentence(status, lag.committed())).toList();
+  }
+
+  /** Like {@link #await}, with one message for all members. */
+  public static Optional<String> awaitAll(ControlPlane control, Time time)
+      throws InterruptedException {
+    Lag lag = lag(control, time);
+    if (lag.behind().size() < 2) {
+      return lag.behind().stream().map(status -> sentence(status, lag.committed())).findFirst();
+    }
+    long applied = lag.behind().stream().mapToLong(MemberStatus::raftAppliedIndex).min().orElseThrow();
+    return Optional.of(
+        "the applied index of members "
+            + Alike.list(lag.behind().stream().map(MemberStatus::name).toList())
+            + " is up to "
+            + (lag.committed() - applied)
+            + " behind the commit index of "
+            + LIMIT.toSeconds()
+            + " s ago");
+  }
+
+  private record Lag(List<MemberStatus> behind, long committed) {}
+
+  private static Lag lag(ControlPlane control, Time time) throws InterruptedException {
     long deadlineNs = time.nanoTime() + LIMIT.toNanos();
     List<MemberStatus> statuses = control.statuses();
     long committed = statuses.stream().mapToLong(MemberStatus::raftIndex).max().orElse(0);
@@ -24,7 +51,7 @@ public final class CaughtUp {
       time.sleep(POLL);
       behind = behind(control.statuses(), committed);
     }
-    return behind.stream().map(status -> sentence(status, committed)).toList();
+    return new Lag(behind, committed);
   }
 
   private static List<MemberStatus> behind(List<MemberStatus> statuses, long committed) {

@@ -19,6 +19,7 @@ import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Credentials;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.Tokens;
+import org.etcdbench.core.internal.Alike;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.time.Time;
@@ -243,19 +244,20 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
 
   /** One short line per member. */
   public static String describe(List<MemberStatus> statuses) {
-    return statuses.stream()
+    return Alike.groups(statuses, status -> state(status, true)).stream()
         .map(
-            status ->
-                status.name()
-                    + " at "
-                    + status.endpoint()
-                    + (status.answered()
-                        ? " is "
-                            + (status.leader() ? "leader" : "follower")
-                            + " in term "
-                            + status.raftTerm()
-                        : " does not respond (" + String.join("; ", status.errors()) + ")"))
+            same ->
+                same.names(status -> status.name() + " at " + status.endpoint())
+                    + state(same.members().get(0), same.members().size() == 1))
         .collect(Collectors.joining(", "));
+  }
+
+  private static String state(MemberStatus status, boolean one) {
+    if (!status.answered()) {
+      return (one ? " does" : " do") + " not respond (" + String.join("; ", status.errors()) + ")";
+    }
+    String role = status.leader() ? "leader" : "follower";
+    return (one ? " is " + role : " are " + role + "s") + " in term " + status.raftTerm();
   }
 
   @Override

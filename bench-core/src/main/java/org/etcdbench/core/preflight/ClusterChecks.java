@@ -143,7 +143,8 @@ public final class ClusterChecks {
         StateChecks.unlessSkipped(
             new LeaderWatch(control, watch, time).check(lifetimes), sample.notQueried()));
     progress.accept("waiting for members to apply committed entries");
-    checks.add(StateChecks.unlessSkipped(lag(CaughtUp.await(control, time)), sample.notQueried()));
+    List<String> behind = CaughtUp.awaitAll(control, time).stream().toList();
+    checks.add(StateChecks.unlessSkipped(lag(behind), sample.notQueried()));
     checks.add(new QuorumCheck(sample.snapshot(), lifetimes).check(control));
     checks.add(metrics.check());
     sample

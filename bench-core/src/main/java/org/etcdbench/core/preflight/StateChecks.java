@@ -3,7 +3,6 @@ package org.etcdbench.core.preflight;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +18,7 @@ import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.status.StatusRules;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Alike;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.Check;
@@ -129,25 +129,18 @@ record StateChecks(ClusterStatusSample sample) {
     List<String> wrong = new ArrayList<>(invalidEndpoints(listed.orElseThrow()));
 
     if (wrong.isEmpty()) {
-      sample
-          .snapshot()
-          .members()
-          .forEach(member -> sample.fitness().loadBalanced(member).ifPresent(wrong::add));
+      sample.snapshot().members().stream()
+          .flatMap(member -> sample.fitness().loadBalanced(member).stream())
+          .findFirst()
+          .ifPresent(wrong::add);
     }
-    List<String> unnamed = new ArrayList<>();
     Set<String> named =
         sample.endpoints().stream().map(Endpoint::member).collect(Collectors.toSet());
-    for (MemberEntry entry : listed.orElseThrow()) {
-      // The health check covers the members that the user specified.
-      if (!named.contains(entry.name())) {
-        Optional<String> missing = sample.fitness().missing(entry);
-        missing.ifPresent(wrong::add);
-        if (missing.isEmpty()) {
-          unnamed.add(entry.name());
-        }
-      }
-    }
-    Collections.sort(unnamed);
+    // The health check covers the members that the user specified.
+    List<MemberEntry> others =
+        listed.orElseThrow().stream().filter(entry -> !named.contains(entry.name())).toList();
+    wrong.addAll(sample.fitness().missingAmong(others));
+    List<String> unnamed = others.stream().map(MemberEntry::name).sorted().toList();
     if (!wrong.isEmpty()) {
       return members(Verdict.FAIL, String.join("; ", wrong));
     }
@@ -170,6 +163,7 @@ record StateChecks(ClusterStatusSample sample) {
     Set<String> ids = listed.stream().map(MemberEntry::id).collect(Collectors.toSet());
     Map<String, MemberStatus> seen = new HashMap<>();
     List<String> invalidEndpoints = new ArrayList<>();
+    List<String> foreign = new ArrayList<>();
     for (MemberStatus member : sample.snapshot().members()) {
       if (member.answered()) {
         MemberStatus same = seen.putIfAbsent(member.id(), member);
@@ -178,9 +172,13 @@ record StateChecks(ClusterStatusSample sample) {
               same.endpoint() + " and " + member.endpoint() + " are the same member");
         }
         if (!ids.contains(member.id())) {
-          invalidEndpoints.add(member.endpoint() + " belongs to another cluster");
+          foreign.add(member.endpoint());
         }
       }
+    }
+    if (!foreign.isEmpty()) {
+      String verb = foreign.size() == 1 ? " belongs" : " belong";
+      invalidEndpoints.add(Alike.list(foreign) + verb + " to another cluster");
     }
     return invalidEndpoints;
   }

@@ -95,7 +95,7 @@ public final class ScenarioWrites {
   }
 
   /** Returns the size in bytes of the tombstones needed to clean up after this many writes. */
-  static double deletionBytes(Scenario scenario, long writes) {
+  public static double deletionBytes(Scenario scenario, long writes) {
     Stream<Data> sets =
         singleKind(scenario)
             ? Stream.of(scenario.data())

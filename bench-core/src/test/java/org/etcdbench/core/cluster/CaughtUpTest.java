@@ -59,4 +59,12 @@ class CaughtUpTest {
 
     assertThat(CaughtUp.await(cluster, time)).isEmpty();
   }
+
+  @Test
+  void namesAllLaggingMembersInOneMessage() throws Exception {
+    cluster.commit(50);
+    cluster.apply("m2", 40);
+    cluster.apply("m3", 30);
+    assertThat(CaughtUp.awaitAll(cluster, time).orElseThrow()).contains("m2 and m3", "up to 20");
+  }
 }

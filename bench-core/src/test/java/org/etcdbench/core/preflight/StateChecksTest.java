@@ -206,7 +206,7 @@ class StateChecksTest {
     assertThat(checks.alarms().found())
         .isEqualTo("the cluster has an active alarm: NOSPACE on member id-m1");
     assertThat(checks.versions().verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(checks.versions().found()).contains("m1 3.5.16, m2 3.4.30");
+    assertThat(checks.versions().found()).contains("m1 runs 3.5.16, m2 runs 3.4.30");
   }
 
   @Test

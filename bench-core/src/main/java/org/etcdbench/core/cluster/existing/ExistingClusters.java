@@ -24,14 +24,17 @@ import org.etcdbench.core.cluster.NotPermittedException;
 import org.etcdbench.core.cluster.Patience;
 import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.QuotaLimits;
+import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.cluster.internal.LoadBalancers;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.AccessFailures;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Alike;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.member.MemberHealth;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +43,15 @@ import org.jspecify.annotations.Nullable;
  * prefix, which must start empty and is deleted afterwards.
  */
 public final class ExistingClusters implements ClusterProvider {
+  private static final String CHECK_ENDPOINTS =
+      "Check the endpoints and the TLS options, and that the members are running.";
+
   private final ExistingSettings settings;
   private final Access access;
   private final MemberFacts facts;
   private final Time time;
   private final @Nullable LeftoverCheck leftovers;
+  private final GrowthAdvice growthAdvice;
   private final Map<String, Long> limitsWithoutQuota = new HashMap<>();
   private boolean prefixClaimed;
 
@@ -65,6 +72,18 @@ public final class ExistingClusters implements ClusterProvider {
       MemberFacts facts,
       Time time,
       @Nullable LeftoverCheck leftovers) {
+    this(settings, access, facts, time, leftovers, GrowthAdvice.GENERAL);
+  }
+
+  /** Internal: creates a provider with specific advice for a run that writes too much. */
+  public ExistingClusters(
+      ExistingSettings settings,
+      Access access,
+      MemberFacts facts,
+      Time time,
+      @Nullable LeftoverCheck leftovers,
+      GrowthAdvice growthAdvice) {
+    this.growthAdvice = growthAdvice;
     this.settings = settings;
     this.access = access;
     this.facts = facts;
@@ -308,49 +327,55 @@ public final class ExistingClusters implements ClusterProvider {
     if (statuses.stream().anyMatch(status -> status.errors().contains(notPermitted))) {
       throw new NotPermittedException(notPermitted);
     }
-    if (!statuses.stream().allMatch(MemberStatus::answered)) {
-      throw new ClusterException(
-          "some endpoints do not respond: "
-              + GrpcControlPlane.describe(
-                  statuses.stream().filter(status -> !status.answered()).toList())
-              + aboutMembersDown(control, statuses));
+    List<MemberStatus> silent = statuses.stream().filter(status -> !status.answered()).toList();
+    if (silent.isEmpty()) {
+      return statuses;
     }
-    return statuses;
+    boolean some = silent.size() < statuses.size();
+    List<String> advice = some ? aboutSilent(control, statuses) : List.of();
+    throw new ClusterException(
+        "some endpoints do not respond: "
+            + Fitness.errors(silent)
+            + "\n"
+            + (advice.isEmpty() ? CHECK_ENDPOINTS : String.join("\n", advice)));
   }
 
-  /** Names the members that advertise the silent endpoints; empty if none is known. */
-  private static String aboutMembersDown(GrpcControlPlane control, List<MemberStatus> statuses) {
-    if (statuses.stream().noneMatch(MemberStatus::answered)) {
-      return "";
-    }
+  /** Advice on the members that advertise the silent endpoints; empty if none is known. */
+  private List<String> aboutSilent(GrpcControlPlane control, List<MemberStatus> statuses) {
     List<String> silent =
         statuses.stream().filter(status -> !status.answered()).map(MemberStatus::endpoint).toList();
     List<ListedMember> listed;
     try {
       listed = control.listed();
     } catch (ClusterException e) {
-      return "";
+      return List.of();
     }
-    // without a quorum, no member can be removed
-    boolean removable = 2 * silent.size() < listed.size();
-    return listed.stream()
-        .filter(member -> !Collections.disjoint(member.clientUrls(), silent))
-        .map(
-            member ->
-                ". If "
-                    + member.label()
-                    + " is down, start it"
-                    + (removable
-                        ? "; if it is lost for good, back up with etcdctl snapshot save, and then run etcdctl member remove "
-                            + member.id()
-                        : ""))
-        .collect(Collectors.joining());
+    return new DownAdvice(listed, statuses, secured())
+        .about(
+            listed.stream()
+                .filter(member -> !Collections.disjoint(member.clientUrls(), silent))
+                .filter(member -> statuses.stream().noneMatch(one -> one.id().equals(member.id())))
+                .map(ListedMember::id)
+                .toList());
+  }
+
+  private boolean secured() {
+    return access.user().isPresent() || unnamed().stream().anyMatch(Endpoint::secured);
   }
 
   private void requireFit(GrpcControlPlane control, List<Endpoint> endpoints, Snapshots snapshots)
       throws ClusterException, InterruptedException {
-    requireAnswers(control);
-    control.awaitLeadership();
+    List<MemberStatus> statuses = requireAnswers(control);
+    String diagnose =
+        "For the cause and its remedy, run"
+            + (secured() ? " this with your TLS and authentication options" : "")
+            + ":\n  "
+            + DownAdvice.diagnosis(statuses);
+    try {
+      control.awaitLeadership();
+    } catch (ClusterException e) {
+      throw new ClusterException(e.getMessage() + "\n" + diagnose, e);
+    }
     ClusterSnapshot cluster =
         Patience.ask(
             time,
@@ -358,28 +383,52 @@ public final class ExistingClusters implements ClusterProvider {
             taken -> taken.members().stream().allMatch(MemberStatus::answered));
     Fitness fitness = Fitness.of(cluster, endpoints, facts, settings.allowed());
     // after the first run, the database size already includes part of the estimated growth
-    require(fitness.refusals(prefixClaimed ? 0 : settings.growthBytes(), settings.version()));
+    long growthBytes = prefixClaimed ? 0 : settings.growthBytes();
+    List<String> refusals =
+        new ArrayList<>(fitness.refusals(growthBytes, settings.version(), growthAdvice));
+    if (!fitness.down().isEmpty()) {
+      refusals.addAll(new DownAdvice(listedIn(cluster), statuses, secured()).about(fitness.down()));
+    } else if (fitness.alarms().isPresent()) {
+      refusals.add(diagnose);
+    }
+    require(refusals);
     cluster.members().stream()
         .filter(member -> member.answered() && member.quota().isEmpty())
         .forEach(
             member ->
                 limitsWithoutQuota.putIfAbsent(
                     member.name(), QuotaLimits.limitWithoutQuota(member.dbSizeBytes())));
-    require(Patience.ask(time, this::unhealthy, List::isEmpty));
-    require(CaughtUp.await(control, time));
+    require(Patience.ask(time, this::unhealthy, List::isEmpty), diagnose);
+    require(CaughtUp.awaitAll(control, time).stream().toList(), diagnose);
+  }
+
+  private static List<ListedMember> listedIn(ClusterSnapshot cluster) {
+    return cluster.listed().orElse(List.of()).stream()
+        .map(one -> new ListedMember(one.id(), one.name(), one.clientUrls(), one.learner()))
+        .toList();
   }
 
   private static void require(List<String> refusals) throws ClusterException {
     if (!refusals.isEmpty()) {
-      throw new ClusterException(String.join("; ", refusals));
+      throw new ClusterException(String.join("\n", refusals));
+    }
+  }
+
+  private static void require(List<String> refusals, String advice) throws ClusterException {
+    if (!refusals.isEmpty()) {
+      throw new ClusterException(String.join("\n", refusals) + "\n" + advice);
     }
   }
 
   private List<String> unhealthy() throws ClusterException, InterruptedException {
     try (Operator operator = Operator.open(settings.urls(), access, time)) {
-      return operator.health().stream()
-          .filter(member -> !member.healthy())
-          .map(member -> member.endpoint() + " is not healthy: " + member.error())
+      List<MemberHealth> failed = operator.health().stream().filter(one -> !one.healthy()).toList();
+      return Alike.groups(failed, MemberHealth::error).stream()
+          .map(
+              same ->
+                  same.names(MemberHealth::endpoint)
+                      + same.form(" is not healthy: ", " are not healthy: ")
+                      + same.state())
           .toList();
     }
   }

@@ -1,17 +1,18 @@
 package org.etcdbench.core.cluster.existing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.MemberFacts;
 import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
+import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Alike;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
@@ -53,38 +54,18 @@ public final class Fitness {
    * @param growthBytes the minimum expected database growth; 0 if unknown
    * @param wanted the required etcd version
    */
-  List<String> refusals(long growthBytes, VersionPrefix wanted) {
+  List<String> refusals(long growthBytes, VersionPrefix wanted, GrowthAdvice advice) {
     List<String> refusals = new ArrayList<>();
     alarms().ifPresent(refusals::add);
-    listed().forEach(member -> missing(member).ifPresent(refusals::add));
-    cluster.members().forEach(member -> loadBalanced(member).ifPresent(refusals::add));
-    otherVersion(cluster.answered(), wanted).or(this::versions).ifPresent(refusals::add);
-    for (MemberStatus member : cluster.answered()) {
-      full(member).or(() -> tooSmall(member, growthBytes)).ifPresent(refusals::add);
-    }
-    tooLargeWithoutQuota(growthBytes).ifPresent(refusals::add);
+    refusals.addAll(missingAmong(listed()));
+    loadBalancer().ifPresent(refusals::add);
+    otherVersion(cluster.answered(), wanted)
+        .map(cause -> cause + "; change or remove etcd.version")
+        .or(this::versions)
+        .ifPresent(refusals::add);
+    refusals.addAll(
+        new SpaceRefusals(cluster, advice).of(allowed.contains(Allowance.GROWTH) ? 0 : growthBytes));
     return refusals;
-  }
-
-  private Optional<String> tooLargeWithoutQuota(long growthBytes) {
-    return cluster.members().stream()
-        .filter(member -> member.answered() && member.quota().isEmpty())
-        .filter(member -> !allowed.contains(Allowance.GROWTH) && growthBytes > blindGrowth(member))
-        .findFirst()
-        .map(
-            member ->
-                "the quota of "
-                    + member.name()
-                    + " is unknown, so database growth is limited to "
-                    + Units.bytes(blindGrowth(member))
-                    + ", but this run may need "
-                    + Units.bytes(growthBytes)
-                    + "; "
-                    + QuotaLimits.HOW_TO_STATE);
-  }
-
-  private static long blindGrowth(MemberStatus member) {
-    return QuotaLimits.limitWithoutQuota(member.dbSizeBytes()) - member.dbSizeBytes();
   }
 
   private List<MemberEntry> listed() {
@@ -98,49 +79,113 @@ public final class Fitness {
         ? Optional.empty()
         : Optional.of(
             "the cluster has an active alarm: "
-                + raised.stream()
-                    .map(alarm -> alarm.kind() + " on member " + alarm.memberId())
+                + Alike.groups(raised, ActiveAlarm::kind).stream()
+                    .map(
+                        same ->
+                            same.state()
+                                + same.form(" on member ", " on members ")
+                                + same.names(ActiveAlarm::memberId))
                     .collect(Collectors.joining(", ")));
   }
 
   /** Returns an error message if a listed member is unstarted, disconnected or unreachable. */
   public Optional<String> missing(MemberEntry entry) {
-    if (cluster.answered().stream().anyMatch(member -> member.id().equals(entry.id()))) {
-      return Optional.empty();
-    }
-    if (!entry.started()) {
-      return Optional.of(
-          "member "
-              + entry.id()
-              + " at "
-              + String.join(", ", entry.peerUrls())
-              + " was added to the cluster and has not started yet");
-    }
-    String member = "member " + entry.name() + " (" + entry.id() + ")";
-    Optional<Boolean> connected = views.connected(entry.id());
-    if (connected.isPresent()) {
-      return connected.get()
-          ? Optional.empty()
-          : Optional.of(
-              member + " is not healthy: " + views.evidence(entry.id()) + whyNotReached(entry));
-    }
-    return allowed.contains(Allowance.UNREACHABLE)
-        ? Optional.empty()
-        : Optional.of(
-            member
-                + " is unreachable, and no other member reports whether it is running"
-                + whyNotReached(entry)
-                + "; specify its endpoint, or use "
-                + Allowance.UNREACHABLE.option());
+    return missingAmong(List.of(entry)).stream().findFirst();
   }
 
-  private String whyNotReached(MemberEntry entry) {
-    List<String> reasons =
-        cluster.others().stream()
-            .filter(other -> other.name().equals(entry.name()))
-            .map(other -> other.endpoint() + ": " + String.join("; ", other.errors()))
+  /** Like {@link #missing}, with one message for all members that have the same problem. */
+  public List<String> missingAmong(List<MemberEntry> entries) {
+    List<MemberEntry> silent = silent(entries);
+    List<String> messages = new ArrayList<>();
+    List<MemberEntry> unstarted = silent.stream().filter(entry -> !entry.started()).toList();
+    if (!unstarted.isEmpty()) {
+      messages.add(unstarted(unstarted));
+    }
+    List<MemberEntry> lost = silent.stream().filter(this::disconnected).toList();
+    for (Alike<MemberEntry> same : Alike.groups(lost, entry -> views.lostBy(entry.id()))) {
+      messages.add(
+          subject(same.members())
+              + " not healthy: "
+              + same.state()
+              + " lost the connection to "
+              + same.form("it", "them")
+              + whyNotReached(same.members()));
+    }
+    List<MemberEntry> unknown =
+        silent.stream()
+            .filter(entry -> entry.started() && views.connected(entry.id()).isEmpty())
             .toList();
-    return reasons.isEmpty() ? "" : " (" + String.join(", ", reasons) + ")";
+    if (!unknown.isEmpty() && !allowed.contains(Allowance.UNREACHABLE)) {
+      messages.add(unreachable(unknown));
+    }
+    return messages;
+  }
+
+  /** The IDs of the members that are unstarted or disconnected, which no option accepts. */
+  List<String> down() {
+    return silent(listed()).stream()
+        .filter(entry -> !entry.started() || disconnected(entry))
+        .map(MemberEntry::id)
+        .toList();
+  }
+
+  private List<MemberEntry> silent(List<MemberEntry> entries) {
+    return entries.stream()
+        .filter(entry -> cluster.answered().stream().noneMatch(one -> one.id().equals(entry.id())))
+        .sorted(Comparator.comparing(MemberEntry::name))
+        .toList();
+  }
+
+  private boolean disconnected(MemberEntry entry) {
+    return entry.started() && !views.connected(entry.id()).orElse(true);
+  }
+
+  private static String unstarted(List<MemberEntry> entries) {
+    String names =
+        Alike.list(
+            entries.stream()
+                .map(entry -> entry.id() + " at " + String.join(", ", entry.peerUrls()))
+                .toList());
+    return entries.size() == 1
+        ? "member " + names + " was added to the cluster and has not started yet"
+        : "members " + names + " were added to the cluster and have not started yet";
+  }
+
+  private String unreachable(List<MemberEntry> entries) {
+    boolean one = entries.size() == 1;
+    return subject(entries)
+        + " unreachable, and no other member reports whether "
+        + (one ? "it is running" : "they are running")
+        + whyNotReached(entries)
+        + (one ? "; specify its endpoint" : "; specify their endpoints")
+        + ", or use "
+        + Allowance.UNREACHABLE.option();
+  }
+
+  private static String subject(List<MemberEntry> entries) {
+    String names =
+        Alike.list(entries.stream().map(entry -> entry.name() + " (" + entry.id() + ")").toList());
+    return entries.size() == 1 ? "member " + names + " is" : "members " + names + " are";
+  }
+
+  private String whyNotReached(List<MemberEntry> entries) {
+    List<MemberStatus> tried =
+        entries.stream()
+            .flatMap(entry -> cluster.others().stream().filter(it -> it.name().equals(entry.name())))
+            .toList();
+    return tried.isEmpty() ? "" : " (" + errors(tried) + ")";
+  }
+
+  /** Gives each error once, after the endpoints that returned it. */
+  static String errors(List<MemberStatus> silent) {
+    return Alike.groups(silent, status -> String.join("; ", status.errors())).stream()
+        .map(same -> same.names(MemberStatus::endpoint) + ": " + same.state())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** One endpoint is enough, because the advice covers them all. */
+  private Optional<String> loadBalancer() {
+    return cluster.members().stream().flatMap(member -> loadBalanced(member).stream()).findFirst();
   }
 
   /**
@@ -173,10 +218,7 @@ public final class Fitness {
   /** Returns an error message if a member does not run the required version. */
   public static Optional<String> otherVersion(List<MemberStatus> members, VersionPrefix wanted) {
     String others =
-        members.stream()
-            .filter(member -> !wanted.matches(member.version()))
-            .map(member -> member.name() + " runs " + member.version())
-            .collect(Collectors.joining(", "));
+        byVersion(members.stream().filter(member -> !wanted.matches(member.version())).toList());
     return wanted.equals(VersionPrefix.ANY) || others.isEmpty()
         ? Optional.empty()
         : Optional.of("the profile requires etcd " + wanted.text() + ", but " + others);
@@ -191,12 +233,16 @@ public final class Fitness {
     }
     return Optional.of(
         "the members run different versions of etcd: "
-            + cluster.answered().stream()
-                .map(member -> member.name() + " " + member.version())
-                .collect(Collectors.joining(", "))
+            + byVersion(cluster.answered())
             + "; use "
             + Allowance.MIXED_VERSIONS.option()
             + " to measure a mixed-version cluster");
+  }
+
+  private static String byVersion(List<MemberStatus> members) {
+    return Alike.groups(members, MemberStatus::version).stream()
+        .map(same -> same.names(MemberStatus::name) + same.form(" runs ", " run ") + same.state())
+        .collect(Collectors.joining(", "));
   }
 
   /** Whether the database is known to exceed this percentage of its quota. */
@@ -209,42 +255,8 @@ public final class Fitness {
 
   /** Returns an error message if the member's database is known to be too full. */
   public static Optional<String> full(MemberStatus member) {
-    return member
-        .quota()
-        .filter(quota -> fullerThan(member, QuotaLimits.START_PCT))
-        .map(
-            quota ->
-                size(member)
-                    + ", more than "
-                    + QuotaLimits.START_PCT
-                    + "% of its quota of "
-                    + Units.bytes(quota)
-                    + "; compact and defragment it, or raise its quota");
-  }
-
-  private Optional<String> tooSmall(MemberStatus member, long growthBytes) {
-    return member
-        .quota()
-        .filter(Predicate.not(quota -> allowed.contains(Allowance.GROWTH)))
-        .filter(
-            quota ->
-                member.dbSizeBytes() + growthBytes
-                    > QuotaLimits.shareBytes(quota, QuotaLimits.STOP_PCT))
-        .map(
-            quota ->
-                size(member)
-                    + " and this run will add about "
-                    + Units.bytes(growthBytes)
-                    + ", which together exceeds "
-                    + QuotaLimits.STOP_PCT
-                    + "% of its quota of "
-                    + Units.bytes(quota)
-                    + "; write less, or use "
-                    + Allowance.GROWTH.option()
-                    + " if the history is compacted during the run");
-  }
-
-  private static String size(MemberStatus member) {
-    return "the database of " + member.name() + " is " + Units.bytes(member.dbSizeBytes());
+    return fullerThan(member, QuotaLimits.START_PCT)
+        ? Optional.of(SpaceRefusals.full(List.of(member)))
+        : Optional.empty();
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.etcdbench.core.internal.Alike;
 
 /**
  * Peer connectivity as reported by responding members. This is the only evidence about a member
@@ -27,8 +28,8 @@ final class PeerConnectivity {
     return told.isEmpty() ? Optional.empty() : Optional.of(!told.contains(false));
   }
 
-  /** Returns a message naming the peers that lost their connection to this member. */
-  String evidence(String id) {
+  /** Names the peers that lost their connection to this member. */
+  String lostBy(String id) {
     List<String> apart = new ArrayList<>();
     byViewer.forEach(
         (viewer, peers) -> {
@@ -36,6 +37,6 @@ final class PeerConnectivity {
             apart.add(viewer);
           }
         });
-    return String.join(", ", apart) + " lost the connection to it";
+    return Alike.list(apart);
   }
 }

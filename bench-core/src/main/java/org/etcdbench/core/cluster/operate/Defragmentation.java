@@ -4,6 +4,7 @@ import io.etcd.jetcd.api.DefragmentResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.Answer;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
+import org.etcdbench.core.internal.Alike;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.DefragReport;
 import org.etcdbench.core.result.member.DefragStep;
@@ -152,16 +154,19 @@ final class Defragmentation {
    * defragmenting is the cure for NOSPACE, and learners, which reject linearizable reads.
    */
   private Optional<String> trouble() throws InterruptedException {
-    String unhealthy =
-        members
-            .all(
-                MemberLink::readThroughLeader,
-                (link, read) ->
+    List<Map.Entry<String, String>> errors =
+        members.all(
+            MemberLink::readThroughLeader,
+            (link, read) ->
+                Map.entry(
+                    link.url(),
                     read instanceof Answer.Refused<?> no && !no.forbidden() && !no.ofLearner()
-                        ? link.url() + " is not healthy (" + no.reason() + ")"
-                        : "")
-            .stream()
-            .filter(Predicate.not(String::isEmpty))
+                        ? " not healthy (" + no.reason() + ")"
+                        : ""));
+    String unhealthy =
+        Alike.groups(errors, Map.Entry::getValue).stream()
+            .filter(same -> !same.state().isEmpty())
+            .map(same -> same.names(Map.Entry::getKey) + same.form(" is", " are") + same.state())
             .collect(Collectors.joining("; "));
     return Optional.of(unhealthy).filter(Predicate.not(String::isEmpty));
   }

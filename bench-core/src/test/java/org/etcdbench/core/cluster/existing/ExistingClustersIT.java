@@ -334,7 +334,7 @@ class ExistingClustersIT {
       refuses(existing(named), "member " + victim + " (", "is not healthy", "lost the connection");
       ExistingSettings allowing =
           new ExistingSettings(named, runId, false, Set.of(Allowance.UNREACHABLE), 0, 0);
-      refuses(existing(allowing), "is not healthy");
+      refuses(existing(allowing), "is not healthy", "even with --allow-unreachable", "member remove");
       // without metrics, peer connectivity is unknown
       refuses(
           new ExistingClusters(
@@ -425,8 +425,8 @@ class ExistingClustersIT {
         Cluster theirs = clusters.open(3, "mixed")) {
       refuses(
           existing(urls(theirs)),
-          "different versions of etcd: m1 3.4",
-          "m2 3.5",
+          "different versions of etcd: m1 runs 3.4",
+          "m2 and m3 run 3.5",
           "--allow-mixed-versions");
       existing(
               new ExistingSettings(
@@ -442,7 +442,7 @@ class ExistingClustersIT {
 
     refuses(
         existing(ofVersion("3.3")),
-        "the profile requires etcd 3.3, but m1 runs " + version + ", m2 runs " + version);
+        "the profile requires etcd 3.3, but m1, m2 and m3 run " + version);
     existing(ofVersion(version)).open(3, "asked").close();
   }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.binary.VersionPrefix;
+import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
@@ -56,7 +57,7 @@ class FitnessTest {
   private List<String> refusals(ClusterSnapshot cluster, Allowance... allowed) {
     Set<Allowance> all = EnumSet.noneOf(Allowance.class);
     all.addAll(List.of(allowed));
-    return new Fitness(cluster, views, all).refusals(10 * MIB, VersionPrefix.ANY);
+    return new Fitness(cluster, views, all).refusals(10 * MIB, VersionPrefix.ANY, GrowthAdvice.GENERAL);
   }
 
   private static ClusterSnapshot withoutM2() {
@@ -137,11 +138,11 @@ class FitnessTest {
             List.of(entry("m1"), entry("m2"), entry("m3")));
     Fitness fitness = new Fitness(cluster, views, EnumSet.of(Allowance.MIXED_VERSIONS));
 
-    assertThat(fitness.refusals(0, VersionPrefix.parse("3.5")))
-        .containsExactly("the profile requires etcd 3.5, but m2 runs 3.4.30");
-    assertThat(fitness.refusals(0, VersionPrefix.parse("3.5.9")))
-        .containsExactly("the profile requires etcd 3.5.9, but m1 runs 3.5.16, m2 runs 3.4.30");
-    assertThat(fitness.refusals(0, VersionPrefix.parse("3"))).isEmpty();
+    assertThat(fitness.refusals(0, VersionPrefix.parse("3.5"), GrowthAdvice.GENERAL))
+        .containsExactly("the profile requires etcd 3.5, but m2 runs 3.4.30; change or remove etcd.version");
+    assertThat(fitness.refusals(0, VersionPrefix.parse("3.5.9"), GrowthAdvice.GENERAL))
+        .containsExactly("the profile requires etcd 3.5.9, but m1 runs 3.5.16, m2 runs 3.4.30; change or remove etcd.version");
+    assertThat(fitness.refusals(0, VersionPrefix.parse("3"), GrowthAdvice.GENERAL)).isEmpty();
   }
 
   @Test
@@ -154,7 +155,7 @@ class FitnessTest {
 
     assertThat(refusals(cluster))
         .containsExactly(
-            "the members run different versions of etcd: m1 3.5.16, m2 3.4.30; use"
+            "the members run different versions of etcd: m1 runs 3.5.16, m2 runs 3.4.30; use"
                 + " --allow-mixed-versions to measure a mixed-version cluster");
     assertThat(refusals(cluster, Allowance.MIXED_VERSIONS)).isEmpty();
   }
@@ -198,8 +199,8 @@ class FitnessTest {
 
     assertThat(refusals(cluster))
         .containsExactly(
-            "the database of m1 is 7.0 MiB and this run will add about 10.0 MiB, which together"
-                + " exceeds 95% of its quota of 17.0 MiB; write less, or use --allow-growth if the history is compacted during the run");
+            "this run will add about 10.0 MiB, but m1 can grow by only 9.1 MiB, to 95% of its quota"
+                + " of 17.0 MiB; write less, or add --allow-growth if the history is compacted during the run");
     assertThat(refusals(cluster, Allowance.GROWTH)).isEmpty();
   }
 
@@ -213,5 +214,63 @@ class FitnessTest {
         .asString()
         .contains("limited to 8.0 MiB", "--metrics-urls", "--quota");
     assertThat(refusals(cluster, Allowance.GROWTH)).isEmpty();
+  }
+
+  private static ClusterSnapshot ofSizes(long quotaMib, long first, long second, long third) {
+    return ClusterSnapshot.of(
+        List.of(
+            member("m1", "3.5.16", first, quotaMib),
+            member("m2", "3.5.16", second, quotaMib),
+            member("m3", "3.5.16", third, quotaMib)));
+  }
+
+  @Test
+  void givesOneRefusalAndTheLeastRoomIfSeveralMembersLackRoom() {
+    Fitness fitness = new Fitness(ofSizes(100, 70, 1, 75), views, Set.of());
+
+    assertThat(fitness.refusals(30 * MIB, VersionPrefix.ANY, (stop, refusal) -> stop / MIB + "/" + refusal / MIB))
+        .singleElement()
+        .asString()
+        .contains("m1 and m3 can grow by only 20.0 MiB to 25.0 MiB", "; 20/5, ");
+  }
+
+  @Test
+  void suggestsNoSmallerRunIfSomeDatabasesAreTooFull() {
+    assertThat(refusals(ofSizes(20, 17, 15, 17)))
+        .singleElement()
+        .asString()
+        .startsWith("the databases of m1 and m3 are 17.0 MiB, more than 80%");
+  }
+
+  @Test
+  void namesAllMembersWhoseQuotaIsUnknown() {
+    assertThat(refusals(ofSizes(0, 1, 1, 1))).singleElement().asString().contains("m1, m2 and m3");
+  }
+
+  @Test
+  void groupsMissingMembersByCause() {
+    List<String> silent = List.of("m5", "m4", "m3", "m2");
+    ClusterSnapshot cluster =
+        cluster(
+            List.of(member("m1", "3.5.16", 1, 100)),
+            silent.stream().map(name -> MemberStatus.silent(name, name + ":1", "refused")).toList(),
+            silent.stream().map(FitnessTest::entry).toList());
+    views.add("m1", Map.of("id-m2", false, "id-m4", false));
+
+    assertThat(refusals(cluster))
+        .satisfiesExactly(
+            lost -> assertThat(lost).contains("m2 (id-m2) and m4 (id-m4) are not healthy").containsOnlyOnce("refused"),
+            unknown -> assertThat(unknown).contains("m3 (id-m3) and m5 (id-m5) are unreachable"));
+    assertThat(new Fitness(cluster, views, Set.of()).down()).containsExactly("id-m2", "id-m4");
+  }
+
+  @Test
+  void namesEachAlarmAndVersionOnce() {
+    List<ActiveAlarm> alarms = List.of(new ActiveAlarm("a", "NOSPACE"), new ActiveAlarm("b", "NOSPACE"));
+    ClusterSnapshot cluster =
+        new ClusterSnapshot(null, ofSizes(100, 1, 1, 1).members(), List.of(member("m4", "3.4.30", 1, 100)), List.of(), alarms, null, "");
+
+    assertThat(String.join("; ", refusals(cluster)))
+        .contains("NOSPACE on members a and b", "m1, m2 and m3 run 3.5.16, m4 runs 3.4.30");
   }
 }
