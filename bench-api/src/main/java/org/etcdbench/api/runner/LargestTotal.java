@@ -28,6 +28,12 @@ record LargestTotal(Plan plan, String option) implements GrowthAdvice {
   /** The rest is for what other clients write until the command is repeated. */
   private static final double USED_SHARE = 0.98;
 
+  /**
+   * The guard of a running load may count the last 350 ms of writes twice, and assumes that a
+   * database grows by at most 200 MiB/s.
+   */
+  private static final double RECENT_BYTES = 70 << 20;
+
   private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
   private static final String PUT_TOTAL = "--put-total";
 
@@ -63,16 +69,20 @@ record LargestTotal(Plan plan, String option) implements GrowthAdvice {
   }
 
   /**
-   * Being accepted at the start is not enough: the guard of a running load also reserves space to
-   * delete its keys, and every later run must start below the lower limit.
+   * Being accepted at the start is not enough: the guard of a running load also reserves space for
+   * recent writes and for deleting its keys, and every later run must start below the lower limit.
    */
   private boolean fits(long total, double untilStopBytes, double untilRefusalBytes) {
     List<Scenario> tests = plan.scenarios().stream().map(test -> withTotal(test, total)).toList();
     long growth = Growth.of(plan.with(tests)).bytes();
-    double cleanup =
-        tests.stream().mapToDouble(test -> ScenarioWrites.deletionBytes(test, total)).max().orElse(0);
+    double reserve = tests.stream().mapToDouble(test -> reserve(test, total)).max().orElse(0);
     double lastRun = tests.stream().mapToDouble(ScenarioWrites::bytes).min().orElse(0);
-    return growth + cleanup <= untilStopBytes && growth - Math.round(lastRun) <= untilRefusalBytes;
+    return growth + reserve <= untilStopBytes && growth - Math.round(lastRun) <= untilRefusalBytes;
+  }
+
+  private static double reserve(Scenario test, long total) {
+    return Math.min(RECENT_BYTES, total * ScenarioWrites.bytesPerRequest(test))
+        + ScenarioWrites.deletionBytes(test, total);
   }
 
   private static long total(Scenario test) {
@@ -86,7 +96,8 @@ record LargestTotal(Plan plan, String option) implements GrowthAdvice {
   private static Scenario withTotal(Scenario test, long total) {
     IterationLength length =
         test.load() instanceof OpenLoad open
-            ? new IterationLength.Time(Comparators.max(IterationLength.Time.SHORTEST, time(total, open)))
+            ? new IterationLength.Time(
+                Comparators.max(IterationLength.Time.SHORTEST, time(total, open)))
             : new IterationLength.Requests(total, true);
     return test.with(test.load(), test.warmup(), new Iterations(1, length));
   }

@@ -13,22 +13,30 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LargestTotalTest {
-  private static final long UNTIL_STOP = 95_000_000;
-  private static final long UNTIL_REFUSAL = 80_000_000;
+  private static final long UNTIL_STOP = 1_900_000_000;
+  private static final long UNTIL_REFUSAL = 1_600_000_000;
   private static final long HUGE = 100_000_000;
 
   private static Plan plan(int runs, String... tests) {
     String text =
-        "members: 3\nwarmup: { iterations: 0 }\niteration-limit: 7h\nruns: " + runs + "\nscenarios: " + List.of(tests);
+        "members: 3\nwarmup: { iterations: 0 }\niteration-limit: 7h\nruns: "
+            + runs
+            + "\nscenarios: "
+            + List.of(tests);
     return new RunProfile("put", text, List.of()).plan(MemberNames.ours()).withAllReplacements();
   }
 
   private static String test(String keys, String length) {
-    return "{ " + keys + ", key-size: 8, value-size: 256, measurement: { iterations: 1, " + length + " } }";
+    return "{ "
+        + keys
+        + ", key-size: 8, value-size: 256, measurement: { iterations: 1, "
+        + length
+        + " } }";
   }
 
   private static String closed(String operation, long keySpace, long total) {
-    return test("load: 1/1, operation: " + operation + ", key-space: " + keySpace, "total: " + total);
+    return test(
+        "load: 1/1, operation: " + operation + ", key-space: " + keySpace, "total: " + total);
   }
 
   private static String advice(String command, Plan plan) {
@@ -45,30 +53,41 @@ class LargestTotalTest {
   void theTotalNearlyFillsTheRoomWithAllRunsAndReplacements(int runs) {
     long total = total(plan(runs, closed("put", 1, HUGE)));
 
-    assertThat(Growth.of(plan(runs, closed("put", 1, total))).bytes()).isBetween(UNTIL_STOP * 9 / 10, UNTIL_STOP);
+    assertThat(Growth.of(plan(runs, closed("put", 1, total))).bytes())
+        .isBetween(UNTIL_STOP * 9 / 10, UNTIL_STOP);
   }
 
   @Test
   void readsThatFollowTheWritesCanStillStart() {
     long total = total(plan(1, closed("put", 1, HUGE), closed("range", 1, HUGE)));
 
-    assertThat(Growth.of(plan(1, closed("put", 1, total))).bytes()).isBetween(UNTIL_REFUSAL * 9 / 10, UNTIL_REFUSAL);
+    assertThat(Growth.of(plan(1, closed("put", 1, total))).bytes())
+        .isBetween(UNTIL_REFUSAL * 9 / 10, UNTIL_REFUSAL);
   }
 
   @Test
   void leavesRoomToDeleteManyKeys() {
-    assertThat(total(plan(1, closed("put", HUGE, HUGE)))).isLessThan(total(plan(1, closed("put", 1, HUGE))));
+    assertThat(total(plan(1, closed("put", HUGE, HUGE))))
+        .isLessThan(total(plan(1, closed("put", 1, HUGE))));
+  }
+
+  @Test
+  void leavesHalfOfASmallRoomForWritesThatAreCountedTwice() {
+    // 1,000 puts of 696 bytes fill the room
+    assertThat(new LargestTotal(plan(1, closed("put", 1, HUGE)), "--total").within(696_000, 0))
+        .contains("--total=480 ");
   }
 
   @Test
   void aFixedRateAllowsTheSameTotal() {
-    assertThat(total(plan(1, test("operation: put, rate: 700, key-space: 1", "time: 1h"))))
+    assertThat(total(plan(1, test("operation: put, rate: 7000, key-space: 1", "time: 1h"))))
         .isEqualTo(total(plan(1, closed("put", 1, HUGE))));
   }
 
   @Test
   void namesNoTotalIfThePrefillAloneIsTooLarge() {
-    assertThat(advice("benchmark", plan(1, closed("range", 1_000_000, HUGE)))).doesNotContain("--total");
+    assertThat(advice("benchmark", plan(1, closed("range", 5_000_000, HUGE))))
+        .doesNotContain("--total");
   }
 
   @Test

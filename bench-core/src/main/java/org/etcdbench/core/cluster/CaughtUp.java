@@ -29,7 +29,8 @@ public final class CaughtUp {
     if (lag.behind().size() < 2) {
       return lag.behind().stream().map(status -> sentence(status, lag.committed())).findFirst();
     }
-    long applied = lag.behind().stream().mapToLong(MemberStatus::raftAppliedIndex).min().orElseThrow();
+    long applied =
+        lag.behind().stream().mapToLong(MemberStatus::raftAppliedIndex).min().orElseThrow();
     return Optional.of(
         "the applied index of members "
             + Alike.list(lag.behind().stream().map(MemberStatus::name).toList())

@@ -337,7 +337,8 @@ public final class ExistingClusters implements ClusterProvider {
         "some endpoints do not respond: "
             + Fitness.errors(silent)
             + "\n"
-            + (advice.isEmpty() ? CHECK_ENDPOINTS : String.join("\n", advice)));
+            + CHECK_ENDPOINTS
+            + advice.stream().map("\n"::concat).collect(Collectors.joining()));
   }
 
   /** Advice on the members that advertise the silent endpoints; empty if none is known. */

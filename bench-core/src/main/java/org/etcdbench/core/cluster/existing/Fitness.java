@@ -64,7 +64,8 @@ public final class Fitness {
         .or(this::versions)
         .ifPresent(refusals::add);
     refusals.addAll(
-        new SpaceRefusals(cluster, advice).of(allowed.contains(Allowance.GROWTH) ? 0 : growthBytes));
+        new SpaceRefusals(cluster, advice)
+            .of(allowed.contains(Allowance.GROWTH) ? 0 : growthBytes));
     return refusals;
   }
 
@@ -171,7 +172,8 @@ public final class Fitness {
   private String whyNotReached(List<MemberEntry> entries) {
     List<MemberStatus> tried =
         entries.stream()
-            .flatMap(entry -> cluster.others().stream().filter(it -> it.name().equals(entry.name())))
+            .flatMap(
+                entry -> cluster.others().stream().filter(it -> it.name().equals(entry.name())))
             .toList();
     return tried.isEmpty() ? "" : " (" + errors(tried) + ")";
   }

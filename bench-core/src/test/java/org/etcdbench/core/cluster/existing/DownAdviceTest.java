@@ -11,10 +11,13 @@ import org.junit.jupiter.api.Test;
 class DownAdviceTest {
   /** Three voters, and the learners m4 and m5. */
   private static final List<ListedMember> LISTED =
-      Stream.of(1, 2, 3, 4, 5).map(n -> new ListedMember("a" + n, "m" + n, List.of(), n > 3)).toList();
+      Stream.of(1, 2, 3, 4, 5)
+          .map(n -> new ListedMember("a" + n, "m" + n, List.of(), n > 3))
+          .toList();
 
   private static MemberStatus up(int n, String... errors) {
-    return new MemberStatus("m" + n, "http://m" + n, "a" + n, "3.5.16", false, n > 3, 2, 9, 9, 1, 1, List.of(errors));
+    return new MemberStatus(
+        "m" + n, "http://m" + n, "a" + n, "3.5.16", false, n > 3, 2, 9, 9, 1, 1, List.of(errors));
   }
 
   private static String advice(List<MemberStatus> statuses, String... down) {
@@ -48,6 +51,9 @@ class DownAdviceTest {
 
   @Test
   void asksForTheAccessOptionsOfASecuredCluster() {
-    assertThat(new DownAdvice(LISTED, List.of(up(1)), true).about(List.of("a3"))).last().asString().contains("TLS");
+    assertThat(new DownAdvice(LISTED, List.of(up(1)), true).about(List.of("a3")))
+        .last()
+        .asString()
+        .contains("TLS");
   }
 }

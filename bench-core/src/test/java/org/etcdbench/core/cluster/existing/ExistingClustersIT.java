@@ -334,7 +334,8 @@ class ExistingClustersIT {
       refuses(existing(named), "member " + victim + " (", "is not healthy", "lost the connection");
       ExistingSettings allowing =
           new ExistingSettings(named, runId, false, Set.of(Allowance.UNREACHABLE), 0, 0);
-      refuses(existing(allowing), "is not healthy", "even with --allow-unreachable", "member remove");
+      refuses(
+          existing(allowing), "is not healthy", "even with --allow-unreachable", "member remove");
       // without metrics, peer connectivity is unknown
       refuses(
           new ExistingClusters(

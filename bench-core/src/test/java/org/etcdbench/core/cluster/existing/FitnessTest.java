@@ -57,7 +57,8 @@ class FitnessTest {
   private List<String> refusals(ClusterSnapshot cluster, Allowance... allowed) {
     Set<Allowance> all = EnumSet.noneOf(Allowance.class);
     all.addAll(List.of(allowed));
-    return new Fitness(cluster, views, all).refusals(10 * MIB, VersionPrefix.ANY, GrowthAdvice.GENERAL);
+    return new Fitness(cluster, views, all)
+        .refusals(10 * MIB, VersionPrefix.ANY, GrowthAdvice.GENERAL);
   }
 
   private static ClusterSnapshot withoutM2() {
@@ -139,9 +140,11 @@ class FitnessTest {
     Fitness fitness = new Fitness(cluster, views, EnumSet.of(Allowance.MIXED_VERSIONS));
 
     assertThat(fitness.refusals(0, VersionPrefix.parse("3.5"), GrowthAdvice.GENERAL))
-        .containsExactly("the profile requires etcd 3.5, but m2 runs 3.4.30; change or remove etcd.version");
+        .containsExactly(
+            "the profile requires etcd 3.5, but m2 runs 3.4.30; change or remove etcd.version");
     assertThat(fitness.refusals(0, VersionPrefix.parse("3.5.9"), GrowthAdvice.GENERAL))
-        .containsExactly("the profile requires etcd 3.5.9, but m1 runs 3.5.16, m2 runs 3.4.30; change or remove etcd.version");
+        .containsExactly(
+            "the profile requires etcd 3.5.9, but m1 runs 3.5.16, m2 runs 3.4.30; change or remove etcd.version");
     assertThat(fitness.refusals(0, VersionPrefix.parse("3"), GrowthAdvice.GENERAL)).isEmpty();
   }
 
@@ -228,7 +231,9 @@ class FitnessTest {
   void givesOneRefusalAndTheLeastRoomIfSeveralMembersLackRoom() {
     Fitness fitness = new Fitness(ofSizes(100, 70, 1, 75), views, Set.of());
 
-    assertThat(fitness.refusals(30 * MIB, VersionPrefix.ANY, (stop, refusal) -> stop / MIB + "/" + refusal / MIB))
+    assertThat(
+            fitness.refusals(
+                30 * MIB, VersionPrefix.ANY, (stop, refusal) -> stop / MIB + "/" + refusal / MIB))
         .singleElement()
         .asString()
         .contains("m1 and m3 can grow by only 20.0 MiB to 25.0 MiB", "; 20/5, ");
@@ -259,16 +264,27 @@ class FitnessTest {
 
     assertThat(refusals(cluster))
         .satisfiesExactly(
-            lost -> assertThat(lost).contains("m2 (id-m2) and m4 (id-m4) are not healthy").containsOnlyOnce("refused"),
+            lost ->
+                assertThat(lost)
+                    .contains("m2 (id-m2) and m4 (id-m4) are not healthy")
+                    .containsOnlyOnce("refused"),
             unknown -> assertThat(unknown).contains("m3 (id-m3) and m5 (id-m5) are unreachable"));
     assertThat(new Fitness(cluster, views, Set.of()).down()).containsExactly("id-m2", "id-m4");
   }
 
   @Test
   void namesEachAlarmAndVersionOnce() {
-    List<ActiveAlarm> alarms = List.of(new ActiveAlarm("a", "NOSPACE"), new ActiveAlarm("b", "NOSPACE"));
+    List<ActiveAlarm> alarms =
+        List.of(new ActiveAlarm("a", "NOSPACE"), new ActiveAlarm("b", "NOSPACE"));
     ClusterSnapshot cluster =
-        new ClusterSnapshot(null, ofSizes(100, 1, 1, 1).members(), List.of(member("m4", "3.4.30", 1, 100)), List.of(), alarms, null, "");
+        new ClusterSnapshot(
+            null,
+            ofSizes(100, 1, 1, 1).members(),
+            List.of(member("m4", "3.4.30", 1, 100)),
+            List.of(),
+            alarms,
+            null,
+            "");
 
     assertThat(String.join("; ", refusals(cluster)))
         .contains("NOSPACE on members a and b", "m1, m2 and m3 run 3.5.16, m4 runs 3.4.30");
