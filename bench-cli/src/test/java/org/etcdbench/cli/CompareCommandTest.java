@@ -12,6 +12,9 @@ import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.Iterations;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -202,6 +205,22 @@ class CompareCommandTest {
             "the closest tests are 'put leader 1/1 members=3' in 20260101T000000Z-quick and 'put leader 1/1 members=5' in 20260102T000000Z-quick, which differ in",
             "members: 3 against 5",
             "Use --by with the key that differs");
+  }
+
+  @Test
+  void suggestsByOnlyWithAKeyThatMakesTheResultsComparable() throws IOException {
+    Path first = keep(1, result("3.6.4", 1.6));
+    Path older = keep(2, result("3.5.21", 1.6));
+    Scenario put = ResultSamples.put(3);
+    Iterations few = new Iterations(put.measurement().count(), new IterationLength.Requests(77));
+    Path shorter =
+        keep(3, new ResultSamples().row(put.with(put.load(), put.warmup(), few), 5, 1.6).build());
+
+    assertThat(compare(first, older).err()).contains("Use --by etcd_version");
+    compare(first, older, "--by", "etcd_version").endsWith(ExitCode.OK);
+    assertThat(compare(first, shorter).endsWith(ExitCode.NOT_COMPARABLE).err())
+        .contains("measurement: ", "--ignore-fingerprint")
+        .doesNotContain("--by");
   }
 
   @Test

@@ -107,11 +107,9 @@ class GateCommandTest {
     Path only = keep(1, put(5, 1.6));
 
     assertThat(gate(results, only).endsWith(ExitCode.NOT_COMPARABLE).err())
-        .contains(
-            "no baseline:\n  "
-                + results
-                + " is not a result, a directory with a usable earlier result");
-    gate(Path.of("nightly"), only).endsWith(ExitCode.NOT_COMPARABLE);
+        .contains("no baseline:\n  " + results + " has no earlier result yet");
+    assertThat(gate(Path.of("nightly"), only).endsWith(ExitCode.NOT_COMPARABLE).err())
+        .contains("nightly is not a result");
   }
 
   @Test

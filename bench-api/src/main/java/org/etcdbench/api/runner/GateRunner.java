@@ -1,5 +1,6 @@
 package org.etcdbench.api.runner;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,9 +80,9 @@ public record GateRunner(
                 reasons::add)
             .find(baseline);
     reasons.forEach(skipped);
-    reasons.add(
-        baseline
-            + " is not a result, a directory with a usable earlier result, or a pinned name of an existing result");
+    if (found.isEmpty()) {
+      reasons.add(whyNoBaseline(baseline, reasons.isEmpty()));
+    }
     Answer answer =
         found
             .map(known -> judge(result, known))
@@ -92,6 +93,16 @@ public record GateRunner(
           decided.report(), Stream.concat(stale, decided.warnings().stream()).toList());
     }
     return answer;
+  }
+
+  private static String whyNoBaseline(String baseline, boolean noneSkipped) {
+    if (!Files.isDirectory(Path.of(baseline))) {
+      return baseline + " is not a result, a directory, or a pinned name of an existing result";
+    }
+    return noneSkipped
+        ? baseline
+            + " has no earlier result yet, which is normal for a first run; keep this result there as the baseline of the next"
+        : "none of the earlier results in " + baseline + " can be the baseline";
   }
 
   /** Compares the result with a baseline that is already loaded. */

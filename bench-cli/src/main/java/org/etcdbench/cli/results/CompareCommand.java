@@ -124,7 +124,8 @@ public final class CompareCommand implements Callable<Integer> {
             && results.size() > 1
             && results.stream().noneMatch(result -> result.searches().isEmpty());
     // capacity searches try different rates each time, so they need not share a test
-    if ((!capacities && !hasTests(comparison, results)) || !check(comparability)) {
+    if ((!capacities && !hasTests(comparison, results))
+        || !check(comparability, comparison.key())) {
       return ExitCode.NOT_COMPARABLE;
     }
     comparability.notes().forEach(this::warn);
@@ -262,7 +263,7 @@ public final class CompareCommand implements Callable<Integer> {
         nearest.isEmpty() ? List.of() : List.of("Use --by with the key that differs."));
   }
 
-  private boolean check(Comparability comparability) {
+  private boolean check(Comparability comparability, ComparedKey compared) {
     List<String> mismatches = comparability.mismatches();
     if (ignoreFingerprint) {
       mismatches.forEach(this::warn);
@@ -271,7 +272,18 @@ public final class CompareCommand implements Callable<Integer> {
     return !refused(
         "not comparable: the results differ in more than the compared key",
         mismatches,
-        List.of("Use --by with the key that differs, or --ignore-fingerprint to compare anyway."));
+        List.of(remedy(mismatches, compared) + ", or add --ignore-fingerprint to compare anyway."));
+  }
+
+  /** {@code --by} takes one key, and no setting such as the length of the measurement. */
+  private static String remedy(List<String> mismatches, ComparedKey compared) {
+    return Stream.of(EnvironmentKey.values())
+        .map(EnvironmentKey::label)
+        .filter(key -> compared instanceof ComparedKey.OfResult)
+        .filter(key -> mismatches.stream().allMatch(text -> text.startsWith(key + ": ")))
+        .findFirst()
+        .map(key -> "Use --by " + key)
+        .orElse("Measure again under the same conditions");
   }
 
   /** Prints the reasons for refusing the comparison, and returns whether there are any. */

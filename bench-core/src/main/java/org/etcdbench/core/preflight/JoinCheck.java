@@ -66,7 +66,10 @@ public final class JoinCheck {
   static Check of(MemberStatus member, long bytes, double seconds) {
     double expected = TRANSFER_FACTOR * seconds + PUBLISH_TIMEOUT.toSeconds();
     boolean late = expected > KUBEADM.toSeconds();
-    boolean free = member.freeBytes() > DEFRAG_THRESHOLD * member.dbSizeBytes();
+    // defragmenting blocks a member, and shortens only the transfer
+    boolean defragment =
+        member.freeBytes() > DEFRAG_THRESHOLD * member.dbSizeBytes()
+            && expected > 2 * PUBLISH_TIMEOUT.toSeconds();
     String from = member.name() + (member.leader() ? " (the leader)" : "");
     // a tiny database says nothing about the transfer rate
     String read =
@@ -82,15 +85,13 @@ public final class JoinCheck {
     String found =
         String.format(Locale.ROOT, "a new member needs about %.0f s to join; %s", expected, read);
     String advice =
-        free
+        defragment
             ? String.format(
                 Locale.ROOT,
                 "; %.0f MB of the database is free space, so defragment first",
                 member.freeBytes() / BYTES_PER_MB)
             : "";
-    return check(
-        late || (free && expected > 2 * PUBLISH_TIMEOUT.toSeconds()) ? Verdict.WARN : Verdict.PASS,
-        found + advice);
+    return check(late || defragment ? Verdict.WARN : Verdict.PASS, found + advice);
   }
 
   private static Check check(Verdict verdict, String found) {

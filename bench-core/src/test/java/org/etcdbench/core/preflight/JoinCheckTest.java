@@ -39,6 +39,7 @@ class JoinCheckTest {
     Check check = JoinCheck.of(member(20_000_000, 1_000_000), 20_000_000, 0.1);
 
     assertThat(check.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(check.found()).doesNotContain("defragment");
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.AuditRow;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
@@ -63,7 +64,10 @@ public final class RowWords {
     this.hasWholeMix = rows.stream().anyMatch(row -> row.scenario().operation() == Operation.MIX);
     // the parts of a mix differ in too many keys to list in a name
     List<ScenarioResult> wholes =
-        rows.stream().filter(row -> !isPart(row) && !row.scenario().whileLeasesEnd()).toList();
+        rows.stream()
+            .filter(row -> !isPart(row) && !row.scenario().whileLeasesEnd())
+            .filter(row -> !AuditRow.matches(row.scenario()))
+            .toList();
     this.named =
         IF_VARYING.stream()
             .filter(key -> varies(key, wholes))
@@ -202,10 +206,12 @@ public final class RowWords {
     if (names(ScenarioKey.MEMBERS, row)) {
       parts.add(Units.count(scenario.members(), "member"));
     }
-    if (names(ScenarioKey.KEY_SIZE, row)) {
+    boolean audit = AuditRow.matches(scenario);
+    if (names(ScenarioKey.KEY_SIZE, row) && !audit) {
       parts.add("keys of " + Units.count(scenario.data().keySizeBytes(), "byte"));
     }
     if (names(ScenarioKey.KEY_SPACE, row)
+        && !audit
         && !scenario.whileLeasesEnd()
         && !scenario.operation().catchesUp()) {
       String noun = scenario.operation().keyNoun();
@@ -260,6 +266,9 @@ public final class RowWords {
 
   /** The operation in words: {@code writes}, {@code linearizable reads}. */
   public static String operation(ScenarioResult row) {
+    if (AuditRow.matches(row.scenario())) {
+      return "audited writes";
+    }
     boolean custom = row.scenario().custom();
     String noun =
         row.scenario().operation().noun()

@@ -16,11 +16,13 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Indicator;
+import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.InvocationSpread;
@@ -130,6 +132,7 @@ final class Caveats {
     withheld().ifPresent(caveats::add);
     compiling().ifPresent(caveats::add);
     idleClients(comparison).ifPresent(caveats::add);
+    idleEndpoints().ifPresent(caveats::add);
     otherPrograms().ifPresent(caveats::add);
     InvocationSpread.stealWarning(results).ifPresent(caveats::add);
     replaced().ifPresent(caveats::add);
@@ -145,6 +148,35 @@ final class Caveats {
         .distinct()
         .forEach(warning -> caveats.add(warning + "."));
     return caveats;
+  }
+
+  /** The {@code benchmark} command stores the target {@code all} for any number of connections. */
+  private Optional<String> idleEndpoints() {
+    return results.stream()
+        .filter(result -> !managed(result))
+        .filter(
+            result ->
+                Stream.ofNullable(result.profile().invocation())
+                    .anyMatch(Invocation::imitatesEtcdBenchmark))
+        .flatMap(result -> result.scenarios().stream())
+        .filter(row -> row.scenario().target().equals(Target.ALL))
+        .flatMap(row -> idleEndpoints(row).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> idleEndpoints(ScenarioResult row) {
+    int used = Math.min(row.scenario().load().conns(), row.clients().orElse(Integer.MAX_VALUE));
+    return row.runs().stream()
+        .map(run -> run.before().members().stream().filter(one -> !one.learner()).count())
+        .filter(endpoints -> used < endpoints)
+        .findFirst()
+        .map(
+            endpoints ->
+                "Only "
+                    + used
+                    + " of the "
+                    + endpoints
+                    + " endpoints received requests, because each connection uses one member.");
   }
 
   /** The advice on a lagging watcher, which is first named unless the bottleneck does that. */

@@ -103,9 +103,9 @@ class PreflightReportTest {
 
   @ParameterizedTest
   @CsvSource({
-    "PASS, the estimate",
-    "WARN, the estimate",
-    "UNKNOWN, No join estimate: the estimate"
+    "PASS, JOIN          The estimate.",
+    "WARN, JOIN          The estimate.",
+    "UNKNOWN, JOIN          No estimate: the estimate."
   })
   void beginsWithTheJoinEstimateWhateverItsVerdict(Verdict verdict, String firstLine)
       throws IOException {

@@ -13,6 +13,7 @@ import org.etcdbench.core.cluster.existing.RunPrefix;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
@@ -43,6 +44,9 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
           Finding.Code.CPU_THROTTLED,
           Finding.Code.SLOW_APPLY,
           Finding.Code.MEMBER_STALLED);
+
+  /** A shorter run spans fewer than five of etcd's heartbeats and backend commits. */
+  private static final double BRIEF_MS = 500;
 
   /** Returns one line for each statement. */
   public List<String> lines() {
@@ -104,7 +108,17 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
   private String figures() {
     ScenarioResult row = result.scenarios().get(0);
     if (row.runCount() == 1) {
-      return "1 run; add --runs=5 for confidence intervals";
+      double ms =
+          Results.runs(result)
+                  .flatMap(run -> run.measured().stream())
+                  .mapToLong(IterationResult::windowNs)
+                  .max()
+                  .orElse(0)
+              / Units.NS_PER_MS;
+      return "1 run; add --runs=5 for confidence intervals"
+          + (ms < BRIEF_MS
+              ? ", and send more requests: " + Units.time(ms) + " is too short for stable figures"
+              : "");
     }
     if (result.scenarios().stream().filter(one -> !one.scenario().partOfAnother()).count() > 1) {
       return row.runCount() + " runs; the error is half of the 95% confidence interval";

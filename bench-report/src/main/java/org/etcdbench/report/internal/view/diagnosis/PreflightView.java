@@ -25,14 +25,25 @@ public record PreflightView(List<Check> checks) {
     // the join estimate comes first, because it is made only when the user asks for it
     checks.stream()
         .filter(check -> check.topic() == Check.Topic.JOIN)
-        .map(
-            check ->
-                (check.verdict() == Verdict.UNKNOWN ? "No join estimate: " : "") + check.found())
-        .forEach(text -> blocks.add(new Block.Prose(text)));
+        .forEach(check -> blocks.add(join(check)));
     blocks.add(answer());
     List<Block.Note> all = sorted().map(check -> note(List.of(check), true)).toList();
     blocks.add(new Block.Fitted(List.of(new Block.Notes(all)), 1, variant -> List.of(summary())));
     return Document.of("", blocks);
+  }
+
+  private static Block join(Check check) {
+    String text = (check.verdict() == Verdict.UNKNOWN ? "no estimate: " : "") + check.found();
+    return Block.Answer.of(tone(check), "JOIN", List.of(RowWords.sentence(text)), "");
+  }
+
+  private static Tone tone(Check check) {
+    return switch (check.verdict()) {
+      case PASS -> Tone.GOOD;
+      case WARN -> Tone.WARN;
+      case FAIL -> Tone.BAD;
+      case UNKNOWN -> Tone.NEUTRAL;
+    };
   }
 
   private long count(Verdict verdict) {
@@ -109,15 +120,8 @@ public record PreflightView(List<Check> checks) {
     if (full || check.verdict() != Verdict.UNKNOWN) {
       text += " Expected: " + check.limit() + (full ? " (" + check.source() + ")." : ".");
     }
-    Tone tone =
-        switch (check.verdict()) {
-          case PASS -> Tone.GOOD;
-          case WARN -> Tone.WARN;
-          case FAIL -> Tone.BAD;
-          case UNKNOWN -> Tone.NEUTRAL;
-        };
     return new Block.Note(
-        tone,
+        tone(check),
         check.verdict().name(),
         check.topic().label() + " (" + String.join(", ", subjects) + ")",
         text,
