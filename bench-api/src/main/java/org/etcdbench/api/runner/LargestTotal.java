@@ -34,7 +34,7 @@ record LargestTotal(Plan plan, String option) implements GrowthAdvice {
    */
   private static final double RECENT_BYTES = 70 << 20;
 
-  private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
+  private static final MathContext THREE_DIGITS = new MathContext(3, RoundingMode.DOWN);
   private static final String PUT_TOTAL = "--put-total";
 
   /** Returns general advice for any other command. */
@@ -59,7 +59,7 @@ record LargestTotal(Plan plan, String option) implements GrowthAdvice {
         refused = middle;
       }
     }
-    long rounded = BigDecimal.valueOf(fitting).round(TWO_DIGITS).longValue();
+    long rounded = BigDecimal.valueOf(fitting).round(THREE_DIGITS).longValue();
     boolean tooShort =
         first.load() instanceof OpenLoad open
             && time(rounded, open).compareTo(IterationLength.Time.SHORTEST) < 0;

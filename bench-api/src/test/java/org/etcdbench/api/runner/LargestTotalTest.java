@@ -75,7 +75,7 @@ class LargestTotalTest {
   void leavesHalfOfASmallRoomForWritesThatAreCountedTwice() {
     // 1,000 puts of 696 bytes fill the room
     assertThat(new LargestTotal(plan(1, closed("put", 1, HUGE)), "--total").within(696_000, 0))
-        .contains("--total=480 ");
+        .contains("--total=489 ");
   }
 
   @Test
