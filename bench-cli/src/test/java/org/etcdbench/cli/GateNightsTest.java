@@ -70,7 +70,8 @@ class GateNightsTest {
             .matcher(DocLines.text(Repo.root().resolve("docs/reference/method.md")))
             .results()
             .toList();
-    double[] mediansMs = rows.stream().mapToDouble(row -> Double.parseDouble(row.group(1))).toArray();
+    double[] mediansMs =
+        rows.stream().mapToDouble(row -> Double.parseDouble(row.group(1))).toArray();
 
     assertThat(rows).hasSize(10);
     for (MatchResult row : rows) {

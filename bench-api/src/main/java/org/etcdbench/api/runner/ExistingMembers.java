@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.cluster.operate.MemberUrls;
 import org.etcdbench.core.cluster.operate.Operator;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
@@ -155,10 +155,9 @@ record ExistingMembers(
         // the run reports missing metrics
       }
     }
-    Collections.sort(seconds);
     return seconds.isEmpty()
         ? Duration.ZERO
-        : Duration.ofNanos(Math.round(seconds.get(seconds.size() / 2) * Units.NS_PER_S));
+        : Duration.ofNanos(Math.round(Median.upper(seconds) * Units.NS_PER_S));
   }
 
   ClusterProvider provider(Job job, String resultId, GrowthAdvice advice, RunnerListener listener)

@@ -3,7 +3,7 @@ package org.etcdbench.core.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.internal.Alike;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.time.Time;
 
@@ -33,7 +33,7 @@ public final class CaughtUp {
         lag.behind().stream().mapToLong(MemberStatus::raftAppliedIndex).min().orElseThrow();
     return Optional.of(
         "the applied index of members "
-            + Alike.list(lag.behind().stream().map(MemberStatus::name).toList())
+            + Words.list(lag.behind().stream().map(MemberStatus::name).toList())
             + " is up to "
             + (lag.committed() - applied)
             + " behind the commit index of "

@@ -21,15 +21,9 @@ public record Alike<T>(String state, List<T> members) {
         .toList();
   }
 
-  /** Joins at least one name, as in {@code m4, m5 and m6}. */
-  public static String list(List<String> names) {
-    int last = names.size() - 1;
-    return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
-  }
-
   /** Lists the members by the given name. */
   public String names(Function<T, String> name) {
-    return list(members.stream().map(name).toList());
+    return Words.list(members.stream().map(name).toList());
   }
 
   /** Chooses the words that agree with the number of members. */

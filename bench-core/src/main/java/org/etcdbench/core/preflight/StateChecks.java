@@ -18,8 +18,8 @@ import org.etcdbench.core.cluster.existing.Fitness;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.status.StatusRules;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.internal.Alike;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
@@ -178,7 +178,7 @@ record StateChecks(ClusterStatusSample sample) {
     }
     if (!foreign.isEmpty()) {
       String verb = foreign.size() == 1 ? " belongs" : " belong";
-      invalidEndpoints.add(Alike.list(foreign) + verb + " to another cluster");
+      invalidEndpoints.add(Words.list(foreign) + verb + " to another cluster");
     }
     return invalidEndpoints;
   }

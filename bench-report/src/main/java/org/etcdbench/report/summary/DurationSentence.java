@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.summary.internal.run.Title;
 
 /** Describes tests that measure durations, such as lock handovers. */
 final class DurationSentence {
@@ -28,9 +28,7 @@ final class DurationSentence {
     medians.forEach((what, times) -> parts.add(what + " " + range(times)));
     return parts.isEmpty()
         ? ""
-        : RowWords.capitalized(Title.listed(parts))
-            + " (median"
-            + (parts.size() > 1 ? "s)." : ").");
+        : RowWords.capitalized(Words.list(parts)) + " (median" + (parts.size() > 1 ? "s)." : ").");
   }
 
   private static String range(SortedSet<Double> sorted) {

@@ -13,6 +13,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
@@ -132,17 +133,13 @@ final class RunSentences {
   }
 
   private String keepsUp(String subject, List<String> kept, List<String> notSustained) {
-    String not = notSustained.isEmpty() ? "" : "but not with " + Title.listed(notSustained);
+    String not = notSustained.isEmpty() ? "" : "but not with " + Words.list(notSustained);
     if (kept.isEmpty()) {
       return not.isEmpty()
           ? ""
-          : subject + " did not keep up with " + Title.listed(notSustained) + ".";
+          : subject + " did not keep up with " + Words.list(notSustained) + ".";
     }
-    return subject
-        + " kept up with "
-        + Title.listed(kept)
-        + (not.isEmpty() ? "" : ", " + not)
-        + ".";
+    return subject + " kept up with " + Words.list(kept) + (not.isEmpty() ? "" : ", " + not) + ".";
   }
 
   private String latency(TestRow test, Figures figures) {
@@ -215,10 +212,10 @@ final class RunSentences {
     boolean highest = all.size() == closed.size() && shown.equals(highest(all));
     List<String> clauses = new ArrayList<>();
     if (!concurrent.isEmpty()) {
-      clauses.add((highest ? "handled up to " : "handled ") + Title.listed(concurrent));
+      clauses.add((highest ? "handled up to " : "handled ") + Words.list(concurrent));
     }
     if (!single.isEmpty()) {
-      clauses.add("served a single client at " + Title.listed(single));
+      clauses.add("served a single client at " + Words.list(single));
     }
     return clauses.isEmpty() ? "" : subject + " " + String.join(", and ", clauses) + ".";
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ListedMember;
-import org.etcdbench.core.internal.Alike;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.MemberStatus;
 
 /**
@@ -30,7 +30,7 @@ record DownAdvice(List<ListedMember> listed, List<MemberStatus> statuses, boolea
     if (down.isEmpty()) {
       return List.of();
     }
-    String names = Alike.list(down.stream().map(ListedMember::label).toList());
+    String names = Words.list(down.stream().map(ListedMember::label).toList());
     List<String> lines = new ArrayList<>();
     lines.add(
         "A cluster with a member down is not measured, even with "

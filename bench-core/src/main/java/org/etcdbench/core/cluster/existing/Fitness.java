@@ -13,6 +13,7 @@ import org.etcdbench.core.cluster.binary.VersionPrefix;
 import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.internal.Alike;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.member.ActiveAlarm;
@@ -143,7 +144,7 @@ public final class Fitness {
 
   private static String unstarted(List<MemberEntry> entries) {
     String names =
-        Alike.list(
+        Words.list(
             entries.stream()
                 .map(entry -> entry.id() + " at " + String.join(", ", entry.peerUrls()))
                 .toList());
@@ -165,7 +166,7 @@ public final class Fitness {
 
   private static String subject(List<MemberEntry> entries) {
     String names =
-        Alike.list(entries.stream().map(entry -> entry.name() + " (" + entry.id() + ")").toList());
+        Words.list(entries.stream().map(entry -> entry.name() + " (" + entry.id() + ")").toList());
     return entries.size() == 1 ? "member " + names + " is" : "members " + names + " are";
   }
 

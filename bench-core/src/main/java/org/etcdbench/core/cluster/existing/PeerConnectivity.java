@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.etcdbench.core.internal.Alike;
+import org.etcdbench.core.internal.Words;
 
 /**
  * Peer connectivity as reported by responding members. This is the only evidence about a member
@@ -37,6 +37,6 @@ final class PeerConnectivity {
             apart.add(viewer);
           }
         });
-    return Alike.list(apart);
+    return Words.list(apart);
   }
 }

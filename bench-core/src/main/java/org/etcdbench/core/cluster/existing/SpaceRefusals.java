@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.cluster.internal.GrowthAdvice;
-import org.etcdbench.core.internal.Alike;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.MemberStatus;
 
@@ -117,7 +117,7 @@ record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice) {
   }
 
   private static String names(List<MemberStatus> members) {
-    return Alike.list(members.stream().map(MemberStatus::name).sorted().toList());
+    return Words.list(members.stream().map(MemberStatus::name).sorted().toList());
   }
 
   private static String range(List<MemberStatus> members, ToLongFunction<MemberStatus> bytes) {

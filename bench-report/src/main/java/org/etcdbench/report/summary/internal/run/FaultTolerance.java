@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 
@@ -80,7 +81,7 @@ public final class FaultTolerance {
                 Stream.of(failures(first, noun) + " with " + first),
                 others.stream().skip(1).map(size -> tolerated(size) + " with " + size))
             .toList();
-    return Title.listed(parts) + ", instead of " + base + ".";
+    return Words.list(parts) + ", instead of " + base + ".";
   }
 
   private static String failures(int members, String noun) {

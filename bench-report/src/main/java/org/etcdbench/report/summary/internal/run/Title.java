@@ -31,7 +31,7 @@ public final class Title {
   /** Such as {@code 7 members compared with 3}. */
   public static String compared(Comparison comparison) {
     List<String> values = comparison.values();
-    return named(comparison.key(), listed(values.subList(1, values.size())))
+    return named(comparison.key(), Words.list(values.subList(1, values.size())))
         + " compared with "
         + values.get(0);
   }
@@ -99,10 +99,5 @@ public final class Title {
     return key instanceof ComparedKey.OfResult || key.label().equals(ScenarioKey.DRIVER.label())
         ? ""
         : key.label().replace('_', ' ') + " ";
-  }
-
-  /** Such as {@code 5 and 7}. */
-  public static String listed(List<String> values) {
-    return Words.list(values);
   }
 }

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.internal.Results;
-import org.etcdbench.report.summary.internal.run.Title;
 
 /** Infers from its runs why a benchmark stopped early. */
 public record EarlyStop(BenchResult result) {
@@ -36,7 +36,7 @@ public record EarlyStop(BenchResult result) {
       return "Stopped"
           + when
           + ", because the SSH connection to "
-          + Title.listed(hosts)
+          + Words.list(hosts)
           + " was lost. Restore it before you continue.";
     }
     String protective = "Stopped" + when + " to protect other clients";
