@@ -71,7 +71,9 @@ public final class ScenarioWrites {
     long key = data.keySizeBytes() + PREFIX_BYTES + RECORD_BYTES;
     long value = data.valueSizeBytes();
     long pages = value > PAGE_BYTES / 2 ? PAGE_BYTES : 0;
-    return PAGE_OVERHEAD * (key + value + pages) * data.keysPerWrite();
+    // a bbolt leaf has at least two records, which need two pages if each exceeds half of one
+    long least = key + value > PAGE_BYTES / 2 ? PAGE_BYTES + RECORD_BYTES : 0;
+    return Math.max((double) least, PAGE_OVERHEAD * (key + value + pages)) * data.keysPerWrite();
   }
 
   /** Returns the predictable database growth from a run's prefill and load, in bytes. */

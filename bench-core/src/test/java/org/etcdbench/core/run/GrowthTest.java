@@ -52,6 +52,15 @@ class GrowthTest {
         .isEqualTo(Growth.of(Plans.of(1, scenario)));
   }
 
+  /** etcd 3.5.16 grows by about 4,100 bytes for each such put. */
+  @Test
+  void countsAWholePageForARecordOfJustOverHalfAPage() {
+    Data data = new Data(8, 2048, 40, KeyOrder.UNIFORM, 1);
+
+    assertThat(Growth.of(Plans.of(1, Scenarios.range(Consistency.LINEARIZABLE, data))))
+        .isEqualTo(new Growth(40 * 4196, false));
+  }
+
   @Test
   void countsTheKeysThatReadsNeed() {
     Data data = new Data(8, 64, 40, KeyOrder.UNIFORM, 1);
