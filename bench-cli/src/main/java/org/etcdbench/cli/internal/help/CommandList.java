@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class CommandList {
   private static final List<HelpSection> TOP =
       List.of(
-          new HelpSection(
+          HelpSection.of(
               "Measure performance",
               List.of(
                   new Row(
@@ -19,21 +19,21 @@ public final class CommandList {
                       "benchmark", "Run a command of etcd's benchmark tool, such as put or range"),
                   new Row(
                       "capacity", "Find the highest request rate that meets a latency target"))),
-          new HelpSection(
+          HelpSection.of(
               "Plan a change",
               List.of(
                   new Row("predict", "Predict write latency after adding or removing members"),
                   new Row(
                       "disturb",
                       "Add, kill or upgrade members under load, and measure the impact"))),
-          new HelpSection(
+          HelpSection.of(
               "Troubleshoot a cluster",
               List.of(
                   new Row(
                       "diagnose",
                       "Find problems in logs, status, metrics, snapshots or Prometheus"),
                   new Row("logs", "Find out from etcd's logs why it failed or was slow"))),
-          new HelpSection(
+          HelpSection.of(
               "Read results and find regressions",
               List.of(
                   new Row("report", "Print a saved result, or convert it to another format"),
@@ -41,7 +41,7 @@ public final class CommandList {
                   new Row("gate", "Fail a job if a result is worse than its baseline"),
                   new Row("trend", "Find lasting changes in a series of results"),
                   new Row("import", "Import results from another tool or from a table"))),
-          new HelpSection(
+          HelpSection.of(
               "Prepare a benchmark",
               List.of(
                   new Row("cluster", "Start a test cluster, or inspect the members of any cluster"),
@@ -50,7 +50,7 @@ public final class CommandList {
                   new Row("capture", "Write a profile that resembles a running cluster's traffic"),
                   new Row(
                       "workers", "Print a Kubernetes Job or Slurm script for distributed load"))),
-          new HelpSection(
+          HelpSection.of(
               "Get help",
               List.of(
                   new Row("help", "Print the complete help for a command"),
@@ -58,12 +58,12 @@ public final class CommandList {
 
   private static final List<HelpSection> CLUSTER =
       List.of(
-          new HelpSection(
+          HelpSection.of(
               "Run a test cluster",
               List.of(
                   new Row("up", "Start a cluster on this machine or on your hosts"),
                   new Row("down", "Stop that cluster and delete its data"))),
-          new HelpSection(
+          HelpSection.of(
               "Inspect or maintain any cluster",
               List.of(
                   new Row("status", "Show the status of each member"),

@@ -16,12 +16,12 @@ public record HelpSection(String title, List<Row> rows, List<String> notes) {
     notes = List.copyOf(notes);
   }
 
-  public HelpSection(String title, List<Row> rows) {
-    this(title, rows, List.of());
+  static HelpSection of(String title, List<Row> rows) {
+    return new HelpSection(title, rows, List.of());
   }
 
   /** Returns one section, or none if there are no rows. */
   public static List<HelpSection> unlessEmpty(String title, List<Row> rows) {
-    return rows.isEmpty() ? List.of() : List.of(new HelpSection(title, rows));
+    return rows.isEmpty() ? List.of() : List.of(of(title, rows));
   }
 }

@@ -54,7 +54,7 @@ public record TerminalHelp(boolean coloured) {
   }
 
   private static HelpSection shortened(HelpSection section) {
-    return new HelpSection(
+    return HelpSection.of(
         section.title(),
         section.rows().stream().map(row -> new Row(row.term(), shortened(row.text()))).toList());
   }
