@@ -24,7 +24,7 @@ public final class FitnessOptions {
   @Option(
       names = "--allow-unreachable",
       description =
-          "With --endpoints: accept a member that is unreachable and that no other member reports as active.")
+          "With --endpoints: accept an unreachable member that is not among them, if no other member reports its state. A member that is known to be down is always refused.")
   private boolean unreachable;
 
   @Option(
