@@ -4,7 +4,9 @@ import com.google.common.math.LongMath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
@@ -73,7 +75,13 @@ record ExistingRanges(ExistingMembers cluster) {
    * @param line announces it
    * @param time how much longer a run takes than with empty responses
    */
-  record Sized(String line, Duration time) {}
+  record Sized(String testId, long responseBytes, String line, Duration time) {}
+
+  /** The size of each test's largest response, by test ID. */
+  static Map<String, Long> responseBytes(List<Sized> ranges) {
+    return ranges.stream()
+        .collect(Collectors.toMap(Sized::testId, Sized::responseBytes, Math::max));
+  }
 
   /** Sizes each range that is read. */
   List<Sized> check(Plan plan) throws ClusterException, InterruptedException {
@@ -130,7 +138,8 @@ record ExistingRanges(ExistingMembers cluster) {
               + " loads "
               + each;
     }
-    return new Sized(line, time(test, read, most));
+    return new Sized(
+        test.id(), read.operation().readsValues() ? most.bytes() : 0, line, time(test, read, most));
   }
 
   private static Duration time(Scenario test, Scenario read, RangeSurvey.Size size) {

@@ -3,6 +3,7 @@ package org.etcdbench.api.runner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -204,6 +205,7 @@ record Planner(
             "This is a heavy load despite its low request rate: " + String.join(", ", excess));
       }
     }
+    Map<String, Long> rangeBytes = ExistingRanges.responseBytes(ranges);
     return planned(
         List.of(job),
         existing.isPresent()
@@ -211,7 +213,8 @@ record Planner(
             : Estimate.of(plan),
         notice,
         warnings,
-        body);
+        (sessions, listener) ->
+            body.run(List.of(sessions.get(0).withRangeBytes(rangeBytes)), listener));
   }
 
   /** How much longer each repetition takes because an existing cluster's disks are slow. */

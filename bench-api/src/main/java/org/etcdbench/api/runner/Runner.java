@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -293,6 +294,7 @@ public final class Runner {
         new RunListener() {},
         test -> options.ownTests().orElseThrow().driver(test),
         Optional.empty(),
-        images);
+        images,
+        Map.of());
   }
 }

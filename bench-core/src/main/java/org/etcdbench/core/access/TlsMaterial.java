@@ -73,7 +73,10 @@ public record TlsMaterial(
   public SSLContext sslContext() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(keyManagers(), new TrustManager[] {MemberTrust.of(this)}, null);
+      context.init(
+          keyManager().map(own -> new KeyManager[] {own}).orElse(null),
+          new TrustManager[] {trustManager()},
+          null);
       return context;
     } catch (GeneralSecurityException e) {
       // the certificates and key were validated when loaded
@@ -94,8 +97,14 @@ public record TlsMaterial(
     return PROTOCOLS.clone();
   }
 
-  private KeyManager @Nullable [] keyManagers() {
-    return key == null ? null : new KeyManager[] {new ClientIdentity(chain, key)};
+  /** Creates the verifier of members' certificates and host names, for any TLS provider. */
+  public TrustManager trustManager() throws GeneralSecurityException {
+    return MemberTrust.of(this);
+  }
+
+  /** Creates the source of the client's certificate; empty if the client has none. */
+  public Optional<KeyManager> keyManager() {
+    return Optional.ofNullable(key).map(own -> new ClientIdentity(chain, own));
   }
 
   @Override

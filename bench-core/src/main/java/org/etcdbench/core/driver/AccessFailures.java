@@ -7,38 +7,29 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.Grants;
 import org.etcdbench.core.access.UntrustedMemberException;
+import org.etcdbench.core.internal.TlsAlerts;
 
 /**
  * Explains connection and authentication failures and suggests fixes. All matching of JDK, Netty,
  * gRPC and etcd error messages for these failures belongs here.
  */
 public final class AccessFailures {
-  private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
-  private static final Set<String> OF_CERTIFICATE =
-      Set.of(
-          "bad_certificate",
-          "certificate_required",
-          "certificate_unknown",
-          "certificate_expired",
-          "certificate_revoked",
-          "unsupported_certificate",
-          "unknown_ca",
-          "access_denied");
 
   /** clientAuth and anyExtendedKeyUsage (RFC 5280, 4.2.1.12). */
   private static final Set<String> CLIENT_USAGES = Set.of("1.3.6.1.5.5.7.3.2", "2.5.29.37.0");
 
-  /** The messages from Netty and the JDK for a plaintext peer. */
+  /** The messages from Netty, the JDK and BoringSSL for a plaintext peer. */
   private static final List<String> NO_TLS =
-      List.of("not an SSL/TLS record", "Unsupported or unrecognized SSL message");
+      List.of(
+          "not an SSL/TLS record",
+          "Unsupported or unrecognized SSL message",
+          "WRONG_VERSION_NUMBER");
 
   /** Netty's error message. */
   private static final String CLOSED_IN_HANDSHAKE =
@@ -51,9 +42,13 @@ public final class AccessFailures {
   /** The "HTTP/" that starts an HTTP/1 response, as it appears in Netty's hex dump. */
   private static final String HTTP_1_IN_HEX = "485454502f";
 
-  /** The lean driver's message, followed by two from grpc-java. */
+  /** The messages of the lean driver, grpc-java, the JDK and BoringSSL. */
   private static final List<String> NO_HTTP_2_OVER_TLS =
-      List.of("did not agree to HTTP/2", "Failed ALPN negotiation", "no_application_protocol");
+      List.of(
+          "did not agree to HTTP/2",
+          "Failed ALPN negotiation",
+          "no_application_protocol",
+          "NO_APPLICATION_PROTOCOL");
 
   private static final String NO_SUCH_USER = "user name not found";
 
@@ -176,8 +171,7 @@ public final class AccessFailures {
     if (NO_TLS.stream().anyMatch(words::contains)) {
       return Optional.of("the server does not use TLS; try an http:// URL");
     }
-    Matcher alert = ALERT.matcher(words);
-    return alert.find() ? Optional.of(ofAlert(access, alert.group(1))) : Optional.empty();
+    return TlsAlerts.received(cause).map(alert -> ofAlert(access, alert));
   }
 
   /** On a handshake reset, grpc-java names its TLS handler; the lean driver reports it directly. */
@@ -190,7 +184,7 @@ public final class AccessFailures {
 
   private static String ofAlert(Access access, String alert) {
     String words = alert.replace('_', ' ');
-    return OF_CERTIFICATE.contains(alert)
+    return TlsAlerts.rejectsCertificate(alert)
         ? ofOwnCertificate(access, words)
         : "the server aborted the TLS handshake: " + words;
   }

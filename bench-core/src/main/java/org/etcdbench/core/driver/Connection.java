@@ -1,5 +1,6 @@
 package org.etcdbench.core.driver;
 
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -21,6 +22,14 @@ public interface Connection extends AutoCloseable {
 
   /** The executor on which to call {@link #submit}. Completion callbacks may submit directly. */
   Executor loop();
+
+  /**
+   * The thread that encrypts this connection's requests and reads its responses. Empty before the
+   * connection is ready, and if it does not know the thread.
+   */
+  default Optional<Thread> ioThread() {
+    return Optional.empty();
+  }
 
   /** Sends a request; never blocks, never throws. */
   void submit(Request request, Completion completion);

@@ -12,8 +12,10 @@ import org.etcdbench.core.access.Access;
  * @param tokens supplies auth tokens
  * @param probeKey a key that the user may read, which each connection reads first; it need not
  *     exist
+ * @param tlsProvider encrypts the connections to {@code https} URLs
  */
-public record DriverSettings(Duration timeout, Access access, Tokens tokens, String probeKey) {
+public record DriverSettings(
+    Duration timeout, Access access, Tokens tokens, String probeKey, TlsProvider tlsProvider) {
   /** The probe key of a user who may write under the benchmark's prefix. */
   public static final String PROBE_KEY = "/etcd-bench/";
 
@@ -23,9 +25,15 @@ public record DriverSettings(Duration timeout, Access access, Tokens tokens, Str
   public DriverSettings {
     Objects.requireNonNull(access, "access is null");
     Objects.requireNonNull(tokens, "tokens is null");
+    Objects.requireNonNull(tlsProvider, "tlsProvider is null");
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("timeout must be > 0, got: " + timeout);
     }
+  }
+
+  /** Creates settings with Java's own TLS provider. */
+  public DriverSettings(Duration timeout, Access access, Tokens tokens, String probeKey) {
+    this(timeout, access, tokens, probeKey, TlsProvider.JDK);
   }
 
   /** Creates settings for a user who may write under the benchmark's prefix. */

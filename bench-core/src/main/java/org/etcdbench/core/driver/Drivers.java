@@ -1,5 +1,6 @@
 package org.etcdbench.core.driver;
 
+import java.util.OptionalLong;
 import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
@@ -23,9 +24,21 @@ public final class Drivers {
    * @param besideMembers whether the generator shares CPUs with the members
    */
   public static Driver open(Scenario scenario, DriverSettings settings, boolean besideMembers) {
+    return open(scenario, settings, besideMembers, OptionalLong.empty());
+  }
+
+  /**
+   * Opens the driver of a scenario that may read existing keys.
+   *
+   * @param rangeBytes the measured size of its largest response with such keys; empty if unknown
+   */
+  public static Driver open(
+      Scenario scenario, DriverSettings settings, boolean besideMembers, OptionalLong rangeBytes) {
     return scenario.driver() == DriverKind.LEAN
         ? new LeanDriver(
-            settings, Peer.ALL_STREAMS, EventLoops.of(scenario, EventLoops.max(besideMembers)))
+            settings,
+            Peer.ALL_STREAMS,
+            EventLoops.of(scenario, rangeBytes, EventLoops.max(besideMembers)))
         : open(scenario.driver(), settings);
   }
 

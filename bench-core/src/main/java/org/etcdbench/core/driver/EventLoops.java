@@ -1,6 +1,7 @@
 package org.etcdbench.core.driver;
 
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.etcdbench.core.affinity.GeneratorCpus;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
@@ -23,9 +24,14 @@ final class EventLoops {
 
   private EventLoops() {}
 
-  /** The number of event loops that the scenario needs, up to a limit. */
-  static int of(Scenario scenario, int max) {
-    double bytes = scenario.kinds().stream().mapToDouble(EventLoops::bytes).max().orElse(0);
+  /**
+   * The number of event loops that the scenario needs, up to a limit.
+   *
+   * @param rangeBytes the measured size of a response with existing keys
+   */
+  static int of(Scenario scenario, OptionalLong rangeBytes, int max) {
+    double bytes =
+        scenario.kinds().stream().mapToDouble(kind -> bytes(kind, rangeBytes)).max().orElse(0);
     double needed = perSec(scenario) * (1 + scenario.watchers()) * (1 + bytes / BYTES) / PER_SEC;
     return (int) Math.max(1, Math.min(max, Math.ceil(needed)));
   }
@@ -40,7 +46,10 @@ final class EventLoops {
     return Math.max(1, Math.min(MAX_LOOPS, ownCores.orElse(cpus / (besideMembers ? 4 : 2))));
   }
 
-  private static double bytes(Scenario kind) {
+  private static double bytes(Scenario kind, OptionalLong rangeBytes) {
+    if (kind.data().existing() != null && rangeBytes.isPresent()) {
+      return rangeBytes.getAsLong();
+    }
     long keys = kind.operation().coversAllKeys() ? kind.data().keySpace() : kind.listed().orElse(1);
     return (double) keys * kind.data().valueSizeBytes();
   }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.driver;
 
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -27,6 +28,11 @@ public abstract class ForwardingConnection implements Connection {
   @Override
   public Executor loop() {
     return connection.loop();
+  }
+
+  @Override
+  public Optional<Thread> ioThread() {
+    return connection.ioThread();
   }
 
   @Override

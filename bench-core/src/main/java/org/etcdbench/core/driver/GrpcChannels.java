@@ -12,8 +12,17 @@ public final class GrpcChannels {
 
   /** Uses {@code tls} for {@code https} URLs, and adds a token from {@code tokens} to each call. */
   public GrpcChannels(TlsMaterial tls, Tokens tokens) {
+    this(tls, TlsProvider.JDK, tokens);
+  }
+
+  /** For the calls that a driver makes through grpc-java. */
+  GrpcChannels(DriverSettings settings) {
+    this(settings.access().tls(), settings.tlsProvider(), settings.tokens());
+  }
+
+  private GrpcChannels(TlsMaterial tls, TlsProvider provider, Tokens tokens) {
     this.tls = tls;
-    this.context = new TlsOnDemand(tls);
+    this.context = new TlsOnDemand(tls, provider);
     this.header = new TokenHeader(tokens);
   }
 

@@ -41,7 +41,7 @@ final class GrpcStorageClient implements StorageClient {
 
   GrpcStorageClient(Endpoint endpoint, DriverSettings settings) {
     this.channel =
-        new GrpcChannels(settings.access().tls(), settings.tokens())
+        new GrpcChannels(settings)
             .builder(endpoint)
             .maxInboundMessageSize(MAX_RESPONSE_BYTES)
             .disableRetry()

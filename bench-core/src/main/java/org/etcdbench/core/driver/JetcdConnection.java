@@ -11,9 +11,11 @@ import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.DeleteOption;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -40,6 +42,7 @@ final class JetcdConnection implements Connection {
   private final Executor callbackExecutor;
   private final CompletableFuture<Void> ready;
   private volatile boolean closed;
+  private volatile @Nullable Thread ioThread;
 
   /**
    * Connects to one member.
@@ -76,6 +79,8 @@ final class JetcdConnection implements Connection {
 
   private void probed(int attempt, @Nullable String token, @Nullable Throwable failure) {
     if (failure == null) {
+      // a response that precedes its handler is handled on the calling thread
+      ioThread = Thread.currentThread() instanceof FastThreadLocalThread loop ? loop : null;
       ready.complete(null);
     } else if (token != null
         && attempt < LeanConnection.MAX_PROBES
@@ -113,6 +118,11 @@ final class JetcdConnection implements Connection {
   @Override
   public Executor loop() {
     return Runnable::run;
+  }
+
+  @Override
+  public Optional<Thread> ioThread() {
+    return Optional.ofNullable(ioThread);
   }
 
   @Override

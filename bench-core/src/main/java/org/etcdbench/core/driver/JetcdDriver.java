@@ -26,7 +26,7 @@ final class JetcdDriver implements Driver {
 
   JetcdDriver(DriverSettings settings) {
     this.settings = settings;
-    this.tls = new TlsOnDemand(settings.access().tls());
+    this.tls = new TlsOnDemand(settings.access().tls(), settings.tlsProvider());
   }
 
   @Override

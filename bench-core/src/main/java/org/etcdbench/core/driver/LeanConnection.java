@@ -2,6 +2,7 @@ package org.etcdbench.core.driver;
 
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,6 +17,7 @@ import org.etcdbench.core.driver.http2.RequestShape;
 import org.etcdbench.core.driver.http2.UnaryCall;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.workload.Request;
+import org.jspecify.annotations.Nullable;
 
 /** A connection of the lean driver, bound to one event loop. */
 final class LeanConnection implements Connection {
@@ -31,6 +33,7 @@ final class LeanConnection implements Connection {
   private final PinnedChannel channel;
   private final DriverSettings settings;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private volatile @Nullable Thread ioThread;
 
   LeanConnection(
       Endpoint endpoint,
@@ -72,6 +75,7 @@ final class LeanConnection implements Connection {
     @Override
     protected void succeeded(boolean found) {
       channel.opened();
+      ioThread = Thread.currentThread();
       ready.complete(null);
     }
 
@@ -125,6 +129,11 @@ final class LeanConnection implements Connection {
   }
 
   @Override
+  public Optional<Thread> ioThread() {
+    return Optional.ofNullable(ioThread);
+  }
+
+  @Override
   public void submit(Request request, Completion completion) {
     if (request.operation() == Operation.LIST_ALL) {
       new LeanPages(channel, loop, request, completion).read(request.key());
@@ -144,8 +153,7 @@ final class LeanConnection implements Connection {
   @Override
   public Coordinator coordinator() {
     return new StubCoordinator(
-        new GrpcChannels(settings.access().tls(), settings.tokens()).open(endpoint),
-        settings.timeout());
+        loop.grpcChannels().open(endpoint), settings.timeout(), settings.tokens()::current);
   }
 
   @Override

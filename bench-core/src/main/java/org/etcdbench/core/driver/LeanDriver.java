@@ -49,7 +49,7 @@ final class LeanDriver implements Driver {
 
   LeanDriver(DriverSettings settings, int maxStreams, int count) {
     this.settings = settings;
-    this.tls = new TlsOnDemand(settings.access().tls());
+    this.tls = new TlsOnDemand(settings.access().tls(), settings.tlsProvider());
     this.maxStreams = maxStreams;
 
     // Netty caches buffers and objects for threads from DefaultThreadFactory.

@@ -24,6 +24,7 @@ final class LeanLoop {
   private final Ticks ticks;
   private final LoopBuffers buffers = new LoopBuffers();
   private final Tokens tokens;
+  private final GrpcChannels grpcChannels;
   private final @Nullable Shape[] shapes = new Shape[CACHED_SHAPES];
   private final Map<Endpoint, Outage> outages = new ConcurrentHashMap<>();
   private int nextShape;
@@ -104,6 +105,7 @@ final class LeanLoop {
     this.eventLoop = eventLoop;
     this.ticks = new Ticks(eventLoop, settings.timeout());
     this.tokens = settings.tokens();
+    this.grpcChannels = new GrpcChannels(settings);
   }
 
   EventLoop eventLoop() {
@@ -115,6 +117,10 @@ final class LeanLoop {
     if (token != null && AccessFailures.tokenRefused(status)) {
       tokens.refused(token);
     }
+  }
+
+  GrpcChannels grpcChannels() {
+    return grpcChannels;
   }
 
   Ticks ticks() {

@@ -9,9 +9,9 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import org.etcdbench.core.access.TlsMaterial;
 
-/** Creates the Netty TLS context for all member clients: the JDK provider, HTTP/2 only. */
+/** Creates a Netty TLS context for clients of members: the JDK provider, HTTP/2 only. */
 public final class NettyTls {
-  private static final ApplicationProtocolConfig HTTP_2 =
+  static final ApplicationProtocolConfig HTTP_2 =
       new ApplicationProtocolConfig(
           ApplicationProtocolConfig.Protocol.ALPN,
           ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,

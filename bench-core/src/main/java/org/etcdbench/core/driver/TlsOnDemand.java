@@ -7,16 +7,18 @@ import org.jspecify.annotations.Nullable;
 /** A lazily created TLS context. Thread-safe. */
 final class TlsOnDemand {
   private final TlsMaterial material;
+  private final TlsProvider provider;
   private @Nullable SslContext context;
 
-  TlsOnDemand(TlsMaterial material) {
+  TlsOnDemand(TlsMaterial material, TlsProvider provider) {
     this.material = material;
+    this.provider = provider;
   }
 
   synchronized SslContext context() {
     SslContext made = context;
     if (made == null) {
-      made = NettyTls.of(material);
+      made = provider.context(material);
       context = made;
     }
     return made;

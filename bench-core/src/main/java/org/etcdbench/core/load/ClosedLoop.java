@@ -54,6 +54,7 @@ final class ClosedLoop implements WindowedLoop {
   private static final int MAX_SAMPLED = 1024;
 
   private final Time time;
+  private final List<Connection> connections;
   private final Workload workload;
   private final RequestNumbers numbers;
   private final Limits limits;
@@ -77,6 +78,7 @@ final class ClosedLoop implements WindowedLoop {
       Window window,
       Limits limits) {
     this.time = time;
+    this.connections = connections;
     this.workload = workload;
     this.numbers = numbers;
     this.limits = limits;
@@ -110,7 +112,7 @@ final class ClosedLoop implements WindowedLoop {
    */
   @Override
   public List<LoopResult> run() {
-    GeneratorProbe probe = GeneratorProbe.start(time);
+    GeneratorProbe probe = GeneratorProbe.start(time, connections);
     Instant startedAt = time.now();
     long startedNs = time.nanoTime();
     window.loadStarts(startedNs);
@@ -181,7 +183,8 @@ final class ClosedLoop implements WindowedLoop {
         sampler.result().orElse(null),
         null,
         clockNs == 0 ? null : new CompletionRate(completed * NS_PER_S / clockNs, clockNs),
-        cost.compilationNs());
+        cost.compilationNs(),
+        cost.driverCpuNs());
   }
 
   private @Nullable StopReason awaitWindow(long startedNs) throws InterruptedException {

@@ -194,7 +194,8 @@ final class ExpiryLoop implements LoadLoop {
             null,
             null,
             null,
-            cost.compilationNs()),
+            cost.compilationNs(),
+            cost.driverCpuNs()),
         left,
         reason,
         written == null

@@ -89,7 +89,7 @@ final class OpenLoop implements WindowedLoop {
     this.workload = workload;
     this.numbers = numbers;
     this.limits = limits;
-    this.windows = new OpenWindows(spans, GeneratorProbe.start(time));
+    this.windows = new OpenWindows(spans, GeneratorProbe.start(time, connections));
     this.recordings =
         Stream.generate(() -> new OpenRecording(List.copyOf(spans)))
             .limit(workload.kinds())

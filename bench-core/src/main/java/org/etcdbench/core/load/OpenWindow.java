@@ -174,7 +174,8 @@ final class OpenWindow {
   }
 
   private GeneratorResult generator(IterationRecording recording, ScheduleResult schedule) {
-    GeneratorProbe.Stretch spent = cost == null ? new GeneratorProbe.Stretch(0, 0, 0, 0) : cost;
+    GeneratorProbe.Stretch spent =
+        cost == null ? new GeneratorProbe.Stretch(0, 0, 0, 0, null) : cost;
     return new GeneratorResult(
         spent.elapsedNs(),
         spent.cpuNs(),
@@ -183,7 +184,8 @@ final class OpenWindow {
         sampler.result().orElse(null),
         schedule,
         null,
-        spent.compilationNs());
+        spent.compilationNs(),
+        spent.driverCpuNs());
   }
 
   private ScheduleResult schedule(List<Lane> lanes, int kinds) {

@@ -7,13 +7,16 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.internal.ThreadNames;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures this process's CPU use over successive intervals. Threads that exit during an interval
@@ -27,20 +30,32 @@ public final class GeneratorProbe {
 
   private final Time time;
   private final Set<Long> relays = relays();
+  private final Set<Long> driverThreads;
   private long atNs;
   private long cpuNs;
   private long compilationNs = CompilerTime.OF_THIS_JVM.totalNs();
   private Map<Long, Long> threadCpuNs;
 
-  private GeneratorProbe(Time time) {
+  private GeneratorProbe(Time time, Set<Long> driverThreads) {
     this.time = time;
+    this.driverThreads = driverThreads;
     this.atNs = time.nanoTime();
     this.cpuNs = processCpuNs();
     this.threadCpuNs = threads();
   }
 
   public static GeneratorProbe start(Time time) {
-    return new GeneratorProbe(time);
+    return start(time, List.of());
+  }
+
+  /** Starts a probe that also measures the I/O threads of these connections by themselves. */
+  public static GeneratorProbe start(Time time, List<Connection> connections) {
+    return new GeneratorProbe(
+        time,
+        connections.stream()
+            .flatMap(one -> one.ioThread().stream())
+            .map(Thread::getId)
+            .collect(Collectors.toSet()));
   }
 
   /**
@@ -50,8 +65,19 @@ public final class GeneratorProbe {
    * @param cpuNs the process's CPU time; never negative
    * @param busiestThreadPct the busiest thread's CPU utilization, in percent
    * @param compilationNs the CPU time of the JIT compilers; never negative
+   * @param driverCpuNs the CPU time of the connections' I/O threads; null if they are unknown
    */
-  public record Stretch(long elapsedNs, long cpuNs, double busiestThreadPct, long compilationNs) {
+  public record Stretch(
+      long elapsedNs,
+      long cpuNs,
+      double busiestThreadPct,
+      long compilationNs,
+      @Nullable Long driverCpuNs) {
+    /** Creates an interval without the driver's CPU time. */
+    public Stretch(long elapsedNs, long cpuNs, double busiestThreadPct, long compilationNs) {
+      this(elapsedNs, cpuNs, busiestThreadPct, compilationNs, null);
+    }
+
     /** Creates an interval without compilation. */
     public Stretch(long elapsedNs, long cpuNs, double busiestThreadPct) {
       this(elapsedNs, cpuNs, busiestThreadPct, 0);
@@ -65,9 +91,13 @@ public final class GeneratorProbe {
     long nowCompilationNs = CompilerTime.OF_THIS_JVM.totalNs();
     Map<Long, Long> nowThreads = threads();
     long busiestNs = 0;
+    long driverNs = 0;
     for (Map.Entry<Long, Long> thread : nowThreads.entrySet()) {
       long before = threadCpuNs.getOrDefault(thread.getKey(), 0L);
       busiestNs = Math.max(busiestNs, thread.getValue() - before);
+      if (driverThreads.contains(thread.getKey())) {
+        driverNs += Math.max(0, thread.getValue() - before);
+      }
     }
     long elapsedNs = Math.max(0, nowNs - atNs);
     double busiestPct = elapsedNs == 0 ? 0 : PERCENT * busiestNs / elapsedNs;
@@ -76,7 +106,8 @@ public final class GeneratorProbe {
             elapsedNs,
             Math.max(0, nowCpuNs - cpuNs),
             busiestPct,
-            Math.max(0, nowCompilationNs - compilationNs));
+            Math.max(0, nowCompilationNs - compilationNs),
+            driverThreads.isEmpty() ? null : driverNs);
     compilationNs = nowCompilationNs;
     atNs = nowNs;
     cpuNs = nowCpuNs;

@@ -28,6 +28,7 @@ import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.result.member.Check;
@@ -240,7 +241,11 @@ public final class ClusterChecks {
     List<Check> checks = new ArrayList<>();
     DriverSettings probes =
         new DriverSettings(
-            RoundTripProbe.TIMEOUT, access, control.tokens(), DriverSettings.PROBE_KEY);
+            RoundTripProbe.TIMEOUT,
+            access,
+            control.tokens(),
+            DriverSettings.PROBE_KEY,
+            TlsProvider.JDK);
     try (Driver driver = Drivers.open(DriverKind.LEAN, probes)) {
       MemberChecks members = new MemberChecks(driver, client, time);
       for (Endpoint member : sample.responding()) {

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param cpuTopology null if the system does not report it, and in older results
  * @param hosts null unless the members were started over SSH
  * @param whatIf the profile keys that made members unequal, as one line; null if none
+ * @param tlsProvider the TLS implementations of the built-in drivers, separated by commas: {@code
+ *     boringssl} or {@code jdk}; null if they used no TLS, and in older results
  */
 public record Environment(
     String toolVersion,
@@ -52,7 +54,59 @@ public record Environment(
     @Nullable ClusterKind clusterKind,
     @Nullable CpuTopology cpuTopology,
     @Nullable HostSetup hosts,
-    @Nullable String whatIf) {
+    @Nullable String whatIf,
+    @Nullable String tlsProvider) {
+
+  /** Creates an environment without a TLS provider. */
+  public Environment(
+      String toolVersion,
+      String driver,
+      String driverDetail,
+      String cluster,
+      String etcdVersion,
+      String etcdOrigin,
+      String osName,
+      String osVersion,
+      String arch,
+      String cpuModel,
+      int cpus,
+      long memoryBytes,
+      String jvm,
+      List<String> jvmArgs,
+      String dataFileSystem,
+      @Nullable Double cpuLimit,
+      @Nullable MemberCpus memberCpus,
+      @Nullable PeerDelayResult peerDelay,
+      @Nullable ClusterKind clusterKind,
+      @Nullable CpuTopology cpuTopology,
+      @Nullable HostSetup hosts,
+      @Nullable String whatIf) {
+    this(
+        toolVersion,
+        driver,
+        driverDetail,
+        cluster,
+        etcdVersion,
+        etcdOrigin,
+        osName,
+        osVersion,
+        arch,
+        cpuModel,
+        cpus,
+        memoryBytes,
+        jvm,
+        jvmArgs,
+        dataFileSystem,
+        cpuLimit,
+        memberCpus,
+        peerDelay,
+        clusterKind,
+        cpuTopology,
+        hosts,
+        whatIf,
+        null);
+  }
+
   /** Creates an environment without SSH hosts. */
   public Environment(
       String toolVersion,
@@ -293,5 +347,11 @@ public record Environment(
   /** The members' hosts; empty unless the members were started over SSH. */
   public Optional<HostSetup> hostSetup() {
     return Optional.ofNullable(hosts);
+  }
+
+  /** The {@link #tlsProvider}, which is Java's wherever none was recorded; empty without TLS. */
+  public Optional<String> usedTlsProvider() {
+    return Optional.ofNullable(tlsProvider)
+        .or(() -> kindOfCluster().filter(ClusterKind::tls).map(kind -> "jdk"));
   }
 }

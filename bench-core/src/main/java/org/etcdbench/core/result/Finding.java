@@ -178,7 +178,9 @@ public record Finding(Code code, String message) {
     /** The JVM was still compiling during the measurement, which can have worsened the figures. */
     GENERATOR_COMPILING(Severity.NOTE),
     /** Says how many existing keys each read of a mix returned, which its own writes can change. */
-    KEYS_READ(Severity.NOTE);
+    KEYS_READ(Severity.NOTE),
+    /** The load used Java's TLS, because the native library could not be used. */
+    TLS_FALLBACK(Severity.NOTE);
 
     private final Severity severity;
 

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param completions a check of a closed load's throughput; null if not counted
  * @param compilationNs CPU time of the JIT compilers; with several workers, the highest; null if
  *     not recorded
+ * @param driverCpuNs CPU time of the built-in driver's I/O threads; null if not recorded, and for
+ *     one request type of a mix
  */
 public record GeneratorResult(
     long elapsedNs,
@@ -28,7 +30,8 @@ public record GeneratorResult(
     @Nullable InFlight inFlight,
     @Nullable ScheduleResult schedule,
     @Nullable CompletionRate completions,
-    @Nullable Long compilationNs) {
+    @Nullable Long compilationNs,
+    @Nullable Long driverCpuNs) {
 
   public GeneratorResult {
     checkArgument(
@@ -42,6 +45,30 @@ public record GeneratorResult(
         compilationNs == null || compilationNs >= 0,
         "compilationNs must be >= 0, got: %s",
         compilationNs);
+    checkArgument(
+        driverCpuNs == null || driverCpuNs >= 0, "driverCpuNs must be >= 0, got: %s", driverCpuNs);
+  }
+
+  /** Creates statistics without the driver's CPU time. */
+  public GeneratorResult(
+      long elapsedNs,
+      long cpuNs,
+      double busiestThreadPct,
+      long requests,
+      @Nullable InFlight inFlight,
+      @Nullable ScheduleResult schedule,
+      @Nullable CompletionRate completions,
+      @Nullable Long compilationNs) {
+    this(
+        elapsedNs,
+        cpuNs,
+        busiestThreadPct,
+        requests,
+        inFlight,
+        schedule,
+        completions,
+        compilationNs,
+        null);
   }
 
   /** Creates statistics without a compilation time. */
@@ -76,7 +103,7 @@ public record GeneratorResult(
   public GeneratorResult part(long count, @Nullable ScheduleResult ofPart) {
     long ns = requests == 0 ? 0 : Math.round((double) cpuNs * count / requests);
     return new GeneratorResult(
-        elapsedNs, ns, busiestThreadPct, count, null, ofPart, null, compilationNs);
+        elapsedNs, ns, busiestThreadPct, count, null, ofPart, null, compilationNs, null);
   }
 
   /** CPU time of the generator for each request, in microseconds; NaN without requests. */

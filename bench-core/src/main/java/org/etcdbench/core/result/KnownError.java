@@ -35,7 +35,7 @@ enum KnownError {
   NO_USER("etcdserver: user name is empty", "the cluster requires authentication; specify --user"),
   INVALID_TOKEN(
       "etcdserver: invalid auth token",
-      "tokens expired or a member restarted; raise etcd's --auth-token-ttl, or use JWT tokens"),
+      "tokens expired or a member restarted; raise etcd's --auth-token-ttl, or for a JWT, the ttl in --auth-token"),
   OLD_AUTH_REVISION(
       "etcdserver: revision of auth store is old", "do not change users or roles during a run"),
   NO_LEADER("etcdserver: no leader", KnownError.ELECTIONS),

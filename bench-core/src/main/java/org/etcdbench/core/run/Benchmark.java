@@ -14,9 +14,9 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.LeftBehindException;
-import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberCpus;
@@ -428,7 +428,7 @@ public final class Benchmark {
   private void warmGenerator(RunOrder.Entry first) throws ClusterException, InterruptedException {
     boolean plain = plan.security().equals(EtcdSecurity.NONE);
     if (plan.generatorWarmup().compareTo(BRIEF_WARMUP) < 0 && plain) {
-      GeneratorWarmup.alone(plan, time);
+      GeneratorWarmup.alone(plan, time, clusters.kind().filter(ClusterKind::tls).isPresent());
       return;
     }
     // this keeps the first cluster open, which leaves no room for those of custom code
@@ -446,16 +446,15 @@ public final class Benchmark {
       try (HeldCluster held = HeldCluster.of(cluster, listener)) {
         if (plan.security().tls()) {
           // TLS doubles the code to compile, and real members answer too few requests for that
-          GeneratorWarmup.onStandIn(plan, time, cluster.endpoints(), smallest);
+          GeneratorWarmup.onStandIn(plan, time, cluster, smallest);
         }
         new GeneratorWarmup(time, held.cluster()).run(plan, smallest);
       }
       return;
     }
     // the existing cluster passed its checks, but must not receive the warm-up load
-    List<Endpoint> members = cluster.endpoints();
     cluster.close();
-    GeneratorWarmup.onStandIn(plan, time, members, smallest);
+    GeneratorWarmup.onStandIn(plan, time, cluster, smallest);
   }
 
   /** Whether the generator competes with managed members for CPU time. */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,6 +17,7 @@ import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.internal.TlsChoice;
 import org.etcdbench.core.run.internal.load.ScenarioDrivers;
 import org.etcdbench.core.run.internal.load.SecondaryWorkerLoad;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
@@ -79,7 +81,9 @@ public final class FurtherWorker {
   public void run(Plan plan) throws ClusterException, InterruptedException {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
-      attempt(() -> GeneratorWarmup.alone(plan, time));
+      boolean secured =
+          plan.security().tls() || existing.stream().map(Endpoint::of).anyMatch(Endpoint::secured);
+      attempt(() -> GeneratorWarmup.alone(plan, time, secured));
       while (true) {
         Round round = crew.nextRound();
         Optional<Order> order = round.awaitOrder();
@@ -165,15 +169,24 @@ public final class FurtherWorker {
     controls.add(control);
     control.authenticate();
     Scenario scenario = order.load().scenario();
+    TlsChoice tls =
+        existing.isEmpty()
+            ? TlsChoice.ofManaged(credentials.tls(), order.pinned())
+            : TlsChoice.ofExisting(credentials.tls(), existing.stream().map(Endpoint::of).toList());
     Driver driver =
         ScenarioDrivers.open(
             scenario,
             new DriverSettings(
-                scenario.deadline(), credentials, control.tokens(), DriverSettings.PROBE_KEY),
+                scenario.deadline(),
+                credentials,
+                control.tokens(),
+                DriverSettings.PROBE_KEY,
+                tls.provider()),
+            OptionalLong.empty(),
             existing.isEmpty(),
             !existing.isEmpty(),
             time);
-    return new SecondaryWorkerLoad(order, share, driver, control, time);
+    return new SecondaryWorkerLoad(order, share, driver, tls, control, time);
   }
 
   private void disconnect() {

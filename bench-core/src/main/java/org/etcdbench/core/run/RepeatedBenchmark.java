@@ -152,7 +152,7 @@ public final class RepeatedBenchmark {
         measured.isEmpty()
             ? List.of()
             : Forks.merged(first, measured.get(0).environment(), measured);
-    BenchResult all = Sessions.result(session, first, startedAt, status, rows);
+    BenchResult all = Sessions.result(session, first, startedAt, status, rows, measured);
     return new BenchResult(
         all.schemaVersion(),
         all.id(),

@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -17,6 +18,7 @@ import org.etcdbench.core.workers.Crew;
  * @param ownDrivers creates the driver for each run of a custom operation
  * @param crew the workers that this process leads; empty for a single process
  * @param images databases that the members can start from; empty to fill them through the API
+ * @param rangeBytes the measured size of the largest response with existing keys, by scenario ID
  */
 public record Session(
     String id,
@@ -26,7 +28,26 @@ public record Session(
     RunListener listener,
     Function<Scenario, Driver> ownDrivers,
     Optional<Crew> crew,
-    Optional<DatabaseImages> images) {
+    Optional<DatabaseImages> images,
+    Map<String, Long> rangeBytes) {
+
+  public Session {
+    rangeBytes = Map.copyOf(rangeBytes);
+  }
+
+  /** Creates a session that has not sized any existing keys. */
+  public Session(
+      String id,
+      ClusterProvider clusters,
+      String toolVersion,
+      Time time,
+      RunListener listener,
+      Function<Scenario, Driver> ownDrivers,
+      Optional<Crew> crew,
+      Optional<DatabaseImages> images) {
+    this(id, clusters, toolVersion, time, listener, ownDrivers, crew, images, Map.of());
+  }
+
   /** Creates a session that fills members through the API. */
   public Session(
       String id,
@@ -57,6 +78,13 @@ public record Session(
 
   /** Returns a copy that leads the given workers, if any. */
   public Session leading(Optional<Crew> workers) {
-    return new Session(id, clusters, toolVersion, time, listener, ownDrivers, workers, images);
+    return new Session(
+        id, clusters, toolVersion, time, listener, ownDrivers, workers, images, rangeBytes);
+  }
+
+  /** Returns a copy with the given {@link #rangeBytes}. */
+  public Session withRangeBytes(Map<String, Long> measured) {
+    return new Session(
+        id, clusters, toolVersion, time, listener, ownDrivers, crew, images, measured);
   }
 }

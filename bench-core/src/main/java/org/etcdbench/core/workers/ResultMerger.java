@@ -107,6 +107,11 @@ final class ResultMerger {
             .map(GeneratorResult::compilationNs)
             .filter(Objects::nonNull)
             .max(Long::compare)
+            .orElse(null),
+        all.stream()
+            .map(GeneratorResult::driverCpuNs)
+            .filter(Objects::nonNull)
+            .reduce(Long::sum)
             .orElse(null));
   }
 
@@ -131,7 +136,8 @@ final class ResultMerger {
             .orElse(null),
         own.schedule(),
         rate == null ? null : new CompletionRate(rate.okPerSec() * share, rate.clockNs()),
-        own.compilationNs());
+        own.compilationNs(),
+        own.driverCpuNs());
   }
 
   private static CompletionRate completions(List<CompletionRate> all) {

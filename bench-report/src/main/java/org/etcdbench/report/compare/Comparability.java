@@ -19,6 +19,7 @@ import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.internal.TlsChange;
 
 /**
  * Checks whether rows of different results are comparable: their fingerprints must match except for
@@ -156,6 +157,7 @@ public final class Comparability {
         .forEach(
             key ->
                 note(notes, key.label(), key.of(one.environment()), key.of(other.environment())));
+    TlsChange.between(one, other).ifPresent(notes::add);
     note(notes, "profile", one.profile().name(), other.profile().name());
     Duration between = Duration.between(one.startedAt(), other.startedAt()).abs();
     if (between.compareTo(MAX_START_GAP) > 0) {

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.internal.TlsChange;
 import org.etcdbench.report.metric.Metric;
 
 /**
@@ -114,7 +115,9 @@ public final class ResultGate {
             .orElse(newest())
             .comparability()
             .notes());
-    return notes;
+    // older results affect the baseline too, for as long as they are part of it
+    usable().forEach(earlier -> TlsChange.between(earlier, result).ifPresent(notes::add));
+    return notes.stream().distinct().toList();
   }
 
   /**

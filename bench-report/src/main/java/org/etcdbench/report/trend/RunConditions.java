@@ -27,6 +27,7 @@ record RunConditions(Map<String, String> facts) {
         .filter(key -> !TestBed.has(key))
         .forEach(key -> facts.put(name(key), key.of(environment)));
     facts.put(DRIVER, environment.driverDetail());
+    environment.usedTlsProvider().ifPresent(provider -> facts.put("TLS provider", provider));
     facts.put("warm-up", iterations(scenario.warmup()));
     facts.put("measurement", iterations(scenario.measurement()));
     facts.put("timeout", Durations.format(scenario.timeout()));

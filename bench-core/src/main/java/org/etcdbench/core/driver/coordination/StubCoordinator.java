@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A coordinator that calls etcd's gRPC API directly. */
@@ -41,9 +42,19 @@ public final class StubCoordinator implements Coordinator {
    * @param timeout the deadline of each call, including the wait for a lock
    */
   public StubCoordinator(ManagedChannel channel, Duration timeout) {
+    this(channel, timeout, () -> null);
+  }
+
+  /**
+   * Takes ownership of a channel whose calls carry an auth token.
+   *
+   * @param token supplies the token that the channel adds to a new call
+   */
+  public StubCoordinator(
+      ManagedChannel channel, Duration timeout, Supplier<@Nullable String> token) {
     this.channel = channel;
     this.timeout = timeout;
-    this.keepAlives = new KeepAliveStream(channel, timeout);
+    this.keepAlives = new KeepAliveStream(channel, timeout, token);
   }
 
   private <Q, R, T> CompletableFuture<T> call(

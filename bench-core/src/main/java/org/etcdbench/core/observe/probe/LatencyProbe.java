@@ -11,7 +11,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
@@ -57,7 +59,12 @@ public final class LatencyProbe implements AutoCloseable {
     this.driver =
         Drivers.open(
             DriverKind.LEAN,
-            new DriverSettings(TIMEOUT, cluster.access(), cluster.tokens(), cluster.probeKey()));
+            new DriverSettings(
+                TIMEOUT,
+                cluster.access(),
+                cluster.tokens(),
+                cluster.probeKey(),
+                LoadTls.of(cluster).provider()));
     this.connections = members.stream().map(driver::connect).toList();
     this.thread = new Thread(this::run, "latency-probe");
     thread.setDaemon(true);
@@ -118,8 +125,18 @@ public final class LatencyProbe implements AutoCloseable {
 
   /** Summarizes probe latency in a sentence; empty before the first probe. Thread-safe. */
   public Optional<String> waited() {
+    return waited(sentNs -> true);
+  }
+
+  /** Summarizes only the probes whose send time, as a clock reading, is selected. Thread-safe. */
+  public Optional<String> waited(LongPredicate selected) {
     long nowNs = time.nanoTime();
-    long[] tookNs = all.stream().mapToLong(probe -> probe.tookNs(nowNs)).sorted().toArray();
+    long[] tookNs =
+        all.stream()
+            .filter(probe -> selected.test(probe.sentNs()))
+            .mapToLong(probe -> probe.tookNs(nowNs))
+            .sorted()
+            .toArray();
     return tookNs.length == 0
         ? Optional.empty()
         : Optional.of(

@@ -26,6 +26,10 @@ final class Probe implements Completion {
     return member;
   }
 
+  long sentNs() {
+    return sentNs;
+  }
+
   /** The latency, or the time elapsed so far if the probe is pending. */
   long tookNs(long nowNs) {
     return doneNs.orElse(nowNs) - sentNs;

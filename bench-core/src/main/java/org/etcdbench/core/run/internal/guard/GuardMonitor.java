@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.driver.Endpoint;
@@ -113,9 +114,9 @@ public final class GuardMonitor implements AutoCloseable {
                     : found);
   }
 
-  /** The probe's latency so far, as a sentence; empty without a probe. */
-  public Optional<String> probeLatency() {
-    return Optional.ofNullable(probe).flatMap(LatencyProbe::waited);
+  /** The latency of the probes sent at these clock readings, as a sentence; empty if none was. */
+  public Optional<String> probeLatency(LongPredicate underLoad) {
+    return Optional.ofNullable(probe).flatMap(running -> running.waited(underLoad));
   }
 
   /** The probe's reads so far, if members count them under one of these gRPC methods. */

@@ -1,10 +1,13 @@
 package org.etcdbench.core.run.internal.load;
 
+import java.util.OptionalLong;
 import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.coordination.CoordinatedDriver;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -30,21 +33,31 @@ public final class ScenarioDrivers {
       Scenario scenario, Cluster cluster, boolean clusterIsReused, Time time) {
     return open(
         scenario,
-        new DriverSettings(
-            scenario.deadline(), cluster.access(), cluster.tokens(), cluster.probeKey()),
+        settings(scenario, cluster, LoadTls.of(cluster).provider()),
+        OptionalLong.empty(),
         cluster.managed(),
         clusterIsReused,
         time);
   }
 
-  /** Opens a driver without a {@link Cluster}, as a secondary worker must. */
+  public static DriverSettings settings(Scenario scenario, Cluster cluster, TlsProvider tls) {
+    return new DriverSettings(
+        scenario.deadline(), cluster.access(), cluster.tokens(), cluster.probeKey(), tls);
+  }
+
+  /**
+   * Opens a driver without a {@link Cluster}, as a secondary worker must.
+   *
+   * @param rangeBytes the measured size of a response with existing keys
+   */
   public static Driver open(
       Scenario scenario,
       DriverSettings settings,
+      OptionalLong rangeBytes,
       boolean managed,
       boolean clusterIsReused,
       Time time) {
-    Driver driver = Drivers.open(scenario, settings, managed);
+    Driver driver = Drivers.open(scenario, settings, managed, rangeBytes);
     Operation operation = scenario.operation();
     if (operation.catchesUp()) {
       return new CatchUpDriver(driver, scenario.timeout());

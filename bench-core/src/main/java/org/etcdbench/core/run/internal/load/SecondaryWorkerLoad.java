@@ -2,11 +2,14 @@ package org.etcdbench.core.run.internal.load;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
+import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.internal.TlsChoice;
 import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
@@ -25,14 +28,16 @@ import org.etcdbench.core.workload.Workload;
 public final class SecondaryWorkerLoad implements AutoCloseable {
   private final LoadWatch watch;
   private final ActiveLoad load;
+  private final TlsChoice tls;
 
   /** Connects over this driver, which is closed with the load, or at once if connecting fails. */
   public SecondaryWorkerLoad(
-      Order first, WorkerShare share, Driver driver, ControlPlane control, Time time)
+      Order first, WorkerShare share, Driver driver, TlsChoice tls, ControlPlane control, Time time)
       throws ClusterException, InterruptedException {
     SharedLoad shared = first.load();
     Workload workload = new Workload(shared.scenario(), shared.keyPrefix(), share);
     workload.pastAt(shared.pastRevision());
+    this.tls = tls;
     this.watch = watch(first);
     this.load =
         ActiveLoad.guardedByFirstWorker(
@@ -79,7 +84,7 @@ public final class SecondaryWorkerLoad implements AutoCloseable {
             lateNs,
             load.sent(),
             load.limits().lateWrites().expected(),
-            load.findings(),
+            Stream.concat(load.findings().stream(), LoadTls.fallback(tls).stream()).toList(),
             watch.seen()));
   }
 

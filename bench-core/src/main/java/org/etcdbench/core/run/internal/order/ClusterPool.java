@@ -9,7 +9,6 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterRequest;
-import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SharedCluster;
@@ -65,18 +64,17 @@ public final class ClusterPool {
   /**
    * Opens the first run's cluster early, to fail fast. An existing cluster is closed again.
    *
-   * @return the members' endpoints
+   * @return the cluster, which is already closed unless it is managed
    */
-  public List<Endpoint> prepare(RunOrder.Entry first)
-      throws ClusterException, InterruptedException {
+  public Cluster prepare(RunOrder.Entry first) throws ClusterException, InterruptedException {
     Loan loan = open(first);
-    List<Endpoint> members = loan.cluster().endpoints();
+
     if (loan.cluster().managed()) {
       kept.put(first.cluster(), loan);
     } else {
       loan.cluster().close();
     }
-    return members;
+    return loan.cluster();
   }
 
   /** Whether a managed cluster is waiting for the next run. */

@@ -77,7 +77,8 @@ final class SharedMachine {
                         all.inFlight(),
                         all.schedule(),
                         all.completions(),
-                        all.compilationNs()))
+                        all.compilationNs(),
+                        all.driverCpuNs()))
             .orElse(null);
     return new IterationResult(
         iteration.kind(),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.internal.FileSystemTypes;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
@@ -34,6 +35,9 @@ public final class Caveats {
           new Finding(
               Code.NO_MEMBERS,
               "no requests were sent to etcd: the results measure only the load generator"));
+    }
+    if (scenario.driver() != DriverKind.OTHER) {
+      LoadTls.fallback(LoadTls.of(cluster)).ifPresent(caveats::add);
     }
     return caveats;
   }

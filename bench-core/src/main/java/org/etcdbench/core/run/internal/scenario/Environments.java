@@ -1,20 +1,31 @@
 package org.etcdbench.core.run.internal.scenario;
 
+import com.google.common.base.Strings;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.observe.HostProbe;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.scenario.DriverKind;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the environment description that a result records. */
 record Environments(ClusterProvider clusters, List<DriverKind> drivers, String toolVersion) {
 
-  Environment of(List<RunResult> runs) {
+  /** Describes rows that may have been merged from {@code parts}, such as a resumed result. */
+  Environment of(List<ScenarioResult> rows, List<BenchResult> parts) {
+    List<RunResult> runs = rows.stream().flatMap(row -> row.runs().stream()).toList();
     boolean shared = runs.stream().anyMatch(run -> run.sharing().isPresent());
     String versions =
         runs.stream()
@@ -51,7 +62,30 @@ record Environments(ClusterProvider clusters, List<DriverKind> drivers, String t
         clusters.kind().orElse(null),
         HostProbe.cpuTopology().orElse(null),
         clusters.hosts().orElse(null),
-        clusters.whatIf().label().isEmpty() ? null : clusters.whatIf().label());
+        clusters.whatIf().label().isEmpty() ? null : clusters.whatIf().label(),
+        tlsProvider(rows, parts));
+  }
+
+  private @Nullable String tlsProvider(List<ScenarioResult> rows, List<BenchResult> parts) {
+    Stream<String> used =
+        parts.isEmpty()
+            ? rows.stream()
+                .filter(row -> row.scenario().driver() != DriverKind.OTHER)
+                .flatMap(row -> row.runs().stream())
+                .map(Environments::tlsProvider)
+            : parts.stream()
+                .filter(part -> part.scenarios().stream().anyMatch(row -> !row.runs().isEmpty()))
+                .flatMap(part -> part.environment().usedTlsProvider().stream())
+                .flatMap(names -> Stream.of(names.split(",", -1)));
+    return clusters.kind().filter(ClusterKind::tls).isPresent()
+        ? Strings.emptyToNull(used.distinct().sorted().collect(Collectors.joining(",")))
+        : null;
+  }
+
+  private static String tlsProvider(RunResult run) {
+    boolean fellBack =
+        run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.TLS_FALLBACK);
+    return (fellBack ? TlsProvider.JDK : TlsProvider.BORINGSSL).name().toLowerCase(Locale.ROOT);
   }
 
   private String detail() {

@@ -7,11 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.LoopbackCluster;
+import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
@@ -69,6 +72,7 @@ public final class GeneratorWarmup {
   private final Time time;
   private final Cluster cluster;
   private final Prefill prefill;
+  private final TlsProvider tls;
 
   /**
    * Creates a warm-up.
@@ -76,6 +80,11 @@ public final class GeneratorWarmup {
    * @param cluster receives load at full speed, so it must have no other clients
    */
   public GeneratorWarmup(Time time, Cluster cluster) {
+    this(time, cluster, LoadTls.of(cluster).provider());
+  }
+
+  private GeneratorWarmup(Time time, Cluster cluster, TlsProvider tls) {
+    this.tls = tls;
     this.time = time;
     this.cluster = cluster;
     this.prefill = new Prefill(cluster);
@@ -88,7 +97,7 @@ public final class GeneratorWarmup {
       return;
     }
     session.listener().generatorWarmup(plan.generatorWarmup());
-    onStandIn(plan, session.time(), cluster.endpoints(), members);
+    onStandIn(plan, session.time(), cluster, members);
     boolean sharesCpus = session.clusters().memberCpus().flatMap(MemberCpus::equalShare).isEmpty();
     if (cluster.managed() && sharesCpus && !plan.drivers().contains(DriverKind.LOOPBACK)) {
       // real members exercise other code paths; compiling those later would take their CPU time
@@ -132,22 +141,21 @@ public final class GeneratorWarmup {
         || test.operations().stream().anyMatch(one -> one.hasLeases() || one.sharesLease());
   }
 
-  /** Warms up on an in-process stand-in for these members, with TLS if they use it. */
-  public static void onStandIn(Plan plan, Time time, List<Endpoint> members, int size)
+  /**
+   * Warms up on an in-process stand-in for a cluster, which may be closed, with its kind of TLS.
+   */
+  public static void onStandIn(Plan plan, Time time, Cluster real, int size)
       throws ClusterException, InterruptedException {
-    List<String> names = members.stream().map(Endpoint::member).toList();
-    onStandIn(plan, time, names, size, members.stream().anyMatch(Endpoint::secured));
-  }
-
-  private static void onStandIn(Plan plan, Time time, List<String> names, int size, boolean tls)
-      throws ClusterException, InterruptedException {
-    try (LoopbackCluster own = standIn(names, plan.scenarios(), tls)) {
-      new GeneratorWarmup(time, own).run(plan, size);
+    List<String> names = real.endpoints().stream().map(Endpoint::member).toList();
+    boolean secured = real.endpoints().stream().anyMatch(Endpoint::secured);
+    try (LoopbackCluster own = standIn(names, plan.scenarios(), secured)) {
+      new GeneratorWarmup(time, own, LoadTls.of(real).provider()).run(plan, size);
     }
   }
 
   /** Warms up against an in-process server, unless the plan disables warm-up. */
-  public static void alone(Plan plan, Time time) throws ClusterException, InterruptedException {
+  public static void alone(Plan plan, Time time, boolean secured)
+      throws ClusterException, InterruptedException {
     if (plan.generatorWarmup().isZero()) {
       return;
     }
@@ -157,7 +165,9 @@ public final class GeneratorWarmup {
             .filter(Target.Named.class::isInstance)
             .map(Target::label);
     List<String> names = Stream.concat(Stream.of("m1", "m2"), named).distinct().toList();
-    onStandIn(plan, time, names, plan.sizes().get(0), false);
+    try (LoopbackCluster own = standIn(names, plan.scenarios(), secured)) {
+      new GeneratorWarmup(time, own).run(plan, plan.sizes().get(0));
+    }
   }
 
   public void run(Plan plan, int members) throws ClusterException, InterruptedException {
@@ -178,7 +188,15 @@ public final class GeneratorWarmup {
 
   private ActiveLoad connect(Scenario scenario, Plan plan, GuardMonitor monitor)
       throws ClusterException, InterruptedException {
-    DriverOpener driver = () -> ScenarioDrivers.open(scenario, cluster, !cluster.managed(), time);
+    DriverOpener driver =
+        () ->
+            ScenarioDrivers.open(
+                scenario,
+                ScenarioDrivers.settings(scenario, cluster, tls),
+                OptionalLong.empty(),
+                cluster.managed(),
+                !cluster.managed(),
+                time);
     return ActiveLoad.unmeasured(scenario, driver, prefill, plan.iterationLimit(), monitor);
   }
 

@@ -2,6 +2,7 @@ package org.etcdbench.core.run.internal.scenario;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
@@ -10,6 +11,7 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.LeftBehindException;
+import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
 import org.etcdbench.core.run.internal.load.CustomStates;
@@ -44,10 +46,17 @@ public record HeldCluster(
    * @param reused whether the cluster outlives the scenario
    */
   public DriverOpener driver(Session session, Scenario scenario, boolean reused) {
+    Long rangeBytes = session.rangeBytes().get(scenario.id());
     return () ->
         scenario.driver() == DriverKind.OTHER
             ? states.prepared(session.ownDrivers().apply(scenario), scenario, cluster)
-            : ScenarioDrivers.open(scenario, cluster, reused, session.time());
+            : ScenarioDrivers.open(
+                scenario,
+                ScenarioDrivers.settings(scenario, cluster, LoadTls.of(cluster).provider()),
+                rangeBytes == null ? OptionalLong.empty() : OptionalLong.of(rangeBytes),
+                cluster.managed(),
+                reused,
+                session.time());
   }
 
   /**

@@ -1,5 +1,8 @@
 package org.etcdbench.core.run.internal.scenario;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,6 +12,7 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.Leadership;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
@@ -77,6 +81,10 @@ final class ScenarioRun {
   private final List<Scenario> parts;
   private final List<List<IterationResult>> ofParts = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
+
+  /** The clock readings at which the load ran. */
+  private final RangeSet<Long> loadedNs = TreeRangeSet.create();
+
   private int position;
   private Lockstep lockstep = Lockstep.alone();
   private List<Endpoint> pinned = List.of();
@@ -211,7 +219,7 @@ final class ScenarioRun {
       }
       connect(load, leadership, guards);
       iterateAll(leadership, load, monitor);
-      monitor.probeLatency().ifPresent(listener::otherClients);
+      monitor.probeLatency(loadedNs::contains).ifPresent(listener::otherClients);
       open.end(sent(load, monitor));
       findings.addAll(clusterFindings.silences(monitor.watch(), iterations));
     }
@@ -316,8 +324,11 @@ final class ScenarioRun {
             followed.tallied(),
             false);
     Order order = new Order(shared, pinned, step.kind(), step.index(), step.length());
-    List<LoopResult> results =
-        team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add).run();
+    var loop =
+        team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add);
+    long startedNs = time.nanoTime();
+    List<LoopResult> results = loop.run();
+    loadedNs.add(Range.closed(startedNs, time.nanoTime()));
     if (step.kind() == Kind.WARMUP) {
       recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
       return results.get(0);

@@ -29,7 +29,8 @@ public final class Sessions {
         other,
         session.ownDrivers(),
         session.crew(),
-        session.images());
+        session.images(),
+        session.rangeBytes());
   }
 
   /** Returns a copy that gets its clusters from another provider. */
@@ -42,7 +43,8 @@ public final class Sessions {
         session.listener(),
         session.ownDrivers(),
         session.crew(),
-        session.images());
+        session.images(),
+        session.rangeBytes());
   }
 
   /**
@@ -93,6 +95,17 @@ public final class Sessions {
   /** Builds a result from the rows measured so far. */
   public static BenchResult result(
       Session session, Plan plan, Instant startedAt, Status status, List<ScenarioResult> rows) {
+    return result(session, plan, startedAt, status, rows, List.of());
+  }
+
+  /** Builds a result from rows that were merged from other results. */
+  public static BenchResult result(
+      Session session,
+      Plan plan,
+      Instant startedAt,
+      Status status,
+      List<ScenarioResult> rows,
+      List<BenchResult> parts) {
     return new BenchResult(
         BenchResult.SCHEMA_VERSION,
         session.id(),
@@ -100,8 +113,7 @@ public final class Sessions {
         startedAt,
         session.time().now(),
         plan.source(),
-        new Environments(session.clusters(), plan.drivers(), session.toolVersion())
-            .of(rows.stream().flatMap(row -> row.runs().stream()).toList()),
+        new Environments(session.clusters(), plan.drivers(), session.toolVersion()).of(rows, parts),
         rows,
         null,
         null);

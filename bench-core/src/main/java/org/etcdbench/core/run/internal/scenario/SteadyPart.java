@@ -100,6 +100,7 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
         null,
         whole.openSchedule().map(schedule -> schedule.without(cut)).orElse(null),
         null,
-        whole.compilationNs());
+        whole.compilationNs(),
+        whole.driverCpuNs());
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -86,6 +87,8 @@ public final class EnvironmentFacts {
     } else {
       add("Driver", join(", ", environment.driver(), environment.driverDetail()));
     }
+    Optional.ofNullable(environment.tlsProvider())
+        .ifPresent(provider -> add("TLS provider", provider));
   }
 
   private static String host(Environment environment) {
