@@ -16,3 +16,9 @@ build() {
   (cd "$home" && mvn -q -B -Dstyle.color=never -DskipTests -Dspotless.check.skip=true \
     -Dcheckstyle.skip=true -Denforcer.skip=true -pl bench-jmh -am package </dev/null >&2)
 }
+
+# java_as_run ARGUMENT...: starts Java with the options that the launcher uses for run
+java_as_run() {
+  "$java" "@$home/config/jvm/common.args" "@$home/config/jvm/load.args" \
+    "@$home/config/jvm/preallocated.args" "$@"
+}

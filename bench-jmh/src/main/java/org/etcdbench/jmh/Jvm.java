@@ -15,14 +15,17 @@ public final class Jvm {
   public static List<String> command(Class<?> main, String... args) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xms512m", "-Xmx512m", "-XX:+UseParallelGC", "-XX:+AlwaysPreTouch"));
-    command.add("-Dio.netty.leakDetection.level=disabled");
+    command.addAll(List.of(options("common"), options("load"), options("preallocated")));
     if (Runtime.version().feature() >= ASKS_FOR_NATIVE_ACCESS) {
-      command.add("--enable-native-access=ALL-UNNAMED");
-      command.add("--sun-misc-unsafe-memory-access=allow");
+      command.add(options("java-24"));
     }
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(List.of(args));
     return command;
+  }
+
+  private static String options(String name) {
+    return "@"
+        + Path.of(System.getProperty("etcdbench.home", "."), "config", "jvm", name + ".args");
   }
 }
