@@ -22,3 +22,12 @@ java_as_run() {
   "$java" "@$home/config/jvm/common.args" "@$home/config/jvm/load.args" \
     "@$home/config/jvm/preallocated.args" "$@"
 }
+
+# median_ratio TEXT FILE CLIENT OTHER COLUMN: the median over the rounds of the ratio of two clients'
+# figures. Each line of FILE starts with the round and the client.
+median_ratio() {
+  awk -v a="$3" -v b="$4" -v column="$5" '{ figure[$1, $2] = $column }
+    END { for (round = 1; (round, b) in figure; round++) print figure[round, a] / figure[round, b] }' "$2" |
+    sort -n | awk -v text="$1" '{ ratio[NR] = $1 }
+      END { if (NR) printf "%s: %.2f (%.2f to %.2f)\n", text, (ratio[int((NR + 1) / 2)] + ratio[int(NR / 2) + 1]) / 2, ratio[1], ratio[NR] }'
+}

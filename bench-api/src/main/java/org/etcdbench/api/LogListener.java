@@ -55,12 +55,17 @@ final class LogListener implements RunnerListener, RunListener {
   }
 
   /** Warns once for each result, since a program may read figures without printing the summary. */
-  void warnOfCompilation(BenchResult result) {
+  void warnOfGenerator(BenchResult result) {
+    warnOf(Finding.Code.GENERATOR_OVERHEAD, result);
+    warnOf(Finding.Code.GENERATOR_COMPILING, result);
+  }
+
+  private void warnOf(Finding.Code code, BenchResult result) {
     result.scenarios().stream()
         .flatMap(
             row ->
                 row.verdict().findings().stream()
-                    .filter(finding -> finding.code() == Finding.Code.GENERATOR_COMPILING)
+                    .filter(finding -> finding.code() == code)
                     .map(finding -> row.scenario().name() + ": " + finding.message()))
         .findFirst()
         .ifPresent(this::warning);

@@ -12,9 +12,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +46,9 @@ class LauncherIT {
     jar = copy(built.resolve("bench-cli.jar"), target);
     for (Path library : Repo.list(built.resolve("lib"))) {
       copy(library, Files.createDirectories(target.resolve("lib")));
+    }
+    for (Path options : Repo.list(Repo.root().resolve("config/jvm"))) {
+      copy(options, Files.createDirectories(home.resolve("config/jvm")));
     }
     for (Path profile : Repo.list(Repo.root().resolve("profiles"))) {
       copy(profile, Files.createDirectories(home.resolve("profiles")));
@@ -250,5 +258,105 @@ class LauncherIT {
     assertThat(started.err()).contains("Using " + collector);
     // the JVM reports an unknown compiler command on stdout
     assertThat(started.out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ETCD_BENCH_JAVA_OPTS, -Xmx256m, run, 256",
+    "JAVA_TOOL_OPTIONS, -Xmx4g, benchmark, 4096",
+    "JDK_JAVA_OPTIONS, -XX:MaxHeapSize=64m, benchmark, 64",
+    "JAVA_TOOL_OPTIONS, -ea, run, 512"
+  })
+  @QuickSystemTest
+  void usesTheMaximumHeapThatTheUserSets(String variable, String option, String command, long mib)
+      throws Exception {
+    Started started =
+        start(
+            Map.of("ETCD_BENCH_ARCHIVE", "off", variable, option + " -XX:+PrintCommandLineFlags"),
+            home.resolve("etcd-bench").toString(),
+            command,
+            "--version");
+
+    assertThat(started.out()).contains("-XX:MaxHeapSize=" + (mib << 20) + " ");
+    assertThat(started.err()).doesNotContain("warning");
+  }
+
+  /** A Java installation whose program prints its arguments. */
+  private Path otherJava(String version) throws IOException {
+    Path java = Files.createDirectories(directory.resolve("jdk/bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"" + version + "\"\n");
+    return directory.resolve("jdk");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.8.0_392, 8", "11.0.22, 11", "16, 16"})
+  void refusesAnOldJavaByItsVersion(String version, int major) throws Exception {
+    Started started =
+        start(
+            Map.of("JAVA_HOME", otherJava(version).toString()),
+            "sh",
+            "-c",
+            "\"$0\" --version; echo $?",
+            home.resolve("etcd-bench").toString());
+
+    assertThat(started.out()).isEqualTo("1\n");
+    assertThat(started.err()).contains("Java " + major + ";", "17", "JAVA_HOME");
+  }
+
+  @Test
+  void omitsTheOptionsOfHotSpotOnOpenJ9() throws Exception {
+    Path jdk = otherJava("17.0.9");
+    Files.createDirectories(jdk.resolve("lib/j9vm"));
+
+    assertThat(start(Map.of("JAVA_HOME", jdk.toString())).out())
+        .contains("-Xmx512m")
+        .doesNotContain("-XX:", "-Xlog");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, boringssl", "true, jdk"})
+  @EnabledOnOs(
+      value = OS.LINUX,
+      architectures = {"amd64", "aarch64"})
+  @QuickSystemTest
+  void recordsTheTlsProviderThatItCouldLoad(
+      boolean unavailable,
+      String provider,
+      @TempDir(factory = EtcdForTests.TempDirs.class) Path work)
+      throws Exception {
+    Path profile =
+        Files.writeString(
+            directory.resolve("tls.yaml"),
+            """
+    runs: 1
+    members: 1
+    generator-warmup: 100ms
+    scenarios:
+      - { operation: put, warmup: { iterations: 0 }, measurement: { total: 20 } }
+    """);
+    Path results = directory.resolve("results");
+
+    // a busy machine can make the result invalid
+    start(
+        Map.of(
+            "ETCD_BENCH_ARCHIVE",
+            "off",
+            "ETCD_BENCH_JAVA_OPTS",
+            "-Dio.netty.handler.ssl.noOpenSsl=" + unavailable),
+        "sh",
+        "-c",
+        "\"$0\" run --tls \"$@\" || [ $? = 13 ]",
+        home.resolve("etcd-bench").toString(),
+        profile.toString(),
+        "--etcd=" + EtcdForTests.any().path(),
+        "--work-dir=" + work,
+        "--out=" + results);
+
+    BenchResult result = ResultStore.load(results.resolve("latest"));
+    assertThat(result.environment().tlsProvider()).isEqualTo(provider);
+    assertThat(result.scenarios().get(0).runs().get(0).measured().get(0).generator().driverCpuNs())
+        .isPositive();
   }
 }

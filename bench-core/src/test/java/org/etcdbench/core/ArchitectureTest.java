@@ -93,7 +93,23 @@ class ArchitectureTest {
             "scenario.."),
         knows("driver.coordination"),
         knows("driver.http2"),
-        knows("driver.internal", "driver", "access.."),
+        knows("driver.internal", "driver", "driver.http2", "access.."),
+        knows(
+            "observe.probe..",
+            "cluster",
+            "cluster.internal",
+            "driver..",
+            "scenario..",
+            "time..",
+            "workload.."),
+        knows(
+            "cluster.internal",
+            "cluster",
+            "access..",
+            "driver",
+            "driver.internal",
+            "result",
+            "time.."),
         knows("watch..", "driver", "scenario..", "time..", "workload.."),
         knows("kubernetes..", "driver", "result", "scenario..", "time..", "workload.."),
         knows("coordination..", "driver..", "scenario..", "time..", "workload.."));
@@ -126,7 +142,6 @@ class ArchitectureTest {
             "result",
             "time.."),
         knows("observe.metrics..", "access..", "cluster", "driver..", "result", "time.."),
-        knows("observe.probe..", "cluster", "driver..", "scenario..", "time..", "workload.."),
         knows("observe.logs..", "fault.internal", "result", "result.log.."),
         knows(
             "preflight..",
@@ -267,7 +282,6 @@ class ArchitectureTest {
   private static Stream<ArchRule> clusterArrows() {
     return Stream.of(
         knows("quota..", "cluster", "observe", "result", "scenario..", "time.."),
-        knows("cluster.internal", "cluster", "access..", "driver", "time.."),
         knows("cluster.binary..", "time.."),
         knows("cluster", "access..", "driver..", "result", "time..", "scenario.."),
         knows("cluster.relay..", "time..", "scenario.."),

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.Action;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.internal.TlsChoice;
 import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.run.Benchmark;
@@ -190,7 +192,9 @@ record Planner(
             ? new ExistingRanges(existing.get()).check(plan)
             : List.of();
     Duration added =
-        ranges.stream().map(ExistingRanges.Sized::time).reduce(addedByDisks(plan), Duration::plus);
+        ranges.stream()
+            .map(ExistingRanges.Sized::time)
+            .reduce(addedByDisks(plan).plus(addedByTls(plan)), Duration::plus);
     List<String> notice = new ArrayList<>(notice(plan, footprint, loads -> loads.ofRuns(added)));
     if (!ranges.isEmpty()) {
       notice.addAll(1, ranges.stream().map(ExistingRanges.Sized::line).distinct().toList());
@@ -222,6 +226,16 @@ record Planner(
     boolean matters = !Estimate.addedBySyncs(plan, Duration.ofSeconds(1)).isZero();
     return existing.isPresent() && matters
         ? Estimate.addedBySyncs(plan, existing.get().typicalSync(existing.get().pages(plan)))
+        : Duration.ZERO;
+  }
+
+  /** How much longer each repetition takes because an existing cluster uses TLS. */
+  private Duration addedByTls(Plan plan) {
+    List<Endpoint> members =
+        existing.stream().flatMap(there -> there.urls().stream()).map(Endpoint::of).toList();
+    return members.stream().anyMatch(Endpoint::secured)
+        ? Estimate.addedByTls(
+            plan, TlsChoice.ofExisting(existing.orElseThrow().access().tls(), members).provider())
         : Duration.ZERO;
   }
 

@@ -53,13 +53,19 @@ public final class LoopbackCluster extends PlaceholderCluster implements Cluster
    */
   public static LoopbackCluster startCanned(List<String> members, boolean tls)
       throws ClusterException {
+    return startCanned(members, tls, false);
+  }
+
+  /** Like {@link #startCanned(List, boolean)}, optionally with some responses of about 100 kB. */
+  public static LoopbackCluster startCanned(
+      List<String> members, boolean tls, boolean largeResponses) throws ClusterException {
     try {
-      CannedServer server = new CannedServer(tls);
+      CannedServer server = new CannedServer(tls, largeResponses);
       return new LoopbackCluster(
           members, uri(tls ? "https" : "http", server.port()), value -> {}, server::close);
     } catch (SSLException e) {
       // a runtime in FIPS mode refuses keys in memory, and most of the code warms up without TLS
-      return startCanned(members, false);
+      return startCanned(members, false, largeResponses);
     } catch (IOException e) {
       throw noPort(e);
     }

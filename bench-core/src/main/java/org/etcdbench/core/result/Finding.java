@@ -180,7 +180,9 @@ public record Finding(Code code, String message) {
     /** Says how many existing keys each read of a mix returned, which its own writes can change. */
     KEYS_READ(Severity.NOTE),
     /** The load used Java's TLS, because the native library could not be used. */
-    TLS_FALLBACK(Severity.NOTE);
+    TLS_FALLBACK(Severity.NOTE),
+    /** A built-in driver's own work per request is a large part of the mean latency. */
+    GENERATOR_OVERHEAD(Severity.NOTE);
 
     private final Severity severity;
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.run.internal.prefill.DatabaseTimes;
@@ -50,6 +51,14 @@ public final class Estimate {
   /** Each client typically sends two requests before a window, and one after it. */
   private static final int UNMEASURED_ROUNDS = 3;
 
+  /** The handshakes with one member for the checks, the metrics and the probe of a run. */
+  private static final Duration TLS_PER_MEMBER = Duration.ofMillis(80);
+
+  /** The time of both sides for one mutual handshake of the load. */
+  private static final Duration NATIVE_HANDSHAKE = Duration.ofMillis(4);
+
+  private static final Duration JDK_HANDSHAKE = Duration.ofMillis(40);
+
   private Estimate() {}
 
   /** Estimates the duration of the whole plan. */
@@ -94,6 +103,27 @@ public final class Estimate {
       }
     }
     return Duration.ofMillis(Math.round(addedSeconds * Units.MS_PER_S));
+  }
+
+  /**
+   * Estimates how much longer one repetition takes on an existing cluster with TLS. Each run opens
+   * new connections, and by default, a member serves TLS at about half the rate.
+   */
+  public static Duration addedByTls(Plan plan, TlsProvider provider) {
+    Duration handshake = provider == TlsProvider.JDK ? JDK_HANDSHAKE : NATIVE_HANDSHAKE;
+    Duration added = Duration.ZERO;
+    for (Scenario test : plan.scenarios()) {
+      added =
+          added
+              .plus(TLS_PER_MEMBER.multipliedBy(test.members()))
+              .plus(handshake.multipliedBy(test.load().conns()));
+      for (Iterations each : List.of(test.warmup(), test.measurement())) {
+        if (test.clients().isPresent() && each.length() instanceof IterationLength.Requests) {
+          added = added.plus(of(test, each));
+        }
+      }
+    }
+    return added;
   }
 
   /** Estimates the duration of a comparison in which each variant runs this plan. */

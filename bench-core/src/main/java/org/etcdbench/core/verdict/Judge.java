@@ -54,6 +54,7 @@ public final class Judge {
     if (findings.stream().noneMatch(finding -> finding.code() == Code.ERRORS)) {
       littlesLaw(unjudged, findings);
     }
+    OverheadChecks.of(unjudged).ifPresent(findings::add);
     findings.addAll(GeneratorChecks.of(unjudged));
     PauseChecks.of(unjudged).ifPresent(findings::add);
     CompilationChecks.of(unjudged).ifPresent(findings::add);

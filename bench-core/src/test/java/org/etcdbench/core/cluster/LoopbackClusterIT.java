@@ -83,7 +83,7 @@ class LoopbackClusterIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theCannedServerAnswersRequestsOfAnySizeWithAndWithoutTls(boolean tls) throws Exception {
-    try (LoopbackCluster cluster = LoopbackCluster.startCanned(NAMES, tls);
+    try (LoopbackCluster cluster = LoopbackCluster.startCanned(NAMES, tls, true);
         Driver driver =
             Drivers.open(
                 DriverKind.LEAN,
@@ -96,6 +96,10 @@ class LoopbackClusterIT {
       for (int keyBytes : List.of(1, 1, 100_000, 1_000_000, 1)) {
         assertThat(outcome(connection, Request.linearizableRange(new byte[keyBytes])))
             .isEqualTo("ok");
+      }
+      // some of these responses are large
+      for (int i = 0; i < 30; i++) {
+        assertThat(outcome(connection, Request.linearizableRange(new byte[1]))).isEqualTo("ok");
       }
     }
   }

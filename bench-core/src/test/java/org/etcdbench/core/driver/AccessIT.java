@@ -193,9 +193,11 @@ class AccessIT {
 
     try (Cluster opened = existing(access).open(1, "r1")) {
       for (DriverKind kind : DRIVERS) {
-        try (Driver driver = driver(kind, opened);
-            Connection connection = driver.connect(member())) {
-          connection.ready().toCompletableFuture().get(20, TimeUnit.SECONDS);
+        for (DriverSettings settings : TlsProviders.settings(TIMEOUT, access, opened.tokens())) {
+          try (Driver driver = Drivers.open(kind, settings);
+              Connection connection = driver.connect(member())) {
+            connection.ready().toCompletableFuture().get(20, TimeUnit.SECONDS);
+          }
         }
       }
     }

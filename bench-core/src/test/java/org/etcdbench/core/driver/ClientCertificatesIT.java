@@ -104,12 +104,13 @@ class ClientCertificatesIT {
     Access access = access(key, certificates);
 
     for (DriverKind kind : List.of(DriverKind.LEAN, DriverKind.JETCD)) {
-      try (Driver driver =
-              Drivers.open(kind, new DriverSettings(Await.LIMIT, access, Tokens.NONE));
-          Connection connection = DriverContract.ready(driver, member())) {
-        assertThat(Answer.to(connection, DriverContract.PUT).outcome())
-            .as("%s, %s", kindOfFile, kind)
-            .isEqualTo(Outcome.OK);
+      for (DriverSettings settings : TlsProviders.settings(Await.LIMIT, access, Tokens.NONE)) {
+        try (Driver driver = Drivers.open(kind, settings);
+            Connection connection = DriverContract.ready(driver, member())) {
+          assertThat(Answer.to(connection, DriverContract.PUT).outcome())
+              .as("%s, %s, %s", kindOfFile, kind, settings.tlsProvider())
+              .isEqualTo(Outcome.OK);
+        }
       }
     }
     try (GrpcControlPlane control = new GrpcControlPlane(List.of(member()), access, Time.SYSTEM)) {

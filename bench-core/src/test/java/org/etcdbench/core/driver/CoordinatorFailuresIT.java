@@ -24,12 +24,15 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.etcdbench.core.Await;
+import org.etcdbench.core.access.Access;
 import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
@@ -53,6 +56,7 @@ class CoordinatorFailuresIT {
   private volatile Consumer<StreamObserver<?>> otherCalls = response -> {};
   private volatile Consumer<StreamObserver<LeaseKeepAliveResponse>> renewals = response -> {};
 
+  private volatile String token = "first";
   private Server member;
   private Driver driver;
   private Connection connection;
@@ -76,7 +80,7 @@ class CoordinatorFailuresIT {
             .addService(new Watches())
             .build()
             .start();
-    driver = Drivers.open(kind, new DriverSettings(timeout));
+    driver = Drivers.open(kind, new DriverSettings(timeout, Access.OPEN, new ChangingTokens()));
     connection =
         DriverContract.ready(
             driver, Endpoint.of(URI.create("http://127.0.0.1:" + member.getPort())));
@@ -111,6 +115,25 @@ class CoordinatorFailuresIT {
     }
 
     assertThat(renewed).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
+  void renewsOverANewStreamWithANewTokenAndLosesNoRenewalInFlight() throws Exception {
+    connect(Await.LIMIT);
+    BlockingQueue<StreamObserver<LeaseKeepAliveResponse>> streams = new LinkedBlockingQueue<>();
+    renewals = streams::add;
+    CompletableFuture<Void> first = coordinator.keepAlive(1);
+    StreamObserver<LeaseKeepAliveResponse> before = streams.take();
+
+    token = "second";
+    CompletableFuture<Void> second = coordinator.keepAlive(2);
+    StreamObserver<LeaseKeepAliveResponse> after = streams.take();
+
+    assertThat(after).isNotSameAs(before);
+    before.onNext(LeaseKeepAliveResponse.newBuilder().setID(1).setTTL(60).build());
+    before.onCompleted();
+    after.onNext(LeaseKeepAliveResponse.newBuilder().setID(2).setTTL(60).build());
+    assertThat(CompletableFuture.allOf(first, second)).succeedsWithin(Await.LIMIT);
   }
 
   @Test
@@ -172,6 +195,23 @@ class CoordinatorFailuresIT {
     public void range(RangeRequest request, StreamObserver<RangeResponse> response) {
       response.onNext(RangeResponse.getDefaultInstance());
       response.onCompleted();
+    }
+  }
+
+  private final class ChangingTokens implements Tokens {
+    @Override
+    public String current() {
+      return token;
+    }
+
+    @Override
+    public void refused(String old) {
+      throw new AssertionError("the member refuses no token");
+    }
+
+    @Override
+    public void whenReplaced(String old, Runnable then) {
+      refused(old);
     }
   }
 

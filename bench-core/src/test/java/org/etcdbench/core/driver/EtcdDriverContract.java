@@ -106,7 +106,14 @@ abstract class EtcdDriverContract extends DriverContract {
   }
 
   private Driver driver(Duration timeout, Cluster members) {
-    return Drivers.open(kind(), new DriverSettings(timeout, members.access(), members.tokens()));
+    return Drivers.open(
+        kind(),
+        new DriverSettings(
+            timeout,
+            members.access(),
+            members.tokens(),
+            DriverSettings.PROBE_KEY,
+            TlsProviders.FASTEST));
   }
 
   final RawEtcd raw(Endpoint member) {

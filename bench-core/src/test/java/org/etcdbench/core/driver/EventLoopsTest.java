@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
@@ -34,7 +35,11 @@ class EventLoopsTest {
             .scenarios()
             .get(0);
 
-    assertThat(EventLoops.of(scenario, EventLoops.max(cpus, OptionalInt.empty(), besideMembers)))
+    assertThat(
+            EventLoops.of(
+                scenario,
+                OptionalLong.empty(),
+                EventLoops.max(cpus, OptionalInt.empty(), besideMembers)))
         .isEqualTo(loops);
   }
 
@@ -42,5 +47,16 @@ class EventLoopsTest {
   @CsvSource({"4, 1, 1", "9, 2, 2", "16, 9, 9", "64, 36, 16"})
   void useEveryCoreThatThePinnedGeneratorHasToItself(int cpus, int ownCores, int loops) {
     assertThat(EventLoops.max(cpus, OptionalInt.of(ownCores), true)).isEqualTo(loops);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, 1", "13000000, 8"})
+  void growWithTheMeasuredSizeOfExistingKeys(long responseBytes, int loops)
+      throws ProfileException {
+    String profile = "scenarios: [{ operation: list, existing-keys: { prefix: a }, rate: 100 }]";
+    Scenario scenario =
+        Profiles.parse("p", profile, List.of(), MemberNames.ours()).scenarios().get(0);
+
+    assertThat(EventLoops.of(scenario, OptionalLong.of(responseBytes), 16)).isEqualTo(loops);
   }
 }

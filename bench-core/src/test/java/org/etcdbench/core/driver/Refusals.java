@@ -21,12 +21,17 @@ final class Refusals {
 
   private Refusals() {}
 
-  /** Asserts that both drivers and the control plane fail with these phrases. */
+  /**
+   * Asserts that both drivers, with each TLS provider, and the control plane fail with these
+   * phrases.
+   */
   static void assertRefused(Endpoint member, Access access, String... words) throws Exception {
     for (DriverKind kind : List.of(DriverKind.LEAN, DriverKind.JETCD)) {
-      try (Driver driver = Drivers.open(kind, new DriverSettings(TIMEOUT, access, Tokens.NONE));
-          Connection connection = driver.connect(member)) {
-        saysSo(() -> connection.ready().toCompletableFuture().get(20, TimeUnit.SECONDS), words);
+      for (DriverSettings settings : TlsProviders.settings(TIMEOUT, access, Tokens.NONE)) {
+        try (Driver driver = Drivers.open(kind, settings);
+            Connection connection = driver.connect(member)) {
+          saysSo(() -> connection.ready().toCompletableFuture().get(20, TimeUnit.SECONDS), words);
+        }
       }
     }
     ExistingClusters existing =

@@ -14,6 +14,7 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSecurity;
+import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.tier.EachEtcdVersion;
@@ -125,7 +126,7 @@ class TokenLifetimeIT {
             + ",sign-method=RS256,ttl="
             + TTL.toSeconds()
             + "s";
-    try (LocalClusters brief = clusters("3.5", jwt)) {
+    try (LocalClusters brief = clusters("3.5.30", jwt)) {
       withBothDrivers(kind -> renewsAToken(brief, kind));
     }
   }
@@ -133,12 +134,17 @@ class TokenLifetimeIT {
   private static void renewsAToken(LocalClusters brief, DriverKind kind) throws Exception {
     try (Cluster single = brief.open(1, "jwt-" + kind.label());
         Driver driver = driver(kind, single);
-        Connection connection = DriverContract.ready(driver, single.endpoints().get(0))) {
+        Connection connection = DriverContract.ready(driver, single.endpoints().get(0));
+        Coordinator leases = connection.coordinator()) {
       String token = single.tokens().current();
+      long lease = leases.grant(600).get().id();
+      leases.keepAlive(lease).get();
 
       servesWithoutAFailureFor(SERVED, connection);
 
       assertThat(single.tokens().current()).isNotEqualTo(token);
+      // this version checks the token of the stream at every renewal
+      assertThat(leases.keepAlive(lease)).succeedsWithin(TIMEOUT);
     }
   }
 }

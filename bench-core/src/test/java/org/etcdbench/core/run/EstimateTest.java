@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.CpuShare;
@@ -123,5 +124,24 @@ class EstimateTest {
     assertThat(Estimate.addedBySyncs(Plans.of(1, hundred), sync)).hasMillis(200);
     assertThat(Estimate.addedBySyncs(Plans.of(1, timed), sync)).hasMillis(30);
     assertThat(Estimate.addedBySyncs(Plans.of(1, alone), Duration.ZERO)).isZero();
+  }
+
+  @Test
+  void tlsAddsHandshakesAndLengthensAFixedNumberOfRequests() {
+    Scenario timed =
+        Scenarios.put(
+            3,
+            Target.ALL,
+            new ClosedLoad(100, 100),
+            0,
+            1,
+            new IterationLength.Time(Duration.ofSeconds(9)));
+    Scenario counted =
+        Scenarios.put(
+            3, Target.ALL, new ClosedLoad(1, 1), 0, 1, new IterationLength.Requests(1000, true));
+
+    assertThat(Estimate.addedByTls(Plans.of(1, timed), TlsProvider.BORINGSSL)).hasMillis(640);
+    assertThat(Estimate.addedByTls(Plans.of(1, timed), TlsProvider.JDK)).hasMillis(4240);
+    assertThat(Estimate.addedByTls(Plans.of(1, counted), TlsProvider.BORINGSSL)).hasMillis(1244);
   }
 }

@@ -1,14 +1,17 @@
 package org.etcdbench.core.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Cluster;
@@ -248,5 +251,50 @@ class ExistingClusterLoadIT {
     // the probe also reads while the counters are scraped, and the load may end with one in flight
     assertThat(probeReads).isGreaterThan(1);
     assertThat(Math.abs(counted.server() - counted.client())).isLessThan(probeReads);
+  }
+
+  @Test
+  void summarizesNoProbeThatPrecededTheLoad() {
+    AtomicLong readsBeforeLoad = new AtomicLong();
+    List<String> summaries = new ArrayList<>();
+    RunListener slowStart =
+        new RunListener() {
+          @Override
+          public void connected(List<String> pinned) {
+            long before = reads();
+            assertThatCode(() -> Await.until("probes", () -> reads() >= before + 10))
+                .doesNotThrowAnyException();
+            readsBeforeLoad.set(reads());
+          }
+
+          @Override
+          public void otherClients(String waited) {
+            // one probe may not have reached its member yet
+            assertThat(Long.parseLong(waited.replaceAll(".*\\((\\d+) reads?\\)", "$1")))
+                .isLessThanOrEqualTo(reads() - readsBeforeLoad.get() + 1);
+            summaries.add(waited);
+          }
+        };
+
+    run(
+        scenario(Operation.PUT, null, new IterationLength.Time(Duration.ofSeconds(2))),
+        Duration.ZERO,
+        1,
+        StopRules.parse(List.of("p99>9s")),
+        slowStart);
+
+    assertThat(summaries).hasSize(1);
+  }
+
+  private static long reads() {
+    long reads = 0;
+    for (Endpoint member : cluster.endpoints()) {
+      try (RawEtcd raw = new RawEtcd(member)) {
+        reads += raw.started("Range");
+      } catch (Exception e) {
+        throw new AssertionError(e);
+      }
+    }
+    return reads;
   }
 }

@@ -114,6 +114,7 @@ public final class ImportedResult {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -57,6 +57,7 @@ final class Caveats {
           Finding.Code.LEARNER_LEFT_OUT,
           Finding.Code.MEMBERS_LEFT_OUT,
           Finding.Code.SHARED_TLS_PORT,
+          Finding.Code.TLS_FALLBACK,
           Finding.Code.HOSTS_DIFFER,
           Finding.Code.DB_SIZE_DIFFERS,
           Finding.Code.COMPACTION_BUG);
@@ -130,7 +131,8 @@ final class Caveats {
       caveats.add("The machine was nearly saturated, so the clusters may have slowed each other.");
     }
     withheld().ifPresent(caveats::add);
-    compiling().ifPresent(caveats::add);
+    firstWith(Finding.Code.GENERATOR_OVERHEAD).ifPresent(caveats::add);
+    firstWith(Finding.Code.GENERATOR_COMPILING).ifPresent(caveats::add);
     idleClients(comparison).ifPresent(caveats::add);
     idleEndpoints().ifPresent(caveats::add);
     otherPrograms().ifPresent(caveats::add);
@@ -213,7 +215,7 @@ final class Caveats {
   }
 
   /** The first affected test stands for all of them. */
-  private Optional<String> compiling() {
+  private Optional<String> firstWith(Finding.Code code) {
     List<ScenarioResult> tests =
         Results.rows(results).filter(row -> !row.scenario().partOfAnother()).toList();
     RowWords words = RowWords.of(tests, Set.of());
@@ -221,7 +223,7 @@ final class Caveats {
     for (ScenarioResult row : tests) {
       String name = tests.size() == 1 ? "" : words.of(row) + ": ";
       row.verdict().findings().stream()
-          .filter(finding -> finding.code() == Finding.Code.GENERATOR_COMPILING)
+          .filter(finding -> finding.code() == code)
           .forEach(finding -> affected.add(RowWords.sentence(name + finding.message())));
     }
     String others =

@@ -3,12 +3,15 @@ package org.etcdbench.cli.internal.benchmark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.OverheadSamples;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.core.verdict.OnePause;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.internal.benchmark.OriginalLayout;
@@ -16,6 +19,7 @@ import org.etcdbench.report.internal.benchmark.Subcommand;
 import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that each output of {@code benchmark} reports the generator's influence. */
@@ -64,6 +68,8 @@ class GeneratorWarningsTest {
       names = {
         "GENERATOR_PAUSED",
         "GENERATOR_COMPILING",
+        "GENERATOR_OVERHEAD",
+        "TLS_FALLBACK",
         "SENT_LATE",
         "WAITED_FOR_SLOTS",
         "CPU_THROTTLED",
@@ -78,5 +84,29 @@ class GeneratorWarningsTest {
 
     assertThat(String.join("\n", new Conclusion(result, false, "etcd-bench").lines()))
         .containsOnlyOnce("4711 of them");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "csv, ',49.58'",
+    "junit, 49.58",
+    "json, GENERATOR_OVERHEAD",
+    "html, GENERATOR_OVERHEAD",
+    "markdown, 49.6 of 100.0 ms",
+    "jmh, latency.generator_overhead"
+  })
+  void eachFormatShowsTheOverheadOfTheDriver(String format, String mark) throws IOException {
+    ScenarioResult row =
+        new Judge(0, false)
+            .judge(ResultSamples.put(3), List.of(OverheadSamples.run(1000, 100, 50)));
+    BenchResult result =
+        new ResultSamples()
+            .row(row.scenario(), row.runs(), row.verdict().findings().toArray(Finding[]::new))
+            .build();
+    StringBuilder text = new StringBuilder();
+
+    ReportFormats.byName(format).write(result, text);
+
+    assertThat(text).contains(mark);
   }
 }

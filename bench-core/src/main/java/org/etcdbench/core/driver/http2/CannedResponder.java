@@ -6,14 +6,16 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 /**
  * The server side of a connection that warms up the lean driver. It answers every call with one
  * message, which {@link ResponseScanner} accepts for any method. It sends the same kinds of frames
  * as etcd, so that the client runs the code that it will need. It is no general HTTP/2 server: it
- * reads no headers, and its responses are too small to need flow control.
+ * reads no headers, and ignores the client's flow-control windows.
  */
 // The client notices a failed write or close.
 @SuppressWarnings("FutureReturnValueIgnored")
@@ -33,17 +35,42 @@ final class CannedResponder extends ByteToMessageDecoder {
     0, 0, 0, 0, 12, 0x0a, 2, 0x18, 1, 0x12, 3, 0x0a, 1, 'k', 0x20, (byte) 0xac, 2
   };
 
+  /** A large response takes more than one read from the socket, and many TLS records. */
+  private static final int FILLER_FRAMES = 6;
+
+  /** One field 15 of 16,381 bytes, which clients skip. It fills a frame of the default size. */
+  private static final byte[] FILLER =
+      Arrays.copyOf(new byte[] {0x7a, (byte) 0xfd, 0x7f}, Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE);
+
+  private static final int GRPC_PREFIX_BYTES = 5;
+
+  /** {@link #MESSAGE}, with a length that includes the filler. */
+  private static final byte[] LARGE_MESSAGE =
+      ByteBuffer.wrap(MESSAGE.clone())
+          .putInt(1, MESSAGE.length - GRPC_PREFIX_BYTES + FILLER_FRAMES * FILLER.length)
+          .array();
+
+  private static final int FILLER_BYTES =
+      FILLER_FRAMES * (FrameWriter.HEADER_BYTES + FILLER.length);
+
+  /** The other responses stay small, so that the code that runs once per call gets warm too. */
+  private static final int CALLS_PER_LARGE_RESPONSE = 8;
+
   private static final int PREFACE_BYTES = 24;
 
   /** An upper bound for the frames that answer one frame. */
   private static final int ANSWER_BYTES = 128;
 
   private final LoopBuffers buffers;
+  private final boolean largeResponses;
+  private int callsSinceLargeResponse;
+  private boolean largeDue;
   private boolean greeted;
   private boolean answered;
   private boolean pingAwaited;
 
-  CannedResponder(LoopBuffers buffers) {
+  CannedResponder(LoopBuffers buffers, boolean largeResponses) {
+    this.largeResponses = largeResponses;
     this.buffers = buffers;
   }
 
@@ -61,7 +88,8 @@ final class CannedResponder extends ByteToMessageDecoder {
     if (!greeted && in.readableBytes() < PREFACE_BYTES) {
       return;
     }
-    ByteBuf out = buffers.toWrite(ctx.alloc(), ANSWER_BYTES);
+    largeDue = largeResponses && callsSinceLargeResponse >= CALLS_PER_LARGE_RESPONSE;
+    ByteBuf out = buffers.toWrite(ctx.alloc(), ANSWER_BYTES + (largeDue ? FILLER_BYTES : 0));
     if (!greeted) {
       greeted = true;
       in.skipBytes(PREFACE_BYTES);
@@ -113,7 +141,17 @@ final class CannedResponder extends ByteToMessageDecoder {
     byte[] trailers = answered ? TRAILERS : FIRST_TRAILERS;
     answered = true;
     frame(out, Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, streamId, headers);
-    frame(out, Http2FrameTypes.DATA, 0, streamId, MESSAGE);
+    if (largeDue) {
+      largeDue = false;
+      callsSinceLargeResponse = 0;
+      frame(out, Http2FrameTypes.DATA, 0, streamId, LARGE_MESSAGE);
+      for (int i = 0; i < FILLER_FRAMES; i++) {
+        frame(out, Http2FrameTypes.DATA, 0, streamId, FILLER);
+      }
+    } else {
+      callsSinceLargeResponse++;
+      frame(out, Http2FrameTypes.DATA, 0, streamId, MESSAGE);
+    }
     frame(
         out,
         Http2FrameTypes.HEADERS,

@@ -36,6 +36,11 @@ public final class CannedServer implements AutoCloseable {
 
   /** Starts the server on a free port. With TLS, clients must not verify its certificate. */
   public CannedServer(boolean tls) throws IOException {
+    this(tls, false);
+  }
+
+  /** Starts a server that can also warm up the reading of large responses. */
+  public CannedServer(boolean tls, boolean largeResponses) throws IOException {
     Optional<SslContext> context = tls ? Optional.of(tlsContext()) : Optional.empty();
     this.loop =
         new MultiThreadIoEventLoopGroup(
@@ -54,7 +59,7 @@ public final class CannedServer implements AutoCloseable {
                   protected void initChannel(Channel channel) {
                     context.ifPresent(
                         secure -> channel.pipeline().addLast(secure.newHandler(channel.alloc())));
-                    channel.pipeline().addLast(new CannedResponder(buffers));
+                    channel.pipeline().addLast(new CannedResponder(buffers, largeResponses));
                   }
                 })
             .bind(InetAddress.getLoopbackAddress(), 0)

@@ -27,6 +27,11 @@ final class FrameReader {
   private boolean greeted;
   private boolean inHeaderBlock;
 
+  // The DATA frame that is being read.
+  private int dataStreamId;
+  private int dataBytesLeft;
+  private boolean dataEndsStream;
+
   FrameReader(HeaderBlocks blocks, InboundFrames frames) {
     this.blocks = blocks;
     this.frames = frames;
@@ -34,11 +39,15 @@ final class FrameReader {
   }
 
   /**
-   * Reads all complete frames, leaving the remainder in the buffer.
+   * Reads all complete frames, leaving the remainder in the buffer. A DATA frame is read as it
+   * arrives, because waiting for its end would copy every byte of a large response.
    *
    * @throws Http2Exception on a connection error; stream errors go to {@link InboundFrames}
    */
   void read(ChannelHandlerContext ctx, ByteBuf in) throws Http2Exception {
+    if (dataBytesLeft > 0) {
+      continueData(in);
+    }
     while (in.readableBytes() >= HEADER_BYTES && !frames.over()) {
       if (!greeted) {
         greet(in);
@@ -51,6 +60,10 @@ final class FrameReader {
             "frame of %d bytes, at most %d are allowed",
             length,
             MAX_FRAME_BYTES);
+      }
+      if (isPlainData(in, at)) {
+        beginData(in, at, length);
+        continue;
       }
       if (in.readableBytes() < HEADER_BYTES + length) {
         return;
@@ -75,20 +88,23 @@ final class FrameReader {
         readOther(ctx, in, at, length);
       }
     } catch (Http2Exception e) {
-      if (!Http2Exception.isStreamError(e)) {
-        throw e;
-      }
-      frames.streamError(Http2Exception.streamId(e), e.error(), String.valueOf(e.getMessage()));
+      resetStreamOrThrow(e);
     }
+  }
+
+  private void resetStreamOrThrow(Http2Exception e) throws Http2Exception {
+    if (!Http2Exception.isStreamError(e)) {
+      throw e;
+    }
+    frames.streamError(Http2Exception.streamId(e), e.error(), String.valueOf(e.getMessage()));
   }
 
   /** Returns whether the fast path handled the frame. */
   private boolean readPlain(ByteBuf in, int at, int length) throws Http2Exception {
     int flags = in.getByte(at + FLAGS_AT);
-    int streamId = in.getInt(at + FrameWriter.STREAM_ID_AT) & Integer.MAX_VALUE;
+    int streamId = streamId(in, at);
     int payload = at + HEADER_BYTES;
     return switch (in.getByte(at + TYPE_AT)) {
-      case Http2FrameTypes.DATA -> data(in, payload, length, flags, streamId);
       case Http2FrameTypes.HEADERS -> headers(in, payload, length, flags, streamId);
       case Http2FrameTypes.PING -> ping(in, payload, length, flags, streamId);
       case Http2FrameTypes.WINDOW_UPDATE -> windowUpdate(in, payload, length, streamId);
@@ -96,13 +112,35 @@ final class FrameReader {
     };
   }
 
-  private boolean data(ByteBuf in, int at, int length, int flags, int streamId)
-      throws Http2Exception {
-    if (streamId == 0 || (flags & Http2Flags.PADDED) != 0) {
-      return false;
+  private static int streamId(ByteBuf in, int at) {
+    return in.getInt(at + FrameWriter.STREAM_ID_AT) & Integer.MAX_VALUE;
+  }
+
+  private boolean isPlainData(ByteBuf in, int at) {
+    return in.getByte(at + TYPE_AT) == Http2FrameTypes.DATA
+        && (in.getByte(at + FLAGS_AT) & Http2Flags.PADDED) == 0
+        && streamId(in, at) != 0
+        && !inHeaderBlock;
+  }
+
+  private void beginData(ByteBuf in, int at, int length) throws Http2Exception {
+    dataStreamId = streamId(in, at);
+    dataBytesLeft = length;
+    dataEndsStream = (in.getByte(at + FLAGS_AT) & Http2Flags.END_STREAM) != 0;
+    in.skipBytes(HEADER_BYTES);
+    continueData(in);
+  }
+
+  private void continueData(ByteBuf in) throws Http2Exception {
+    int at = in.readerIndex();
+    int length = Math.min(dataBytesLeft, in.readableBytes());
+    in.skipBytes(length);
+    dataBytesLeft -= length;
+    try {
+      frames.data(dataStreamId, in, at, length, 0, dataEndsStream && dataBytesLeft == 0);
+    } catch (Http2Exception e) {
+      resetStreamOrThrow(e);
     }
-    frames.data(streamId, in, at, length, 0, (flags & Http2Flags.END_STREAM) != 0);
-    return true;
   }
 
   private boolean headers(ByteBuf in, int at, int length, int flags, int streamId)

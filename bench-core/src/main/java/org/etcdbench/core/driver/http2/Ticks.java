@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.internal.DeadlineTicks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  * own. Uses the loop's ticker, not the benchmark clock.
  */
 public final class Ticks {
-  private static final long MIN_TICK_NS = TimeUnit.MILLISECONDS.toNanos(1);
-  private static final long MAX_TICK_NS = TimeUnit.MILLISECONDS.toNanos(50);
-
   private final EventLoop loop;
   private final long tickNs;
   private final long timeoutNs;
@@ -32,7 +30,7 @@ public final class Ticks {
   public Ticks(EventLoop loop, Duration timeout) {
     this.loop = loop;
     this.timeoutNs = timeout.toNanos();
-    this.tickNs = Math.max(MIN_TICK_NS, Math.min(MAX_TICK_NS, timeoutNs / 100));
+    this.tickNs = DeadlineTicks.periodNs(timeout);
   }
 
   /** The deadline of a call that starts now, as a ticker reading. */

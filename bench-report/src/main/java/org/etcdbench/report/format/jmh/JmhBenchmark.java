@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.DriverOverhead;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -80,6 +81,9 @@ record JmhBenchmark(
           secondary.put(metric.name() + ".withheld", flag(measured));
         }
       }
+    }
+    if (DriverOverhead.of(row).isPresent()) {
+      secondary.put("latency.generator_overhead", flag(measured));
     }
     if (row.throttled()) {
       secondary.put("latency.throttled", flag(measured));

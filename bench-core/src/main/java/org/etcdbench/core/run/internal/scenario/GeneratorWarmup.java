@@ -35,6 +35,7 @@ import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
@@ -57,6 +58,9 @@ public final class GeneratorWarmup {
   private static final Duration WATCH = Duration.ofSeconds(1);
   private static final int STATUS_POLLS = 300;
   private static final long SET_BYTES = 1 << 20;
+
+  /** The size of an HTTP/2 frame, and of a TLS record. */
+  private static final int FRAME_BYTES = 16 << 10;
 
   /** One pass over all operations. They alternate so that the JIT does not specialize for one. */
   private static final Duration ROUND = Duration.ofMillis(500);
@@ -132,7 +136,19 @@ public final class GeneratorWarmup {
     List<String> names = members.size() > 1 ? members : List.of(first, first + "-peer");
     return tests.stream().anyMatch(GeneratorWarmup::usesGrpcLibrary)
         ? LoopbackCluster.start(names)
-        : LoopbackCluster.startCanned(names, tls);
+        : LoopbackCluster.startCanned(
+            names,
+            tls,
+            tests.stream()
+                .flatMap(test -> test.kinds().stream())
+                .anyMatch(GeneratorWarmup::mayReadMuch));
+  }
+
+  private static boolean mayReadMuch(Scenario kind) {
+    return kind.operation().readsValues()
+        && (kind.listed().isPresent()
+            || kind.data().existingKeys().filter(ExistingKeys::several).isPresent()
+            || kind.data().valueSizeBytes() >= FRAME_BYTES);
   }
 
   private static boolean usesGrpcLibrary(Scenario test) {

@@ -12,7 +12,6 @@ import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.Leadership;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
@@ -26,6 +25,7 @@ import org.etcdbench.core.result.IterationResult.Kind;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.internal.DriverOverhead;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.StopRules;
@@ -82,7 +82,9 @@ final class ScenarioRun {
   private final List<List<IterationResult>> ofParts = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
 
-  /** The clock readings at which the load ran. */
+  private final long createdNs;
+
+  /** When the load ran, counted from {@link #createdNs}, because the clock may wrap around. */
   private final RangeSet<Long> loadedNs = TreeRangeSet.create();
 
   private int position;
@@ -112,6 +114,7 @@ final class ScenarioRun {
     this.followed = load;
     this.team = new Team(crew, scenario);
     this.time = time;
+    this.createdNs = time.nanoTime();
     this.listener = listener;
     this.iterationLimit = iterationLimit;
     this.cluster = cluster;
@@ -166,7 +169,8 @@ final class ScenarioRun {
     if (observed != null && DatabaseChecks.compacted(observed.members())) {
       findings.addAll(DatabaseChecks.compaction(before));
     }
-    if (observed != null) {
+    // another port would not remove the driver's own work
+    if (observed != null && DriverOverhead.of(scenario, iterations).isEmpty()) {
       EndpointChecks.sharedTlsPort(
               after.members(),
               url -> HttpProbe.servesHttp(url, observed.members(), cluster.access(), time),
@@ -219,7 +223,9 @@ final class ScenarioRun {
       }
       connect(load, leadership, guards);
       iterateAll(leadership, load, monitor);
-      monitor.probeLatency(loadedNs::contains).ifPresent(listener::otherClients);
+      monitor
+          .probeLatency(sentNs -> loadedNs.contains(sentNs - createdNs))
+          .ifPresent(listener::otherClients);
       open.end(sent(load, monitor));
       findings.addAll(clusterFindings.silences(monitor.watch(), iterations));
     }
@@ -328,7 +334,7 @@ final class ScenarioRun {
         team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add);
     long startedNs = time.nanoTime();
     List<LoopResult> results = loop.run();
-    loadedNs.add(Range.closed(startedNs, time.nanoTime()));
+    loadedNs.add(Range.closed(startedNs - createdNs, time.nanoTime() - createdNs));
     if (step.kind() == Kind.WARMUP) {
       recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
       return results.get(0);

@@ -235,7 +235,7 @@ class ClusterPoolTest {
   void opensTheFirstClusterBeforeItsTimeAndKeepsIt() throws Exception {
     ClusterPool sharing = sharing(FreshMembers.TEST);
 
-    assertThat(sharing.prepare(entry(3, 1, 1)))
+    assertThat(sharing.prepare(entry(3, 1, 1)).endpoints())
         .extracting(Endpoint::member)
         .containsExactly("m1", "m2", "m3");
     assertThat(sharing.take(entry(3, 1, 1)).cluster()).isSameAs(opened.get(0));

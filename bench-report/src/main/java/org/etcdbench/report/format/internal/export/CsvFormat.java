@@ -75,7 +75,8 @@ public final class CsvFormat {
           figure("disk_bytes_per_write"),
           figure("wal_bytes_per_write"),
           figure("peer_bytes_per_write"),
-          figure("full_key_size"));
+          figure("full_key_size"),
+          figure("generator_overhead_pct"));
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()

@@ -7,6 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.DriverOverhead;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -66,7 +67,11 @@ public record RowFigures(ScenarioResult row, Measured measured) {
                   f.row().fullKeySizeBytes().stream()
                       .asDoubleStream()
                       .findFirst()
-                      .orElse(Double.NaN)));
+                      .orElse(Double.NaN)),
+          new Figure(
+              "generator_overhead_pct",
+              PCT_DIGITS,
+              f -> DriverOverhead.of(f.row()).map(DriverOverhead::pct).orElse(Double.NaN)));
 
   static RowFigures of(ScenarioResult row) {
     return new RowFigures(row, Measured.of(row));

@@ -34,6 +34,7 @@ public final class FindingNotes {
           Finding.Code.CLUSTERS_INTERFERED,
           Finding.Code.GENERATOR_PAUSED,
           Finding.Code.GENERATOR_COMPILING,
+          Finding.Code.GENERATOR_OVERHEAD,
           Finding.Code.SENT_LATE,
           Finding.Code.WAITED_FOR_SLOTS,
           Finding.Code.SLOW_APPLY,
