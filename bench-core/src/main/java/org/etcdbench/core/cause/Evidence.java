@@ -130,7 +130,7 @@ final class Evidence {
   }
 
   Optional<String> generator() {
-    return finding(Set.of(Code.GENERATOR_LIMITED))
+    return finding(Set.of(Code.GENERATOR_LIMITED, Code.GENERATOR_DOMINATES))
         .map(text -> "limited by the load generator: " + text);
   }
 

@@ -182,7 +182,9 @@ public record Finding(Code code, String message) {
     /** The load used Java's TLS, because the native library could not be used. */
     TLS_FALLBACK(Severity.NOTE),
     /** A built-in driver's own work per request is a large part of the mean latency. */
-    GENERATOR_OVERHEAD(Severity.NOTE);
+    GENERATOR_OVERHEAD(Severity.NOTE),
+    /** A built-in driver's own work per request is most of the mean latency. */
+    GENERATOR_DOMINATES(Severity.INVALID);
 
     private final Severity severity;
 

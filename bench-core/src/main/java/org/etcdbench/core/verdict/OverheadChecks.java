@@ -23,7 +23,7 @@ final class OverheadChecks {
     // one client that sent the same requests without a pause would exceed the thread's limit
     boolean invalid = overhead.pct() > GeneratorChecks.BUSIEST_THREAD_LIMIT_PCT;
     return new Finding(
-        invalid ? Code.GENERATOR_LIMITED : Code.GENERATOR_OVERHEAD,
+        invalid ? Code.GENERATOR_DOMINATES : Code.GENERATOR_OVERHEAD,
         String.format(
             Locale.ROOT,
             "the generator's own work accounts for up to %.0f%% of the mean latency (%.1f of %.1f ms)%s",

@@ -15,6 +15,7 @@ public final class BusyMachine {
   private static final Set<Code> TOLERATED =
       Set.of(
           Code.GENERATOR_LIMITED,
+          Code.GENERATOR_DOMINATES,
           Code.LEADER_CHANGED,
           Code.LITTLES_LAW,
           Code.MEMBER_SILENT,

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OverheadChecksTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "slow decryption at 10/s, timeout: 5s, 1000, 32, 29, GENERATOR_LIMITED",
-    "slow decryption at 1/s, timeout: 5s, 100, 32, 31, GENERATOR_LIMITED",
+    "slow decryption at 10/s, timeout: 5s, 1000, 32, 29, GENERATOR_DOMINATES",
+    "slow decryption at 1/s, timeout: 5s, 100, 32, 31, GENERATOR_DOMINATES",
     "a list of 13 MB, timeout: 5s, 1000, 57, 31, GENERATOR_OVERHEAD",
     "the same from a slow member, timeout: 5s, 300, 300, 31,",
     "50 writes/s, timeout: 5s, 5000, 2.1, 0.9,",

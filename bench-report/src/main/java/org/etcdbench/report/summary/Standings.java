@@ -14,6 +14,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
@@ -136,6 +137,14 @@ final class Standings {
                     + "% steal time, so other virtual machines may be the cause.");
   }
 
+  private static Optional<String> overhead(List<BenchResult> results) {
+    return Results.rows(results)
+        .flatMap(Results::findings)
+        .filter(finding -> finding.code() == Finding.Code.GENERATOR_DOMINATES)
+        .findFirst()
+        .map(finding -> RowWords.sentence(finding.message()));
+  }
+
   private static Optional<String> blocked(List<BenchResult> results) {
     return Results.rows(results)
         .filter(row -> Results.has(row.verdict().findings(), Finding.Code.CODE_BLOCKED))
@@ -156,6 +165,8 @@ final class Standings {
     boolean kubernetes = results.stream().anyMatch(KubernetesAnswer::overloaded);
     boolean overloaded =
         tests.stream().flatMap(test -> bad(test).stream()).allMatch(Figures::onlyOverloaded);
+    // the same command would do the same work again
+    Optional<String> overhead = overhead(results);
     return Standing.of(
         Badge.INVALID,
         Stream.of(
@@ -164,11 +175,12 @@ final class Standings {
                 Stream.of(invalid(tests)),
                 Stream.of(new RateAdvice(last).text()).filter(advice -> overloaded && !kubernetes),
                 blocked(results).stream(),
+                overhead.stream(),
                 new EarlyStop(last).limitAdvice().stream(),
                 steal(results).stream())
             .flatMap(sentences -> sentences)
             .collect(Collectors.joining(" ")),
-        errors.haveRemedy() || kubernetes || overloaded
+        errors.haveRemedy() || kubernetes || overloaded || overhead.isPresent()
             ? Optional.empty()
             : common(results, NextRun::resumeOrRepeat));
   }

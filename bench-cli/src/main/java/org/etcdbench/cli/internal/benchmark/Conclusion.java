@@ -95,7 +95,9 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
                 finding.invalidates() ? !isOfRun(finding) : AFFECT_FIGURES.contains(finding.code()))
         .forEach(finding -> first.putIfAbsent(finding.code(), finding.message()));
     return first.values().stream()
-        .filter(message -> !standing.contains(message))
+        .filter(
+            message ->
+                !standing.contains(message) && !standing.contains(RowWords.capitalized(message)))
         .map("WARNING: "::concat)
         .toList();
   }

@@ -17,6 +17,7 @@ import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.internal.benchmark.OriginalLayout;
 import org.etcdbench.report.internal.benchmark.Subcommand;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,5 +109,19 @@ class GeneratorWarningsTest {
     ReportFormats.byName(format).write(result, text);
 
     assertThat(text).contains(mark);
+  }
+
+  @Test
+  void aLatencyThatIsMostlyOverheadIsExplainedOnceAndNotRepeated() {
+    Finding finding = new Finding(Finding.Code.GENERATOR_DOMINATES, "about 4711 ms");
+    BenchResult result =
+        new ResultSamples()
+            .row(ResultSamples.put(3), List.of(OverheadSamples.run(1000, 100, 90)), finding)
+            .build();
+
+    assertThat(Summary.of(result).standing().reason()).contains("4711");
+    assertThat(Summary.of(result).standing().suggestion()).isNull();
+    assertThat(String.join("\n", new Conclusion(result, false, "etcd-bench").lines()))
+        .containsOnlyOnce("4711");
   }
 }

@@ -24,7 +24,10 @@ public final class OtherLimits {
 
   /** A generator that is delayed sends fewer requests, but each costs the members as much. */
   private static final Set<Finding.Code> HARMLESS =
-      EnumSet.of(Finding.Code.GENERATOR_LIMITED, Finding.Code.LITTLES_LAW);
+      EnumSet.of(
+          Finding.Code.GENERATOR_LIMITED,
+          Finding.Code.GENERATOR_DOMINATES,
+          Finding.Code.LITTLES_LAW);
 
   /** On a saturated CPU, the busiest member waits for it about 100% of the time. */
   private static final double MIN_WAITED_PCT = 25;

@@ -17,6 +17,7 @@ public final class ProblemWords {
     return switch (code) {
       case LITTLES_LAW -> "throughput and latency do not match";
       case GENERATOR_LIMITED -> "load generator too slow";
+      case GENERATOR_DOMINATES -> "mostly load generator time";
       case ERRORS -> "too many errors";
       case NO_SPACE -> "database full";
       case QUOTA_NEAR -> "database nearly full";
