@@ -25,6 +25,7 @@ class OverheadChecksTest {
     "small reads on loopback, timeout: 5s, 300000, 0.3, 0.15,",
     "idle between rare requests, timeout: 5s, 10, 4, 20,",
     "idle with frequent checks for timeouts, timeout: 100ms, 100, 4, 50,",
+    "idle with many connections, conns: 1000, 100, 4, 15,",
     "busy with events, watchers: 100, 1000, 32, 29,"
   })
   void reportsWorkThatIsALargePartOfTheLatency(

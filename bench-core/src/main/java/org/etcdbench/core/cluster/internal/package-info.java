@@ -1,4 +1,7 @@
-/** Records and cleans up the keys and leases that a run leaves in an existing cluster. Internal. */
+/**
+ * Examines a cluster for a load, and records and cleans up the keys and leases that it leaves.
+ * Internal.
+ */
 @NullMarked
 package org.etcdbench.core.cluster.internal;
 

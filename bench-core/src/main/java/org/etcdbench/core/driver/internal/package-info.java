@@ -1,4 +1,4 @@
-/** Internal. Client configuration that the library offers to custom code. */
+/** Internal. Configures clients: the load's TLS provider, and jetcd for custom code. */
 @NullMarked
 package org.etcdbench.core.driver.internal;
 

@@ -23,6 +23,9 @@ public record DriverOverhead(double cpuNs, double meanLatencyNs) {
   /** One check for timeouts, which delays no request; 90 µs were measured on a virtual machine. */
   private static final double TICK_NS = 200_000;
 
+  /** Each check visits every connection, whose state an idle CPU has not cached. */
+  private static final double TICK_NS_PER_CONNECTION = 2_000;
+
   /** Starting and ending a window, which can load classes. */
   private static final double WINDOW_NS = 20_000_000;
 
@@ -39,7 +42,8 @@ public record DriverOverhead(double cpuNs, double meanLatencyNs) {
     if (test.watchers() > 0) {
       return Optional.empty();
     }
-    double idleShare = TICK_NS / DeadlineTicks.periodNs(test.deadline());
+    double tickNs = TICK_NS + TICK_NS_PER_CONNECTION * test.load().conns();
+    double idleShare = tickNs / DeadlineTicks.periodNs(test.deadline());
     double cpuNs = 0;
     double latencyNs = 0;
     long requests = 0;
