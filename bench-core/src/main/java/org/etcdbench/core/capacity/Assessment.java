@@ -44,7 +44,8 @@ final class Assessment {
       if (fails != null && steady.get(i).perSec() >= fails.perSec()) {
         break;
       }
-      if (verdicts.get(i) == TrialVerdict.HOLDS) {
+      // one overload may be chance, but so may the pass that followed it
+      if (verdicts.get(i) == TrialVerdict.HOLDS && steady.get(i).overloads() == 0) {
         holds = steady.get(i);
         undecided.clear();
       } else {

@@ -103,7 +103,8 @@ final class Client implements Sender {
   @Override
   public void failed(Outcome outcome, String message) {
     long doneNs = loop.nanoTime();
-    boolean recorded = loop.failed(requests.last(), outcome, doneNs);
+    loop.failed(requests.last(), outcome);
+    boolean recorded = tally.failed(requests.kind(), doneNs);
     markCompleted();
     if (recorded) {
       loop.record(requests.kind(), outcome, intendedNs(), doneNs - intendedNs(), doneNs - sentNs);

@@ -1,5 +1,6 @@
 package org.etcdbench.core.load;
 
+import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.load.Window.Stage;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientTally {
   private final Window window;
+  private final List<OutsideRequests> outside;
   private final Window.Progress progress = new Window.Progress();
   private Stage stage = Stage.LEAD_IN;
   private long startNs;
@@ -24,7 +26,9 @@ final class ClientTally {
   /** A successful request that has not been recorded. */
   record Success(int kind, long startNs, long responseNs, long serviceNs) {}
 
-  ClientTally(Window window) {
+  /** Creates a tally; {@code outside} has one entry for each request type. */
+  ClientTally(Window window, List<OutsideRequests> outside) {
+    this.outside = outside;
     this.window = window;
   }
 
@@ -45,6 +49,9 @@ final class ClientTally {
     boolean open = window.isOpen();
     boolean afterRampUp = window.complete(doneNs);
     completedWhileOpen += open ? 1 : 0;
+    if (stage != Stage.OPEN) {
+      outside.get(kind).succeeded(afterRampUp);
+    }
     if (stage == Stage.OPEN) {
       measured++;
       if (responseNs > slowestNs) {
@@ -64,6 +71,19 @@ final class ClientTally {
       }
     }
     return false;
+  }
+
+  /**
+   * Counts the failure of the latest request, and returns whether to record it. All failures after
+   * the ramp-up count, even outside the window, because a client that hangs may start no request
+   * within it.
+   */
+  boolean failed(int kind, long doneNs) {
+    boolean afterRampUp = window.complete(doneNs);
+    if (stage != Stage.OPEN) {
+      outside.get(kind).failed(afterRampUp);
+    }
+    return afterRampUp;
   }
 
   /** The successes that started in the window. */

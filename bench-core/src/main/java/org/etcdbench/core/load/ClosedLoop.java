@@ -2,6 +2,7 @@ package org.etcdbench.core.load;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
+import com.google.common.collect.Streams;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ final class ClosedLoop implements WindowedLoop {
   private final Window window;
   private final List<Client> clients = new ArrayList<>();
   private final List<IterationRecorder> recorders;
+  private final List<OutsideRequests> outside;
   private final ConcurrentLinkedQueue<Client> paused = new ConcurrentLinkedQueue<>();
   private final AtomicInteger active;
   private final InFlightSampler sampler;
@@ -84,11 +86,12 @@ final class ClosedLoop implements WindowedLoop {
     this.limits = limits;
     this.window = window;
     this.recorders = Stream.generate(IterationRecorder::inOrder).limit(workload.kinds()).toList();
+    this.outside = Stream.generate(OutsideRequests::new).limit(workload.kinds()).toList();
     this.active = new AtomicInteger(clients);
     this.sampler = new InFlightSampler(time.nanoTime(), SAMPLES);
     for (Connection connection : groupedByLoop(connections, clients)) {
       this.clients.add(
-          new Client(this, connection, workload.newRequests(), new ClientTally(window)));
+          new Client(this, connection, workload.newRequests(), new ClientTally(window, outside)));
     }
   }
 
@@ -139,12 +142,14 @@ final class ClosedLoop implements WindowedLoop {
     }
     abandoned = true;
     List<IterationRecording> kinds = recorders.stream().map(IterationRecorder::finish).toList();
-    GeneratorResult generator = generator(cost, ended, tallies);
+    IterationRecording all = IterationRecording.merge(kinds);
+    long okOutside = OutsideRequests.merge(outside).okFor(all);
+    GeneratorResult generator = generator(cost, ended, okOutside, tallies);
     return List.of(
         new LoopResult(
             startedAt.plusNanos(window.openedNsOr(startedNs) - startedNs),
             measuredNs(tallies),
-            IterationRecording.merge(kinds),
+            all,
             generator,
             waited ? active.get() : 0,
             reason,
@@ -164,15 +169,18 @@ final class ClosedLoop implements WindowedLoop {
         : Math.max(1, Math.round(window.lengthNs() * (measured / served)));
   }
 
-  private static List<LoopResult.Part> parts(
-      List<IterationRecording> kinds, GeneratorResult generator) {
-    return kinds.stream()
-        .map(kind -> new LoopResult.Part(kind, generator.part(kind.requests(), null)))
+  private List<LoopResult.Part> parts(List<IterationRecording> kinds, GeneratorResult generator) {
+    return Streams.zip(
+            kinds.stream(),
+            outside.stream(),
+            (kind, around) ->
+                new LoopResult.Part(
+                    kind, generator.part(kind.requests(), null, around.okFor(kind))))
         .toList();
   }
 
   private GeneratorResult generator(
-      GeneratorProbe.Stretch cost, long ended, List<ClientTally> tallies) {
+      GeneratorProbe.Stretch cost, long ended, long okOutside, List<ClientTally> tallies) {
     long completed = tallies.stream().mapToLong(ClientTally::completedWhileOpen).sum();
     long clockNs = window.lengthNs();
     return new GeneratorResult(
@@ -184,7 +192,8 @@ final class ClosedLoop implements WindowedLoop {
         null,
         clockNs == 0 ? null : new CompletionRate(completed * NS_PER_S / clockNs, clockNs),
         cost.compilationNs(),
-        cost.driverCpuNs());
+        cost.driverCpuNs(),
+        okOutside);
   }
 
   private @Nullable StopReason awaitWindow(long startedNs) throws InterruptedException {
@@ -286,6 +295,11 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   @Override
+  public boolean isWithin(int index, long atNs) {
+    return window.holds(atNs);
+  }
+
+  @Override
   public int windowOf(long intendedNs) {
     return 0;
   }
@@ -312,13 +326,8 @@ final class ClosedLoop implements WindowedLoop {
     paused.add(client);
   }
 
-  /**
-   * Handles a failure, and returns whether to record it. All failures after the ramp-up count, even
-   * outside the window, because a client that hangs may start no request within it.
-   */
-  boolean failed(Request request, Outcome outcome, long doneNs) {
+  void failed(Request request, Outcome outcome) {
     limits.failed(request.operation().writes(), outcome);
-    return window.complete(doneNs) && !abandoned;
   }
 
   /** Records a request in the second of the window in which it started. */
@@ -338,6 +347,8 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   void errorText(int kind, String message) {
-    recorders.get(kind).errorText(message);
+    if (!abandoned) {
+      recorders.get(kind).errorText(message);
+    }
   }
 }

@@ -195,7 +195,8 @@ final class ExpiryLoop implements LoadLoop {
             null,
             null,
             cost.compilationNs(),
-            cost.driverCpuNs()),
+            cost.driverCpuNs(),
+            0L),
         left,
         reason,
         written == null

@@ -1,88 +1,187 @@
 package org.etcdbench.core.load;
 
+import com.google.common.primitives.Doubles;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.DoubleAdder;
-import java.util.concurrent.atomic.LongAccumulator;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.etcdbench.core.internal.Median;
+import org.etcdbench.core.load.RequestSample.Entry;
 
 /**
- * Follows the response times through the window of an open load, which tells a growing queue from
- * requests that are merely slow. Both leave requests in flight at the end. Thread-safe.
+ * Follows response times through a window. Behind a queue, each request waits longer than the one
+ * before. A stall instead raises the response time in one step, after which it falls.
  */
 final class LatencyTrend {
-  private static final int PARTS = 10;
+  /** Fewer requests rise in order, or all time out, too often by chance. */
+  private static final int MIN_REQUESTS = 5;
 
-  /** Only 0.2% of random orders have this few falling pairs among their 45 (Kendall's test). */
-  private static final int MAX_FALLING_PAIRS = 7;
+  /** A busy machine can build a shorter queue in the last moments of a healthy window. */
+  private static final double MIN_FINAL_RISE_NS = 150e6;
 
-  /** Periodic syncs can imitate a smaller growth, if their period is close to a part's length. */
-  private static final double MIN_GROWTH = 0.01;
+  /** In a long window, a smaller share of its length is an incident, not a lack of capacity. */
+  private static final double MIN_FINAL_RISE_SHARE = 0.02;
 
-  /** How much slower the end of a level window may be. */
-  private static final double LEVEL_FACTOR = 1.25;
+  /** An M/M/1 queue at 90% of its capacity is this long for 0.5% of the time. */
+  private static final int CHANCE_REQUESTS = 50;
 
-  private final OpenWindow.Span span;
-  private final double partNs;
-  private final List<Part> parts = Stream.generate(Part::new).limit(PARTS).toList();
+  /** A ramp moves more requests than this into the second half, in standard deviations. */
+  private static final int RAMP_DEVIATIONS = 3;
 
-  private static final class Part {
-    private final LongAdder count = new LongAdder();
-    private final DoubleAdder sumNs = new DoubleAdder();
-    private final LongAccumulator maxNs = new LongAccumulator(Math::max, 0);
-  }
+  /** A rise that is worth fewer requests does not show that any waited for another. */
+  private static final int MIN_QUEUED = 2;
 
-  LatencyTrend(OpenWindow.Span span) {
-    this.span = span;
-    this.partNs = (span.toNs() - span.fromNs()) / (double) PARTS;
-  }
+  /** Six median absolute deviations are four standard deviations of normal noise. */
+  private static final int NOISE_DEVIATIONS = 6;
 
-  /** Adds a success that was due {@code dueNs} after the start of the load. */
-  void add(long dueNs, long responseNs) {
-    int index = (int) ((dueNs - span.fromNs()) / partNs);
-    Part part = parts.get(Math.max(0, Math.min(PARTS - 1, index)));
-    part.count.increment();
-    part.sumNs.add((double) responseNs);
-    part.maxNs.accumulate(responseNs);
-  }
+  /** A queue delays fast requests too, and their times vary least. */
+  private static final int FAST_PERCENTILE = 25;
+
+  private static final int MAX_GROUPS = 100;
+  private static final int TENTHS = 10;
+
+  /** Only 0.05% of random orders have this few falling pairs among their 45 (Kendall's test). */
+  private static final int MAX_FALLING_PAIRS = 5;
+
+  /** Periodic syncs can imitate a smaller slope, if their period is close to a tenth's length. */
+  private static final double MIN_SLOPE = 0.01;
+
+  /** The response time of healthy members drifts by less. */
+  private static final double MIN_STEADY_RISE_NS = 25e6;
+
+  private final List<Entry> sample;
+  private final double windowNs;
+
+  /** The mean time between requests. */
+  private final double intervalNs;
+
+  /** A request that stands for its group, and its rank in the sample. */
+  private record Point(int rank, double dueNs, double responseNs) {}
 
   /**
-   * The seconds by which the response time grew in each second, as the Theil-Sen slope; 0 unless it
-   * grew steadily. For a queue, this is the offered rate ÷ the served rate − 1.
+   * Creates the trend.
+   *
+   * @param sample in the order in which it was due
+   * @param requests the number that the sample stands for
    */
-  double growth() {
-    if (hasEmptyPart()) {
-      return 0;
-    }
-    double[] meanNs =
-        parts.stream().mapToDouble(part -> part.sumNs.sum() / part.count.sum()).toArray();
-    DoubleStream.Builder pairs = DoubleStream.builder();
-    for (int from = 0; from < PARTS; from++) {
-      for (int to = from + 1; to < PARTS; to++) {
-        pairs.add((meanNs[to] - meanNs[from]) / ((to - from) * partNs));
+  LatencyTrend(List<Entry> sample, double requests, long windowNs) {
+    this.sample = sample;
+    this.windowNs = (double) windowNs;
+    this.intervalNs = windowNs / requests;
+  }
+
+  /** Whether the window ended with a queue that no single stall explains, or without responses. */
+  boolean showsQueue() {
+    // The 90th percentile shows a queue in which only some of the requests wait.
+    return sample.size() >= MIN_REQUESTS
+        && (endsInTimeouts() || endsHigh() || risesSteadily(FAST_PERCENTILE) || risesSteadily(90));
+  }
+
+  private boolean endsInTimeouts() {
+    return sample.stream().skip(sample.size() - (long) MIN_REQUESTS).allMatch(Entry::timedOut);
+  }
+
+  /** Compares the last requests with each earlier group, less the longest stall between them. */
+  private boolean endsHigh() {
+    List<Point> groups = groups();
+    double[] stepsNs = new double[groups.size() - 1];
+    Arrays.setAll(stepsNs, i -> groups.get(i + 1).responseNs() - groups.get(i).responseNs());
+    double usualStepNs = Median.upper(stepsNs);
+    double noiseNs =
+        NOISE_DEVIATIONS
+            * Median.upper(Arrays.stream(stepsNs).map(ns -> Math.abs(ns - usualStepNs)).toArray());
+    double toleratedNs =
+        Doubles.max(MIN_FINAL_RISE_NS, MIN_FINAL_RISE_SHARE * windowNs, MIN_QUEUED * intervalNs);
+    double riseNs = 0;
+    double stallNs = 0;
+    boolean burst = false;
+    for (int i = stepsNs.length - 1; i >= 0; i--) {
+      riseNs += stepsNs[i];
+      // A stall that begins within a group is spread over two steps.
+      double jumpNs = stepsNs[i] + (i + 1 < stepsNs.length ? Math.max(0, stepsNs[i + 1]) : 0);
+      stallNs = Math.max(stallNs, jumpNs);
+      double queuedNs = stallNs > noiseNs ? riseNs - stallNs : riseNs;
+      if (queuedNs > toleratedNs && riseNs - stallNs > noiseNs / 2) {
+        // Earlier groups would add time in which the server was idle.
+        burst = burst || isBurst(groups.get(i), groups.get(stepsNs.length), queuedNs);
+        if (!burst || queuedNs > CHANCE_REQUESTS * intervalNs) {
+          return true;
+        }
       }
     }
-    double[] slopes = pairs.build().sorted().toArray();
-    double median = Median.upper(slopes);
-    return slopes[MAX_FALLING_PAIRS] > 0 && median >= MIN_GROWTH ? median : 0;
+    return false;
   }
 
-  /** Whether every fifth of the window had a request about as slow as any in the last fifth. */
-  boolean isLevel() {
-    long[] maxNs =
-        IntStream.range(0, PARTS / 2)
-            .mapToLong(
-                i -> Math.max(parts.get(2 * i).maxNs.get(), parts.get(2 * i + 1).maxNs.get()))
-            .toArray();
-    long lastNs = maxNs[maxNs.length - 1];
-    return !hasEmptyPart() && Arrays.stream(maxNs).allMatch(ns -> lastNs <= LEVEL_FACTOR * ns);
+  /** Whether these requests queued only because they happened to arrive above the mean rate. */
+  private boolean isBurst(Point from, Point to, double queuedNs) {
+    double servedInNs = to.dueNs() - from.dueNs() + queuedNs;
+    return servedInNs < windowNs * (to.rank() - from.rank()) / sample.size() && !rampsUp();
   }
 
-  private boolean hasEmptyPart() {
-    return parts.stream().anyMatch(part -> part.count.sum() == 0);
+  private boolean rampsUp() {
+    double middleNs = sample.get(0).dueNs() + windowNs / 2;
+    long later = sample.stream().filter(one -> one.dueNs() > middleNs).count();
+    return 2 * later - sample.size() > RAMP_DEVIATIONS * Math.sqrt(sample.size());
+  }
+
+  /** Finds a rise through the whole window that is too small or too noisy for {@link #endsHigh}. */
+  private boolean risesSteadily(double percentile) {
+    if (sample.size() < TENTHS) {
+      return false;
+    }
+    double[] slopes = sortedSlopes(points(TENTHS, percentile));
+    double riseNs = Median.upper(slopes) * windowNs;
+    // Chance makes a short queue grow too, but not in every tenth.
+    double lowSlope = slopes[riseNs > CHANCE_REQUESTS * intervalNs ? MAX_FALLING_PAIRS : 0];
+    return riseNs > Math.max(MIN_STEADY_RISE_NS, MIN_QUEUED * intervalNs) && lowSlope >= MIN_SLOPE;
+  }
+
+  /** The response time before the queue grew. The sample must not be empty. */
+  double baseNs() {
+    Point first = point(0, Math.min(sample.size(), MIN_REQUESTS), 50);
+    return points(Math.min(sample.size(), TENTHS), 50).stream()
+        .mapToDouble(Point::responseNs)
+        .reduce(first.responseNs(), Math::min);
+  }
+
+  /** The seconds by which the response time rose in each second (Theil-Sen); at least 0. */
+  double slope() {
+    double[] slopes = sortedSlopes(points(Math.min(sample.size(), TENTHS), 50));
+    return slopes.length == 0 ? 0 : Math.max(0, Median.upper(slopes));
+  }
+
+  private List<Point> groups() {
+    int groups = (int) Doubles.min(sample.size(), 2 * Math.sqrt(sample.size()) + 1, MAX_GROUPS);
+    return points(groups, FAST_PERCENTILE);
+  }
+
+  private List<Point> points(int groups, double percentile) {
+    int size = sample.size();
+    return IntStream.range(0, groups)
+        .mapToObj(i -> point(i * size / groups, (i + 1) * size / groups, percentile))
+        .toList();
+  }
+
+  private Point point(int from, int to, double percentile) {
+    int rank =
+        IntStream.range(from, to)
+            .boxed()
+            .sorted(Comparator.comparingLong(i -> sample.get(i).responseNs()))
+            .toList()
+            .get((int) ((to - from - 1) * percentile / 100));
+    return new Point(
+        rank, (double) sample.get(rank).dueNs(), (double) sample.get(rank).responseNs());
+  }
+
+  private static double[] sortedSlopes(List<Point> points) {
+    DoubleStream.Builder slopes = DoubleStream.builder();
+    for (int i = 0; i < points.size(); i++) {
+      Point from = points.get(i);
+      for (Point to : points.subList(i + 1, points.size())) {
+        slopes.add((to.responseNs() - from.responseNs()) / Math.max(1, to.dueNs() - from.dueNs()));
+      }
+    }
+    return slopes.build().sorted().toArray();
   }
 }

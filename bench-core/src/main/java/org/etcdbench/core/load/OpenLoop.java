@@ -10,6 +10,7 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.record.RequestListener;
+import org.etcdbench.core.result.internal.Timeouts;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.schedule.Cursor;
@@ -319,6 +320,7 @@ final class OpenLoop implements WindowedLoop {
               workload.mixed(),
               lanes,
               waited ? unanswered(window, ofKinds) : 0,
+              reason != null && reason.kind() != StopReason.Kind.OVERLOADED,
               last ? reason : null));
     }
     return results;
@@ -370,8 +372,8 @@ final class OpenLoop implements WindowedLoop {
     return windows.indexOf(intendedNs - startedNs);
   }
 
-  /** Whether this moment comes before the end of a window. */
-  boolean isWithin(int window, long atNs) {
+  @Override
+  public boolean isWithin(int window, long atNs) {
     long endNs = Math.min(windows.all().get(window).span().toNs(), stopNs);
     return atNs - startedNs < endNs;
   }
@@ -388,8 +390,17 @@ final class OpenLoop implements WindowedLoop {
       recordings
           .get(slot.requests().kind())
           .record(windows.indexOf(dueNs), dueNs, outcome, slot, message);
-      if (outcome == Outcome.OK) {
-        windows.of(dueNs).succeeded(dueNs, slot.doneNs - slot.intendedNs);
+      boolean timedOut = Timeouts.isOne(outcome, slot.doneNs - slot.sentNs);
+      if (outcome == Outcome.OK || timedOut) {
+        windows
+            .of(dueNs)
+            .sample()
+            .add(
+                dueNs,
+                slot.doneNs - slot.intendedNs,
+                timedOut,
+                slot.requests().kind(),
+                slot.member());
       }
       listener.recorded(slot.requests().kind(), outcome, slot.doneNs - slot.intendedNs);
       watch.ended(slot.member(), request, dueNs, outcome, slot.doneNs - slot.intendedNs);

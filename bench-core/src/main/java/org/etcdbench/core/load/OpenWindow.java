@@ -7,15 +7,13 @@ import java.util.List;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.result.GeneratorResult;
-import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.ScheduleResult;
-import org.etcdbench.core.result.internal.Backlog;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A measurement window of an open load. It counts the requests due within it, whenever they
  * complete. Times are nanoseconds since the start of the load. Confined to the pacer, except for
- * {@link #succeeded}.
+ * {@link #sample}.
  */
 final class OpenWindow {
   private static final int MAX_SAMPLED = 1024;
@@ -29,16 +27,16 @@ final class OpenWindow {
   private final int index;
   private final Span span;
   private final InFlightSampler sampler;
-  private final LatencyTrend trend;
+  private final RequestSample sample;
   private GeneratorProbe.@Nullable Stretch cost;
   private long due;
   private long mostBacklog;
   private int sampleOffset;
 
-  OpenWindow(int index, Span span) {
+  OpenWindow(int index, Span span, RequestSample sample) {
     this.index = index;
     this.span = span;
-    this.trend = new LatencyTrend(span);
+    this.sample = sample;
     long betweenNs = Math.min(MAX_INTERVAL_NS, (span.toNs() - span.fromNs()) / SAMPLES);
     this.sampler =
         new InFlightSampler(span.fromNs(), Duration.ofNanos(Math.max(MIN_INTERVAL_NS, betweenNs)));
@@ -56,9 +54,9 @@ final class OpenWindow {
     due++;
   }
 
-  /** Notes the response time of a request that was due in this window. Thread-safe. */
-  void succeeded(long dueNs, long responseNs) {
-    trend.add(dueNs, responseNs);
+  /** The requests that decide whether the load was served. */
+  RequestSample sample() {
+    return sample;
   }
 
   /** The time of the next in-flight sample; {@code Long.MAX_VALUE} if past the window's end. */
@@ -105,6 +103,7 @@ final class OpenWindow {
    * @param kinds the recording for each request kind
    * @param mixed whether each kind gets its own row
    * @param unanswered the number of requests without an outcome
+   * @param cutShort whether a stop for another reason than overload abandoned requests
    * @param stop why the load ended early, or null
    */
   LoopResult result(
@@ -114,14 +113,15 @@ final class OpenWindow {
       boolean mixed,
       List<Lane> lanes,
       int unanswered,
+      boolean cutShort,
       @Nullable StopReason stop) {
     IterationRecording all = IterationRecording.merge(kinds);
     ScheduleResult schedule = schedule(lanes, kinds.size());
     long lengthNs = Math.max(0, Math.min(span.toNs(), stopNs) - span.fromNs());
-    Backlog backlog = new Backlog(schedule, lengthNs, sampler.result().orElse(null), all.ok());
-    double behindShare =
-        Math.min(1, okBehind(backlog, all.requests()) / Math.max(1, schedule.okLate()));
-    GeneratorResult generator = generator(all, behindBy(schedule, behindShare));
+    boolean gaveUp = all.requests() < due && !cutShort;
+    Shortfall shortfall =
+        Shortfall.of(sample.entries(), lengthNs, all.ok().count(), schedule.okLate(), gaveUp);
+    GeneratorResult generator = generator(all, shortfall.addTo(schedule));
     return new LoopResult(
         loadBegan.plusNanos(span.fromNs()),
         lengthNs,
@@ -129,45 +129,18 @@ final class OpenWindow {
         generator,
         unanswered,
         stop,
-        mixed ? parts(kinds, lanes, generator, behindShare) : List.of());
-  }
-
-  /**
-   * The successes by which the load had fallen behind at the end. Every window ends with requests
-   * in flight, so a late success counts as throughput unless there is evidence of a queue.
-   */
-  private double okBehind(Backlog backlog, long ended) {
-    Latency ok = backlog.ok();
-    long okLate = backlog.schedule().okLate();
-    if (ended < due || (backlog.showsOverload() && !trend.isLevel())) {
-      // Nothing could complete before the fastest response time, so the rate is taken after it.
-      double servingNs = (double) Math.max(1, backlog.windowNs() - ok.minNs());
-      return Math.max(0, ok.count() - (ok.count() - okLate) * (backlog.windowNs() / servingNs));
-    }
-    double growth = trend.growth();
-    return ok.count() * growth / (1 + growth);
-  }
-
-  private static ScheduleResult behindBy(ScheduleResult counts, double shareOfLate) {
-    return new ScheduleResult(
-        counts.due(),
-        counts.sent(),
-        counts.endedLate(),
-        counts.okLate(),
-        counts.waited(),
-        counts.mostBacklog(),
-        Math.round(counts.okLate() * shareOfLate));
+        mixed ? parts(kinds, lanes, generator, shortfall) : List.of());
   }
 
   private List<LoopResult.Part> parts(
       List<IterationRecording> kinds,
       List<Lane> lanes,
       GeneratorResult generator,
-      double behindShare) {
+      Shortfall shortfall) {
     List<LoopResult.Part> parts = new ArrayList<>();
     for (int kind = 0; kind < kinds.size(); kind++) {
       IterationRecording recording = kinds.get(kind);
-      ScheduleResult tally = behindBy(tally(lanes, kind, recording.requests()), behindShare);
+      ScheduleResult tally = shortfall.addTo(tally(lanes, kind, recording.requests()));
       parts.add(new LoopResult.Part(recording, generator.part(recording.requests(), tally)));
     }
     return parts;
@@ -185,7 +158,8 @@ final class OpenWindow {
         schedule,
         null,
         spent.compilationNs(),
-        spent.driverCpuNs());
+        spent.driverCpuNs(),
+        null);
   }
 
   private ScheduleResult schedule(List<Lane> lanes, int kinds) {
@@ -200,7 +174,7 @@ final class OpenWindow {
       endedLate += one.endedLate();
       okLate += one.okLate();
     }
-    return new ScheduleResult(due, inTime, endedLate, okLate, waited, mostBacklog, null);
+    return new ScheduleResult(due, inTime, endedLate, okLate, waited, mostBacklog, null, null);
   }
 
   /** Sums the counters for one request kind. Unsent requests are omitted, as they have no kind. */
@@ -216,6 +190,7 @@ final class OpenWindow {
       endedLate += tally.endedLate(index, kind);
       okLate += tally.okLate(index, kind);
     }
-    return new ScheduleResult(Math.max(ended, inTime), inTime, endedLate, okLate, waited, 0, null);
+    return new ScheduleResult(
+        Math.max(ended, inTime), inTime, endedLate, okLate, waited, 0, null, null);
   }
 }

@@ -19,7 +19,7 @@ final class OpenWindows {
     this.probe = probe;
     this.fromNs = spans.stream().mapToLong(OpenWindow.Span::fromNs).toArray();
     for (int i = 0; i < spans.size(); i++) {
-      all.add(new OpenWindow(i, spans.get(i)));
+      all.add(new OpenWindow(i, spans.get(i), new RequestSample(spans.size())));
     }
   }
 

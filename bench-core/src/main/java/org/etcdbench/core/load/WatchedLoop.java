@@ -24,8 +24,25 @@ final class WatchedLoop implements LoadLoop {
   private final Watchers watchers;
   private final Limits limits;
   private final LoadWatch watch;
-  private final List<OpenRecording> rows;
+  private final List<Row> rows;
   private Optional<Duration> rewatchAt;
+
+  /** The events of the first, the median or the last watcher. */
+  private record Row(OpenRecording recording, List<EventWindow> windows) {
+    static Row of(List<OpenWindow.Span> spans) {
+      return new Row(
+          new OpenRecording(spans),
+          spans.stream().map(span -> new EventWindow(new RequestSample(spans.size()))).toList());
+    }
+
+    /** One part for each window that the load began. */
+    List<LoopResult.Part> finish(List<LoopResult> load) {
+      List<IterationRecording> events = recording.finish();
+      return IntStream.range(0, load.size())
+          .mapToObj(i -> windows.get(i).result(events.get(i), load.get(i)))
+          .toList();
+    }
+  }
 
   /**
    * Wraps an unstarted load.
@@ -46,8 +63,7 @@ final class WatchedLoop implements LoadLoop {
     this.limits = limits;
     this.watch = watch;
     this.rewatchAt = rewatchAt;
-    this.rows =
-        Stream.generate(() -> new OpenRecording(load.spans())).limit(watchers.rows()).toList();
+    this.rows = Stream.generate(() -> Row.of(load.spans())).limit(watchers.rows()).toList();
   }
 
   @Override
@@ -64,20 +80,20 @@ final class WatchedLoop implements LoadLoop {
       collector.close();
       watchers.tell(Events.NONE);
     }
-    List<List<IterationRecording>> events = rows.stream().map(OpenRecording::finish).toList();
+    List<List<LoopResult.Part>> events = rows.stream().map(row -> row.finish(windows)).toList();
     return IntStream.range(0, windows.size())
         .mapToObj(
             i ->
                 windows
                     .get(i)
                     .with(
-                        events.stream().map(row -> new LoopResult.Part(row.get(i), null)).toList(),
+                        events.stream().map(row -> row.get(i)).toList(),
                         i == windows.size() - 1 ? stopped.orElse(null) : null))
         .toList();
   }
 
   private void poll(long startedNs) {
-    rows.forEach(row -> row.recorder().collect());
+    rows.forEach(row -> row.recording().recorder().collect());
     if (rewatchAt.filter(at -> time.nanoTime() - startedNs >= at.toNanos()).isPresent()) {
       rewatchAt = Optional.empty();
       watchers.rewatch();
@@ -87,8 +103,13 @@ final class WatchedLoop implements LoadLoop {
   private void arrived(int row, long intendedNs, long sentNs, long receivedNs) {
     if (load.counts(intendedNs)) {
       long dueNs = load.sinceBeganNs(intendedNs);
-      rows.get(row)
-          .record(load.windowOf(intendedNs), dueNs, Outcome.OK, intendedNs, sentNs, receivedNs);
+      int window = load.windowOf(intendedNs);
+      Row events = rows.get(row);
+      events.recording().record(window, dueNs, Outcome.OK, intendedNs, sentNs, receivedNs);
+      events
+          .windows()
+          .get(window)
+          .arrived(dueNs, receivedNs - intendedNs, load.isWithin(window, receivedNs));
       if (row == rows.size() - 1) {
         watch.watched(dueNs, receivedNs - intendedNs);
       }

@@ -14,6 +14,9 @@ interface WindowedLoop extends LoadLoop {
   /** The zero-based index of the request's window. */
   int windowOf(long intendedNs);
 
+  /** Whether a moment after the start of a window comes before its end. */
+  boolean isWithin(int window, long atNs);
+
   /** Converts an intended time to an offset from the start. */
   long sinceBeganNs(long intendedNs);
 

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     not recorded
  * @param driverCpuNs CPU time of the built-in driver's I/O threads; null if not recorded, and for
  *     one request type of a mix
+ * @param okOutside successes around a closed load's window that its error rate includes, because
+ *     the failures there are counted too; null for an open load, and in older results
  */
 public record GeneratorResult(
     long elapsedNs,
@@ -31,7 +33,8 @@ public record GeneratorResult(
     @Nullable ScheduleResult schedule,
     @Nullable CompletionRate completions,
     @Nullable Long compilationNs,
-    @Nullable Long driverCpuNs) {
+    @Nullable Long driverCpuNs,
+    @Nullable Long okOutside) {
 
   public GeneratorResult {
     checkArgument(
@@ -47,6 +50,32 @@ public record GeneratorResult(
         compilationNs);
     checkArgument(
         driverCpuNs == null || driverCpuNs >= 0, "driverCpuNs must be >= 0, got: %s", driverCpuNs);
+    checkArgument(
+        okOutside == null || okOutside >= 0, "okOutside must be >= 0, got: %s", okOutside);
+  }
+
+  /** Creates statistics without the successes around the window. */
+  public GeneratorResult(
+      long elapsedNs,
+      long cpuNs,
+      double busiestThreadPct,
+      long requests,
+      @Nullable InFlight inFlight,
+      @Nullable ScheduleResult schedule,
+      @Nullable CompletionRate completions,
+      @Nullable Long compilationNs,
+      @Nullable Long driverCpuNs) {
+    this(
+        elapsedNs,
+        cpuNs,
+        busiestThreadPct,
+        requests,
+        inFlight,
+        schedule,
+        completions,
+        compilationNs,
+        driverCpuNs,
+        null);
   }
 
   /** Creates statistics without the driver's CPU time. */
@@ -101,9 +130,24 @@ public record GeneratorResult(
    * @param ofPart their schedule statistics; null for a closed load
    */
   public GeneratorResult part(long count, @Nullable ScheduleResult ofPart) {
+    return part(count, ofPart, null);
+  }
+
+  /** Like {@link #part(long, ScheduleResult)}, with the type's own {@link #okOutside}. */
+  public GeneratorResult part(
+      long count, @Nullable ScheduleResult ofPart, @Nullable Long okOutsideOfPart) {
     long ns = requests == 0 ? 0 : Math.round((double) cpuNs * count / requests);
     return new GeneratorResult(
-        elapsedNs, ns, busiestThreadPct, count, null, ofPart, null, compilationNs, null);
+        elapsedNs,
+        ns,
+        busiestThreadPct,
+        count,
+        null,
+        ofPart,
+        null,
+        compilationNs,
+        null,
+        okOutsideOfPart);
   }
 
   /** CPU time of the generator for each request, in microseconds; NaN without requests. */

@@ -80,6 +80,11 @@ public record IterationResult(
     return ok().count() - schedule().map(ScheduleResult::okExcluded).orElse(0L);
   }
 
+  /** Returns whether the load was not served at its rate. Older results do not record that. */
+  public boolean fellBehind() {
+    return schedule().map(ScheduleResult::fellBehind).orElse(false);
+  }
+
   /** Returns the load generator's statistics, if recorded. */
   public Optional<GeneratorResult> recordedGenerator() {
     return Optional.ofNullable(generator);
@@ -107,5 +112,13 @@ public record IterationResult(
   /** Requests that did not end in {@link Outcome#OK}. */
   public long errors() {
     return requests() - ok().count();
+  }
+
+  /**
+   * Returns the number of requests among which the {@link #errors} occurred, which can include some
+   * around a closed load's window.
+   */
+  public long attempts() {
+    return requests() + recordedGenerator().map(GeneratorResult::okOutside).orElse(0L);
   }
 }

@@ -325,4 +325,9 @@ public record RunResult(
   public Latency ok() {
     return Latency.merge(measured().stream().map(IterationResult::ok).toList());
   }
+
+  /** Returns whether the load {@linkplain IterationResult#fellBehind fell behind} in any window. */
+  public boolean fellBehind() {
+    return measured().stream().anyMatch(IterationResult::fellBehind);
+  }
 }

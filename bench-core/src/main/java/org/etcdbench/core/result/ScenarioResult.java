@@ -202,6 +202,11 @@ public record ScenarioResult(
     return sum(IterationResult::requests);
   }
 
+  /** Returns the denominator of the error rate; see {@link IterationResult#attempts}. */
+  public long attempts() {
+    return sum(IterationResult::attempts);
+  }
+
   /** Returns the number of measured requests that failed, over all runs. */
   public long errors() {
     return sum(IterationResult::errors);

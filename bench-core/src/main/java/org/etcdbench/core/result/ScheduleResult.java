@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param mostBacklog peak number of requests that were due but not yet sent
  * @param okBehind the part of {@code okLate} by which the load had fallen behind; 0 if it kept up,
  *     and null in older results
+ * @param fellBehind whether the load was not served at its rate; null in older results
  */
 public record ScheduleResult(
     long due,
@@ -24,7 +25,8 @@ public record ScheduleResult(
     long okLate,
     long waited,
     long mostBacklog,
-    @Nullable Long okBehind) {
+    @Nullable Long okBehind,
+    @Nullable Boolean fellBehind) {
 
   public ScheduleResult {
     checkArgument(
@@ -43,6 +45,18 @@ public record ScheduleResult(
       throw new IllegalArgumentException(
           "waited and mostBacklog must be >= 0, got: " + waited + ", " + mostBacklog);
     }
+  }
+
+  /** Creates counts that do not state whether the load fell behind. */
+  public ScheduleResult(
+      long due,
+      long sent,
+      long endedLate,
+      long okLate,
+      long waited,
+      long mostBacklog,
+      @Nullable Long okBehind) {
+    this(due, sent, endedLate, okLate, waited, mostBacklog, okBehind, null);
   }
 
   /** Creates counts in which no late success adds to the throughput. */
@@ -66,7 +80,8 @@ public record ScheduleResult(
         okLate,
         waited,
         mostBacklog,
-        okBehind);
+        okBehind,
+        fellBehind);
   }
 
   /** Returns the scheduled request rate over a window of the given length. */

@@ -25,7 +25,6 @@ import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityResult.End;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.run.internal.capacity.BetweenTrials;
@@ -299,7 +298,7 @@ public final class CapacityBenchmark {
     }
 
     @Override
-    public RunResult run(Scenario row, Duration longest, LoadWatch watch)
+    public MeasuredRun run(Scenario row, Duration longest, LoadWatch watch)
         throws ClusterException, InterruptedException {
       Iterations measurement = new Iterations(1, new IterationLength.Time(longest));
       Scenario scenario = RateTrials.at(row, (OpenLoad) row.load(), measurement);
@@ -315,7 +314,7 @@ public final class CapacityBenchmark {
       MeasuredRun result =
           cluster.managed() ? measured.on(new SharedCluster(number, place)) : measured;
       rows.add(row, result);
-      return result.run();
+      return result;
     }
   }
 }

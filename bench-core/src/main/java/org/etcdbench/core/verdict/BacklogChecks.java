@@ -4,15 +4,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
-import org.etcdbench.core.result.GeneratorResult;
-import org.etcdbench.core.result.InFlight;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.internal.Backlog;
+import org.etcdbench.core.result.internal.LegacyOverload;
 
-/** Checks whether the generator and the cluster kept up with the rate of an open load. */
+/** Reports a load that fell behind, and whether the generator or the cluster held it up. */
 final class BacklogChecks {
   private BacklogChecks() {}
 
@@ -22,10 +23,7 @@ final class BacklogChecks {
    * @param allowedDelayNs how late the generator may send a request
    */
   static Optional<Finding> of(List<IterationResult> iterations, long allowedDelayNs) {
-    List<Backlog> all =
-        iterations.stream()
-            .flatMap(one -> one.schedule().map(schedule -> backlog(one, schedule)).stream())
-            .toList();
+    List<Backlog> all = iterations.stream().flatMap(one -> Backlog.of(one).stream()).toList();
     long due = all.stream().mapToLong(one -> one.schedule().due()).sum();
     long unsent =
         all.stream()
@@ -33,14 +31,16 @@ final class BacklogChecks {
             .mapToLong(Backlog::inGenerator)
             .sum();
     if (unsent > Backlog.MATERIAL_SHARE * due) {
-      return Optional.of(
-          new Finding(
-              Code.GENERATOR_LIMITED, notSent(unsent, due) + "the generator could not keep up"));
+      return Optional.of(generatorLimited(unsent, due));
     }
-    List<Backlog> large = all.stream().filter(one -> one.isLarge() && !servedInFull(one)).toList();
-    boolean material =
-        large.stream().mapToLong(Backlog::inCluster).sum() >= Backlog.MATERIAL_SHARE * due;
-    List<Backlog> overloaded = large.stream().filter(one -> material || one.isSustained()).toList();
+    List<Backlog> behind = Backlog.behind(iterations);
+    List<Backlog> overloaded =
+        Stream.concat(behind.stream().filter(one -> !one.isGenerators()), LegacyOverload.among(all))
+            .toList();
+    if (overloaded.isEmpty() && !behind.isEmpty()) {
+      return Optional.of(
+          generatorLimited(behind.stream().mapToLong(Backlog::inGenerator).sum(), due));
+    }
     String where =
         all.size() == 1
             ? ""
@@ -50,23 +50,34 @@ final class BacklogChecks {
         .map(worst -> new Finding(Code.OVERLOADED, message(worst) + where));
   }
 
+  /** Checks a row of watch events. */
+  static Optional<Finding> ofWatchers(List<RunResult> runs) {
+    return runs.stream()
+        .flatMap(run -> Backlog.behind(run.measured()).stream())
+        .map(Backlog::schedule)
+        .max(Comparator.comparingLong(ScheduleResult::okLate))
+        .map(
+            worst ->
+                new Finding(
+                    Code.OVERLOADED,
+                    String.format(
+                        Locale.ROOT,
+                        "the watchers fell behind: the events of %d of %d writes arrived after the measurement window",
+                        worst.okLate(),
+                        worst.due())));
+  }
+
+  private static Finding generatorLimited(long unsent, long due) {
+    return new Finding(
+        Code.GENERATOR_LIMITED, notSent(unsent, due) + "the generator could not keep up");
+  }
+
   private static String notSent(long unsent, long due) {
     return String.format(
         Locale.ROOT,
         "%.1f%% of the %d scheduled requests were not sent in time: ",
         100.0 * unsent / due,
         due);
-  }
-
-  private static Backlog backlog(IterationResult iteration, ScheduleResult schedule) {
-    InFlight inFlight = iteration.recordedGenerator().map(GeneratorResult::inFlight).orElse(null);
-    return new Backlog(schedule, iteration.windowNs(), inFlight, iteration.ok());
-  }
-
-  /** Slow requests alone leave a large backlog at the top of a ramp, or just before a sync. */
-  private static boolean servedInFull(Backlog backlog) {
-    ScheduleResult schedule = backlog.schedule();
-    return schedule.okExcluded() == 0 && schedule.okLate() >= backlog.inCluster();
   }
 
   private static String message(Backlog backlog) {

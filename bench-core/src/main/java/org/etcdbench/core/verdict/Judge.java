@@ -14,6 +14,7 @@ import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 
@@ -50,12 +51,13 @@ public final class Judge {
     List<Finding> findings = new ArrayList<>();
     runs.forEach(run -> findings.addAll(run.findings()));
     errors(unjudged, findings);
-    // a client pauses after each failure, which the law would report as a second problem
-    if (findings.stream().noneMatch(finding -> finding.code() == Code.ERRORS)) {
-      littlesLaw(unjudged, findings);
-    }
+    littlesLaw(unjudged, findings);
     OverheadChecks.of(unjudged).ifPresent(findings::add);
     findings.addAll(GeneratorChecks.of(unjudged));
+    // failed requests also take time outside the window, and a client pauses after each
+    if (findings.stream().anyMatch(finding -> finding.code() == Code.ERRORS)) {
+      findings.removeIf(finding -> finding.code() == Code.LITTLES_LAW);
+    }
     PauseChecks.of(unjudged).ifPresent(findings::add);
     CompilationChecks.of(unjudged).ifPresent(findings::add);
     // members that are saturated under a quota log its pauses as slow requests and syncs
@@ -95,6 +97,11 @@ public final class Judge {
     ScenarioResult unjudged =
         new ScenarioResult(part, runs, new Verdict(List.of()), null, null, null);
     errors(unjudged, findings);
+    // events are late whenever their writes are
+    if (part.operation() == Operation.WATCH
+        && whole.runs().stream().noneMatch(RunResult::fellBehind)) {
+      BacklogChecks.ofWatchers(runs).ifPresent(findings::add);
+    }
     return new ScenarioResult(part, runs, verdict(unjudged, findings), null, null, null);
   }
 
@@ -121,14 +128,14 @@ public final class Judge {
     if (errors == 0) {
       return;
     }
-    double pct = 100.0 * errors / scenario.requests();
+    double pct = 100.0 * errors / scenario.attempts();
     boolean tooMany = pct > maxErrorPct;
     String count =
         String.format(
             Locale.ROOT,
             "%d of %d requests failed (%.3f%%, limit %s%%)",
             errors,
-            scenario.requests(),
+            scenario.attempts(),
             pct,
             maxErrorPct);
     String message =

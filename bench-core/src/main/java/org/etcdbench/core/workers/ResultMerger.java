@@ -108,11 +108,12 @@ final class ResultMerger {
             .filter(Objects::nonNull)
             .max(Long::compare)
             .orElse(null),
-        all.stream()
-            .map(GeneratorResult::driverCpuNs)
-            .filter(Objects::nonNull)
-            .reduce(Long::sum)
-            .orElse(null));
+        sumOfKnown(all.stream().map(GeneratorResult::driverCpuNs)),
+        sumOfKnown(all.stream().map(GeneratorResult::okOutside)));
+  }
+
+  private static @Nullable Long sumOfKnown(Stream<@Nullable Long> counts) {
+    return counts.filter(Objects::nonNull).reduce(Long::sum).orElse(null);
   }
 
   /** Averages a worker's rates over a longer window, for the rest of which it sent nothing. */
@@ -137,7 +138,8 @@ final class ResultMerger {
         own.schedule(),
         rate == null ? null : new CompletionRate(rate.okPerSec() * share, rate.clockNs()),
         own.compilationNs(),
-        own.driverCpuNs());
+        own.driverCpuNs(),
+        own.okOutside());
   }
 
   private static CompletionRate completions(List<CompletionRate> all) {
@@ -163,7 +165,8 @@ final class ResultMerger {
         sum(all, ScheduleResult::okLate),
         sum(all, ScheduleResult::waited),
         sum(all, ScheduleResult::mostBacklog),
-        sum(all, ScheduleResult::okExcluded));
+        sum(all, ScheduleResult::okExcluded),
+        all.stream().anyMatch(one -> Boolean.TRUE.equals(one.fellBehind())));
   }
 
   private static <T> long sum(List<T> all, ToLongFunction<T> count) {

@@ -35,8 +35,8 @@ public record KnownAnswer(ScenarioResult row, double tolerancePct) {
     assertThat(problems()).as(row.scenario().measurement().toString()).isEmpty();
   }
 
-  public void invalid(Finding.Code code) {
-    assertThat(problems()).extracting(Finding::code).containsOnly(code);
+  public void invalid(Finding.Code... codes) {
+    assertThat(problems()).extracting(Finding::code).containsOnly(codes);
   }
 
   private List<Finding> problems() {

@@ -93,7 +93,9 @@ class OpenKnownAnswersTest {
   @ParameterizedTest
   @CsvSource({"970, 0", "970, 188", "900, 0", "900, 188", "700, 188", "300, 0", "300, 188"})
   void anOverloadedServerShowsItsCapacity(double capacityPerSec, double delayMs) {
-    within(1, measure(1000, 2000, queue(capacityPerSec, delayMs))).perSec(capacityPerSec);
+    within(1, measure(1000, 2000, queue(capacityPerSec, delayMs)))
+        .perSec(capacityPerSec)
+        .invalid(Code.OVERLOADED);
   }
 
   @Test
@@ -103,7 +105,9 @@ class OpenKnownAnswersTest {
 
   @Test
   void oneOverloadedMemberLowersTheThroughput() {
-    within(1, measure(900, 2000, fixed(5).withThirdMember(queue(270, 5)))).perSec(870);
+    within(1, measure(900, 2000, fixed(5).withThirdMember(queue(270, 5))))
+        .perSec(870)
+        .invalid(Code.OVERLOADED);
   }
 
   @Test
@@ -123,16 +127,24 @@ class OpenKnownAnswersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(doubles = {0, 400, 2000, 3900, 4700})
-  void aStallThatLeavesNoLargeBacklogKeepsTheRate(double atMs) {
+  @ValueSource(doubles = {0, 400, 2000, 3900, 4100, 4300, 4700, 4990})
+  void aStallKeepsTheRateWhereverItFalls(double atMs) {
     within(0.1, measure(1000, 5000, fixed(20).stalled(atMs, 1000))).perSec(1000).valid();
   }
 
   @Test
-  void aServerThatStopsForTheRestOfTheWindowHasFallenBehind() {
+  void aServerThatResumesAfterTheWindowHasServedTheLoad() {
     within(1, measure(1000, 5000, fixed(1).stalled(3500, 2000)))
+        .perSec(1000)
+        .percentileMs(99, 1950)
+        .valid();
+  }
+
+  @Test
+  void aServerThatNeverResumesHasFallenBehind() {
+    within(1, measure(1000, 5000, fixed(1).stalled(3500, 60_000)))
         .perSec(700)
-        .invalid(Code.OVERLOADED);
+        .invalid(Code.OVERLOADED, Code.ERRORS);
   }
 
   @Test

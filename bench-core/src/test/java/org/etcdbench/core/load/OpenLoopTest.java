@@ -119,7 +119,7 @@ class OpenLoopTest {
     LoopResult result = run(FakeDriver.answeringAfter(time, LATENCY), 100, SECOND);
 
     // Requests due in the last 5 ms complete after the window.
-    assertThat(schedule(result)).isEqualTo(new ScheduleResult(1000, 1000, 5, 5, 0, 0, 0L));
+    assertThat(schedule(result)).isEqualTo(new ScheduleResult(1000, 1000, 5, 5, 0, 0, 0L, false));
     assertThat(only(result, Outcome.OK).count()).isEqualTo(1000);
   }
 

@@ -23,7 +23,7 @@ public record GatedErrors(GatedRow row, double baseRate, double rate, double lim
 
   /** Zero errors give a rate of 0 even if the request count is unknown. */
   private static double rate(Measured row) {
-    return row.errors() == 0 && row.requests() != 0 ? 0 : row.errors() / row.requests();
+    return row.errors() == 0 && row.requests() != 0 ? 0 : row.errors() / row.attempts();
   }
 
   /** A regression if the rate exceeds the limit, and inconclusive if the rate is unknown. */

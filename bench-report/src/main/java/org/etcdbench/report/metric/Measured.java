@@ -186,6 +186,11 @@ public final class Measured {
         : Optional.ofNullable(importedFigures.requests()).map(Long::doubleValue).orElse(Double.NaN);
   }
 
+  /** The denominator of the error rate; see {@link IterationResult#attempts}. */
+  public double attempts() {
+    return importedFigures == null ? sum(IterationResult::attempts) : requests();
+  }
+
   /** Successful requests; NaN if missing from imported data. */
   public double okCount() {
     return importedFigures == null
@@ -247,6 +252,7 @@ public final class Measured {
 
   /** The combined schedule statistics of an open load; empty for a closed load. */
   public Optional<ScheduleResult> schedule() {
+    boolean fellBehind = iterations.stream().anyMatch(IterationResult::fellBehind);
     return iterations.stream()
         .flatMap(iteration -> iteration.schedule().stream())
         .reduce(
@@ -260,7 +266,8 @@ public final class Measured {
                     Math.max(a.mostBacklog(), b.mostBacklog()),
                     a.okBehind() == null && b.okBehind() == null
                         ? null
-                        : a.okExcluded() + b.okExcluded()));
+                        : a.okExcluded() + b.okExcluded(),
+                    a.fellBehind() == null && b.fellBehind() == null ? null : fellBehind));
   }
 
   private long windowNs() {

@@ -151,7 +151,10 @@ public record DisturbAnswer(
                     case MISSED -> " was missed";
                     case UNKNOWN -> " could not be evaluated";
                   };
-              String worst = amount(objective.slo(), outcome.worst());
+              String worst =
+                  Double.isInfinite(outcome.worst())
+                      ? "unbounded (" + RowWords.uncapitalized(outcome.test()) + ")"
+                      : amount(objective.slo(), outcome.worst());
               return "Target "
                   + objective.slo().text()
                   + word

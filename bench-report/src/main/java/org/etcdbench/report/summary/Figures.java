@@ -45,7 +45,10 @@ public record Figures(
     double servedPerSec,
     List<Finding.Code> invalidatedBy) {
 
-  /** The share of the offered rate that a cluster must serve to count as keeping up. */
+  /**
+   * The share of the offered rate that a valid test must reach to count as keeping up. Only failed
+   * requests, and older or imported results, can leave it below.
+   */
   private static final double MIN_SERVED_SHARE = 0.98;
 
   public Figures {

@@ -48,7 +48,8 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
    * The outcome of a target for one value of the compared key.
    *
    * @param value the compared value, such as {@code 7}
-   * @param worst the worst figure, in the unit of the target's limit; NaN if unknown
+   * @param worst the worst figure, in the unit of the target's limit; NaN if unknown, and infinite
+   *     for a latency that timeouts or an overload leave unbounded
    * @param test the label of the test with the worst figure; empty if there is none
    * @param skipped the number of tests that are excluded, because they did not meet the target
    *     while the default CPU quota throttled them

@@ -20,6 +20,7 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
 import org.etcdbench.report.summary.internal.status.GentleRun;
+import org.etcdbench.report.summary.internal.status.TargetLatencies;
 
 /** Checks measured figures against user-defined targets. */
 final class Objectives {
@@ -91,10 +92,12 @@ final class Objectives {
     Optional<Outcome> undecided = Optional.empty();
     boolean allKnown = !rows.isEmpty();
     for (ScenarioResult row : rows) {
-      double figure = figure(slo, row);
-      String test = RowWords.capitalized(words.of(row));
+      TargetLatencies latencies = TargetLatencies.of(row);
+      double figure = figure(slo, row, latencies);
+      String test =
+          RowWords.capitalized(words.of(row)) + (isLatency(slo) ? latencies.remark() : "");
       if (Double.isNaN(figure) && isLatency(slo) && row.measuredAnything()) {
-        Bound bound = bound(slo, row);
+        Bound bound = bound(slo, row, latencies);
         figure = bound.ms();
         test += bound.words();
         if (row.verdict().withholds(slo.figure())
@@ -143,11 +146,11 @@ final class Objectives {
   private record Bound(double ms, String words) {}
 
   /** A withheld latency is an upper bound. A small sample bounds a percentile on either side. */
-  private static Bound bound(Slo slo, ScenarioResult row) {
+  private static Bound bound(Slo slo, ScenarioResult row, TargetLatencies latencies) {
     Metric metric = Metrics.byName(slo.figure().metric());
-    Measured measured = Measured.of(row);
-    double atMostMs = metric.upperBound().of(measured) / Units.NS_PER_MS;
-    double atLeastMs = metric.lowerBound().of(measured) / Units.NS_PER_MS;
+
+    double atMostMs = latencies.ms(metric.upperBound());
+    double atLeastMs = latencies.ms(metric.lowerBound());
     boolean met = !Double.isNaN(atMostMs) && slo.isMetBy(atMostMs);
     if (!met && (Double.isNaN(atLeastMs) || slo.isMetBy(atLeastMs))) {
       return new Bound(Double.NaN, "");
@@ -160,15 +163,23 @@ final class Objectives {
   }
 
   /** The measured value in the unit of the target's limit; NaN with too few requests. */
-  private static double figure(Slo slo, ScenarioResult row) {
+  private static double figure(Slo slo, ScenarioResult row, TargetLatencies latencies) {
     if (!row.measuredAnything()) {
       return Double.NaN;
     }
     if (slo.figure() == Slo.Figure.ERRORS) {
-      return 100.0 * row.errors() / row.requests();
+      return 100.0 * row.errors() / row.attempts();
     }
     Metric metric = Metrics.byName(slo.figure().metric());
-    double value = metric.ifSupported(Measured.of(row));
-    return metric.unit() == Metric.Unit.NS ? value / Units.NS_PER_MS : value;
+    if (!isLatency(slo)) {
+      return metric.ifSupported(Measured.of(row));
+    }
+    double ms =
+        latencies.supports(metric) && !metric.withheldBy(row.verdict())
+            ? latencies.ms(metric)
+            : Double.NaN;
+    return latencies.fellBehind() && (Double.isNaN(ms) || slo.isMetBy(ms))
+        ? Double.POSITIVE_INFINITY
+        : ms;
   }
 }

@@ -19,6 +19,7 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.ComparedKey;
@@ -306,6 +307,11 @@ final class Summarizer {
     List<Figures> phases = new ArrayList<>();
     for (PhaseLine phase : row.measuredAnything() ? PhaseLine.of(row) : List.<PhaseLine>of()) {
       Measured measured = phase.measured();
+      // an overloaded generator says nothing about a phase, and the row reports it
+      boolean overloaded =
+          measured.schedule().map(ScheduleResult::fellBehind).orElse(false)
+              && invalidatedBy(row).contains(Finding.Code.OVERLOADED);
+      List<Finding.Code> codes = overloaded ? List.of(Finding.Code.OVERLOADED) : List.of();
       phases.add(
           new Figures(
               phase.label(),
@@ -318,12 +324,12 @@ final class Summarizer {
               ms(latency, measured),
               Change.NONE,
               Change.NONE,
-              "",
+              ProblemWords.of(codes),
               List.of(),
               List.of(),
               ms(Metrics.LATENCY_MEAN, measured),
               servedPerSec(row, measured),
-              List.of()));
+              codes));
     }
     return phases;
   }

@@ -94,6 +94,9 @@ record MemberLauncher(ClusterStarter common, Path directory, List<String> bootst
     List<String> slowed = new SlowSyncs(whatIf().syncDelay().of(place.index() + 1)).wrap(command);
     List<String> limited = common.limits().within(clusterName(), place.cpuSlot(), slowed);
     return MemberProcess.start(
-        endpoint(place), common.lifetime().wrap(limited), directory.resolve(place.name() + ".log"));
+        endpoint(place),
+        common.lifetime().wrap(limited),
+        etcd,
+        directory.resolve(place.name() + ".log"));
   }
 }

@@ -30,17 +30,20 @@ final class MemberProcess implements OwnMember {
 
   private final Endpoint endpoint;
   private final Process process;
+  private final Path binary;
   private final Path logFile;
   private final Queue<ProcessHandle> killed = new ConcurrentLinkedQueue<>();
   private volatile @Nullable ProcessHandle child;
 
-  private MemberProcess(Endpoint endpoint, Process process, Path logFile) {
+  private MemberProcess(Endpoint endpoint, Process process, Path binary, Path logFile) {
+    this.binary = binary;
     this.endpoint = endpoint;
     this.process = process;
     this.logFile = logFile;
   }
 
-  static MemberProcess start(Endpoint endpoint, List<String> command, Path logFile)
+  /** Starts a command that runs {@code binary}, possibly through wrappers. */
+  static MemberProcess start(Endpoint endpoint, List<String> command, Path binary, Path logFile)
       throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -55,7 +58,7 @@ final class MemberProcess implements OwnMember {
       case "s390x" -> builder.environment().put("ETCD_UNSUPPORTED_ARCH", "s390x");
       default -> {}
     }
-    return new MemberProcess(endpoint, Spawner.start(builder), logFile);
+    return new MemberProcess(endpoint, Spawner.start(builder), binary, logFile);
   }
 
   @Override
@@ -143,9 +146,18 @@ final class MemberProcess implements OwnMember {
     if (known == null || !known.isAlive()) {
       // finding a child reads the status of every process on the machine
       known = findChild().orElse(process.toHandle());
-      child = known;
+      child = isEtcd(known) ? known : null;
     }
     return known;
+  }
+
+  /** A wrapper, which may not have started etcd yet, has the binary among its arguments. */
+  private boolean isEtcd(ProcessHandle found) {
+    return found
+        .info()
+        .arguments()
+        .filter(all -> !List.of(all).contains(binary.toString()))
+        .isPresent();
   }
 
   private Optional<ProcessHandle> findChild() {

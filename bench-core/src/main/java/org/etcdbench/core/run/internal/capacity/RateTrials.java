@@ -30,6 +30,7 @@ import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.run.internal.guard.RunGuards;
+import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
@@ -79,7 +80,7 @@ public final class RateTrials {
     Scenario scenario(Proposal proposal);
 
     /** Runs the scenario for the given time, unless the watch stops it sooner. */
-    RunResult run(Scenario scenario, Duration longest, LoadWatch watch)
+    MeasuredRun run(Scenario scenario, Duration longest, LoadWatch watch)
         throws ClusterException, InterruptedException;
 
     /** See {@link BetweenTrials#run}. */
@@ -137,9 +138,10 @@ public final class RateTrials {
     long beganNs = time.nanoTime();
     Scenario scenario = runner.scenario(proposal);
     TrialWatch watch = new TrialWatch(proposal, criteria);
-    RunResult run = runner.run(scenario, proposal.longest(), watch);
-    Trial trial = watch.trial(TrialExclusions.has(run, Code.OVERLOADED));
-    Optional<TrialExclusion> excluded = exclusions.of(trial, run);
+    MeasuredRun measured = runner.run(scenario, proposal.longest(), watch);
+    RunResult run = measured.run();
+    Trial trial = watch.trial(measured.fellBehind());
+    Optional<TrialExclusion> excluded = exclusions.of(trial, measured, watch.aborted());
     Optional<Duration> recovery = Optional.empty();
     Optional<Ended> ended = ended(run);
     if (trial.overloaded() && ended.isEmpty()) {

@@ -12,6 +12,8 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.TrialExclusion;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.result.internal.Backlog;
+import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.verdict.GeneratorInfluence;
 
 /** Decides which missed trials of one search say nothing about the cluster's capacity. */
@@ -28,14 +30,23 @@ final class TrialExclusions {
     this.criteria = criteria;
   }
 
-  /** Why the trial that has just ended does not count; empty if it does. */
-  Optional<TrialExclusion> of(Trial trial, RunResult run) {
+  /**
+   * Why the trial that has just ended does not count; empty if it does.
+   *
+   * @param aborted see {@link TrialWatch#aborted}
+   */
+  Optional<TrialExclusion> of(Trial trial, MeasuredRun measured, boolean aborted) {
+    RunResult run = measured.run();
     TrialVerdict verdict = trial.outcome(criteria);
     if (verdict != TrialVerdict.HOLDS) {
       generatorLimit = GeneratorInfluence.saturation(run);
     }
     delayed =
-        verdict == TrialVerdict.FAILS && passesWithoutStartDelay(trial, run) ? delayed + 1 : 0;
+        verdict == TrialVerdict.FAILS
+                && !clusterFellBehind(measured)
+                && passesWithoutStartDelay(trial, run)
+            ? delayed + 1
+            : 0;
     if (generatorLimit.isEmpty() && delayed >= DELAYED_IN_A_ROW) {
       generatorLimit =
           Optional.of(
@@ -49,9 +60,10 @@ final class TrialExclusions {
       return Optional.of(TrialExclusion.GENERATOR);
     }
     boolean election = has(run, Finding.Code.LEADER_CHANGED);
+    boolean harmful = aborted || has(run, Finding.Code.OVERLOADED);
     // an election that recurs at a rate is an effect of that rate
     return election
-            && !trial.overloaded()
+            && !harmful
             && verdict != TrialVerdict.HOLDS
             && ratesWithElection.add(trial.perSec())
         ? Optional.of(TrialExclusion.LEADER_CHANGED)
@@ -63,19 +75,25 @@ final class TrialExclusions {
     return generatorLimit;
   }
 
+  /** A generator that falls behind delays the events of its writes too. */
+  private static boolean clusterFellBehind(MeasuredRun measured) {
+    RunResult run = measured.run();
+    return has(run, Finding.Code.OVERLOADED)
+        || (run.fellBehind() ? Backlog.clusterFellBehind(run.measured()) : measured.fellBehind());
+  }
+
   private boolean passesWithoutStartDelay(Trial trial, RunResult run) {
     return IntStream.range(0, criteria.size())
-            .allMatch(
-                i -> {
-                  Criterion criterion = criteria.get(i);
-                  double anyway =
-                      criterion
-                          .limit()
-                          .map(limit -> GeneratorInfluence.shareLateAnyway(run, limit))
-                          .orElse(1.0);
-                  return trial.lateness().get(i).share() * anyway <= criterion.allowedShare();
-                })
-        && !has(run, Finding.Code.OVERLOADED);
+        .allMatch(
+            i -> {
+              Criterion criterion = criteria.get(i);
+              double anyway =
+                  criterion
+                      .limit()
+                      .map(limit -> GeneratorInfluence.shareLateAnyway(run, limit))
+                      .orElse(1.0);
+              return trial.lateness().get(i).share() * anyway <= criterion.allowedShare();
+            });
   }
 
   static boolean has(RunResult run, Finding.Code code) {

@@ -36,10 +36,15 @@ final class TrialWatch extends TallyWatch {
   /**
    * Returns the result of the finished trial.
    *
-   * @param fellBehind whether the load was stopped because of its unsent backlog
+   * @param fellBehind whether the load was not served, which fails the trial whatever its targets
    */
   Trial trial(boolean fellBehind) {
-    boolean overloaded = fellBehind || (decision != null && decision.overloaded());
+    boolean overloaded = fellBehind || aborted();
     return new Trial(proposal.perSec(), overloaded, tally().lateness(seenNs), null);
+  }
+
+  /** Whether the load was stopped because most of its requests were late. */
+  boolean aborted() {
+    return decision != null && decision.overloaded();
   }
 }

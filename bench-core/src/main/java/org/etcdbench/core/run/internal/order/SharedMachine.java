@@ -78,7 +78,8 @@ final class SharedMachine {
                         all.schedule(),
                         all.completions(),
                         all.compilationNs(),
-                        all.driverCpuNs()))
+                        all.driverCpuNs(),
+                        all.okOutside()))
             .orElse(null);
     return new IterationResult(
         iteration.kind(),

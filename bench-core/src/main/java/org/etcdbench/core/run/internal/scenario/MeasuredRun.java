@@ -18,6 +18,13 @@ public record MeasuredRun(RunResult run, List<RunResult> parts) {
     parts = List.copyOf(parts);
   }
 
+  /** Whether the load or its watchers fell behind, in a measured window or before it began. */
+  public boolean fellBehind() {
+    return run.fellBehind()
+        || parts.stream().anyMatch(RunResult::fellBehind)
+        || run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.OVERLOADED);
+  }
+
   public MeasuredRun with(Finding finding) {
     return each(one -> one.with(finding));
   }

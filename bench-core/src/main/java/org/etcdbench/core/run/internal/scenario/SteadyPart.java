@@ -101,6 +101,8 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
         whole.openSchedule().map(schedule -> schedule.without(cut)).orElse(null),
         null,
         whole.compilationNs(),
-        whole.driverCpuNs());
+        whole.driverCpuNs(),
+        // the failures before the window were trimmed with its first second
+        whole.okOutside() == null ? null : 0L);
   }
 }

@@ -18,6 +18,7 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.TrialExclusion;
+import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Slo;
 import org.junit.jupiter.api.Test;
@@ -31,10 +32,17 @@ class TrialExclusionsTest {
   private static final Trial MET =
       new Trial(1000, false, List.of(new Lateness(10, 10_000, 0, 0, 0)));
 
+  private static final Trial BEHIND = new Trial(1000, true, MET.lateness());
+  private static final Finding ELECTION =
+      new Finding(Finding.Code.LEADER_CHANGED, "m2 became the leader");
+
   private final TrialExclusions exclusions =
       new TrialExclusions(List.of(Criterion.of(Slo.parse("p99<100ms"))));
   private double busiestThreadPct = 20;
   private long waitedForSlot;
+  private long unsent;
+  private long endedLate;
+  private boolean fellBehind;
 
   private static Latency latency(long usualMs, long slowMs) {
     Histogram histogram = Latency.newHistogram();
@@ -43,11 +51,13 @@ class TrialExclusionsTest {
     return Latency.of(histogram, (9500 * usualMs + 500 * slowMs) * MS, usualMs * MS, slowMs * MS);
   }
 
-  private RunResult run(long startDelayMs, Finding... findings) {
+  private MeasuredRun run(long startDelayMs, Finding... findings) {
     OutcomeResult ok =
         new OutcomeResult(
             Outcome.OK, latency(6, 150), latency(5, 150 - startDelayMs), latency(1, startDelayMs));
-    ScheduleResult schedule = new ScheduleResult(10_000, 10_000, 0, 0, waitedForSlot, 0);
+    ScheduleResult schedule =
+        new ScheduleResult(
+            10_000, 10_000 - unsent, endedLate, endedLate, waitedForSlot, 0, endedLate, fellBehind);
     GeneratorResult generator =
         new GeneratorResult(WINDOW_NS, WINDOW_NS / 4, busiestThreadPct, 10_000, null, schedule);
     IterationResult iteration =
@@ -60,34 +70,36 @@ class TrialExclusionsTest {
             Map.of(),
             0,
             generator);
-    return new RunResult(
-        1,
-        1,
-        Instant.EPOCH,
-        "",
-        List.of(),
-        ClusterSnapshot.NONE,
-        ClusterSnapshot.NONE,
-        List.of(iteration),
-        null,
-        List.of(findings));
+    RunResult run =
+        new RunResult(
+            1,
+            1,
+            Instant.EPOCH,
+            "",
+            List.of(),
+            ClusterSnapshot.NONE,
+            ClusterSnapshot.NONE,
+            List.of(iteration),
+            null,
+            List.of(findings));
+    return new MeasuredRun(run, List.of());
   }
 
   @Test
   void aStartDelayThatCannotChangeTheVerdictIsIgnored() {
-    assertThat(exclusions.of(MISSED, run(30))).isEmpty();
+    assertThat(exclusions.of(MISSED, run(30), false)).isEmpty();
     assertThat(exclusions.generatorLimit()).isEmpty();
   }
 
   @Test
   void aMissCausedByStartDelayIsRepeatedAndEndsTheSearchTheThirdTimeInARow() {
-    assertThat(exclusions.of(MISSED, run(140))).contains(TrialExclusion.GENERATOR);
-    assertThat(exclusions.of(MET, run(140))).isEmpty();
-    assertThat(exclusions.of(MISSED, run(140))).contains(TrialExclusion.GENERATOR);
-    assertThat(exclusions.of(MISSED, run(140))).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.of(MET, run(140), false)).isEmpty();
+    assertThat(exclusions.of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
     assertThat(exclusions.generatorLimit()).isEmpty();
 
-    assertThat(exclusions.of(MISSED, run(140))).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
     assertThat(exclusions.generatorLimit())
         .get()
         .asString()
@@ -98,24 +110,62 @@ class TrialExclusionsTest {
   void aWaitForAFreeSlotCountsAgainstTheCluster() {
     waitedForSlot = 500;
 
-    assertThat(exclusions.of(MISSED, run(140))).isEmpty();
+    assertThat(exclusions.of(MISSED, run(140), false)).isEmpty();
   }
 
   @Test
   void aSaturatedGeneratorEndsTheSearchOnlyIfTheTrialMissed() {
     busiestThreadPct = 95;
 
-    assertThat(exclusions.of(MET, run(1))).isEmpty();
+    assertThat(exclusions.of(MET, run(1), false)).isEmpty();
     assertThat(exclusions.generatorLimit()).isEmpty();
-    assertThat(exclusions.of(MISSED, run(1))).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.of(MISSED, run(1), false)).contains(TrialExclusion.GENERATOR);
     assertThat(exclusions.generatorLimit()).get().asString().contains("95% of a CPU");
   }
 
   @Test
   void anElectionIsExcusedOnceAtEachRate() {
-    RunResult run = run(1, new Finding(Finding.Code.LEADER_CHANGED, "m2 became the leader"));
+    MeasuredRun run = run(1, ELECTION);
 
-    assertThat(exclusions.of(MISSED, run)).contains(TrialExclusion.LEADER_CHANGED);
-    assertThat(exclusions.of(MISSED, run)).isEmpty();
+    assertThat(exclusions.of(MISSED, run, false)).contains(TrialExclusion.LEADER_CHANGED);
+    assertThat(exclusions.of(MISSED, run, false)).isEmpty();
+  }
+
+  @Test
+  void aClusterThatFellBehindCountsAlthoughNoRequestWasLate() {
+    fellBehind = true;
+    endedLate = 500;
+
+    assertThat(exclusions.of(BEHIND, run(1), false)).isEmpty();
+  }
+
+  @Test
+  void watchersThatFellBehindCount() {
+    RunResult writes = run(1).run();
+    fellBehind = true;
+    endedLate = 500;
+    MeasuredRun watched = new MeasuredRun(writes, List.of(run(1).run()));
+
+    assertThat(watched.fellBehind()).isTrue();
+    assertThat(exclusions.of(BEHIND, watched, false)).isEmpty();
+  }
+
+  @Test
+  void aGeneratorThatFellBehindIsExcluded() {
+    fellBehind = true;
+    endedLate = 500;
+    unsent = 490;
+
+    assertThat(exclusions.of(BEHIND, run(140), false)).contains(TrialExclusion.GENERATOR);
+  }
+
+  @Test
+  void anElectionExcusesABacklogUnlessTheTrialWasAborted() {
+    fellBehind = true;
+    endedLate = 500;
+
+    assertThat(exclusions.of(BEHIND, run(1, ELECTION), true)).isEmpty();
+    assertThat(exclusions.of(BEHIND, run(1, ELECTION), false))
+        .contains(TrialExclusion.LEADER_CHANGED);
   }
 }

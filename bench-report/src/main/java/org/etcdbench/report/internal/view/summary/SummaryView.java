@@ -145,7 +145,7 @@ public final class SummaryView {
     return switch (target.slo().figure()) {
       case QPS -> Units.number(outcome.worst()) + "/s";
       case ERRORS -> Units.percent(outcome.worst(), outcome.worst() == 0 ? 0 : 2);
-      default -> Units.time(outcome.worst());
+      default -> Double.isInfinite(outcome.worst()) ? "unbounded" : Units.time(outcome.worst());
     };
   }
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ApiServers;
@@ -23,13 +24,15 @@ import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.internal.status.TargetLatencies;
 
 /**
  * Whether a cluster is sufficient for a Kubernetes load in phases.
  *
  * @param row the whole mix, over all its runs
+ * @param watchersBehind whether its events were not delivered at the rate of its writes
  */
-public record KubernetesAnswer(ScenarioResult row) {
+public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
   /** Kubernetes' own objective for 99% of API calls. It applies to every phase after the first. */
   private static final double PEAK_LIMIT_MS = 1000;
 
@@ -47,22 +50,23 @@ public record KubernetesAnswer(ScenarioResult row) {
           Finding.Code.NO_SPACE,
           Finding.Code.QUOTA_NEAR);
 
-  private record PhaseResult(String name, Measured measured, List<Measured> runs, double limitMs) {
+  private record PhaseResult(
+      String name, Measured measured, List<IterationResult> runs, double limitMs) {
     double p99Ms() {
-      return p99Ms(measured);
-    }
-
-    private static double p99Ms(Measured some) {
-      return some.response().quantileNs(P99_PERMILLE) / Units.NS_PER_MS;
+      return measured.response().quantileNs(P99_PERMILLE) / Units.NS_PER_MS;
     }
 
     boolean late() {
-      return p99Ms() > limitMs;
+      return late(measured, runs);
+    }
+
+    private boolean late(Measured successes, List<IterationResult> windows) {
+      return new TargetLatencies(successes, windows).ms(Metrics.LATENCY_P99) > limitMs;
     }
 
     /** Counts the late runs, because one bad run can determine the combined p99. */
     String lateRuns() {
-      long late = runs.stream().filter(run -> p99Ms(run) > limitMs).count();
+      long late = runs.stream().filter(run -> late(Measured.of(run), List.of(run))).count();
       return runs.size() == 1 ? "" : " (in " + late + " of " + runs.size() + " runs)";
     }
 
@@ -77,7 +81,8 @@ public record KubernetesAnswer(ScenarioResult row) {
   /** Whether a Kubernetes load overloaded the cluster. That is an answer, and needs no rerun. */
   public static boolean overloaded(BenchResult result) {
     return result.scenarios().stream()
-        .filter(row -> applies(row.scenario()))
+        .filter(
+            row -> row.scenario().apiServers().isPresent() && !row.scenario().phases().isEmpty())
         .flatMap(row -> row.verdict().findings().stream())
         .anyMatch(finding -> finding.code() == Finding.Code.OVERLOADED);
   }
@@ -86,11 +91,13 @@ public record KubernetesAnswer(ScenarioResult row) {
   public static String of(List<Comparison.Row> rows) {
     List<Comparison.Row> loads =
         rows.stream().filter(one -> applies(one.result().scenario())).toList();
-    if (loads.size() == 1) {
-      return new KubernetesAnswer(loads.get(0).result()).sentences();
-    }
     List<KubernetesAnswer> answers =
-        loads.stream().map(one -> new KubernetesAnswer(one.result())).toList();
+        loads.stream()
+            .map(one -> new KubernetesAnswer(one.result(), watchersBehind(one.result(), rows)))
+            .toList();
+    if (loads.size() == 1) {
+      return answers.get(0).sentences();
+    }
     boolean byMembers =
         answers.stream().map(KubernetesAnswer::members).distinct().count() == loads.size();
     boolean byNodes =
@@ -110,6 +117,16 @@ public record KubernetesAnswer(ScenarioResult row) {
                                     + " with "
                                     + answers.get(i).members()))
             .collect(Collectors.joining(", ", "Sufficient: ", "." + requiredQuota(answers)));
+  }
+
+  private static boolean watchersBehind(ScenarioResult mix, List<Comparison.Row> rows) {
+    List<Scenario> parts = mix.scenario().parts();
+    return rows.stream()
+        .map(Comparison.Row::result)
+        .filter(
+            part ->
+                part.scenario().operation() == Operation.WATCH && parts.contains(part.scenario()))
+        .anyMatch(part -> Results.has(part.verdict().findings(), Finding.Code.OVERLOADED));
   }
 
   /** The quota advice for the largest database, with a leading space; may be empty. */
@@ -202,6 +219,9 @@ public record KubernetesAnswer(ScenarioResult row) {
     if (has(Finding.Code.OVERLOADED)) {
       return Optional.of("the cluster cannot sustain the load");
     }
+    if (watchersBehind) {
+      return Optional.of("the watchers fall behind the writes");
+    }
     return phases.stream()
         .filter(phase -> 100 * phase.measured().errors() / phase.measured().requests() > ERRORS_PCT)
         .findFirst()
@@ -246,7 +266,6 @@ public record KubernetesAnswer(ScenarioResult row) {
                     row.runs().stream()
                         .flatMap(run -> run.measured().stream())
                         .filter(iteration -> iteration.index() == i + 1)
-                        .map(Measured::of)
                         .toList(),
                     i == 0 ? ApiServers.SUSTAINED_TARGET.limit() : PEAK_LIMIT_MS))
         .filter(phase -> phase.measured().requests() > 0)

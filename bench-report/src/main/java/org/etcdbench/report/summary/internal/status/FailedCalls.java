@@ -76,7 +76,7 @@ public final class FailedCalls {
             + ": "
             + Units.grouped((double) row.errors(), 0)
             + " of "
-            + Units.grouped((double) row.requests(), 0)
+            + Units.grouped((double) row.attempts(), 0)
             + " failed"
             + RequestError.mostFrequent(row).map(most -> " with \"" + most.text() + '"').orElse("")
             + ".");
