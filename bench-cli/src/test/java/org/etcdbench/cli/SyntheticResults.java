@@ -37,6 +37,7 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
@@ -48,6 +49,7 @@ import org.etcdbench.core.text.BuiltInProfiles;
 final class SyntheticResults {
   private static final int SECONDS = 20;
   private static final long NS_PER_S = 1_000_000_000L;
+  private static final Finding OVERLOADED = new Finding(Finding.Code.OVERLOADED, "fell behind");
   private static final Cause BUSY =
       new Cause(
           Cause.Kind.CPU,
@@ -58,6 +60,7 @@ final class SyntheticResults {
 
   private final ResultSamples samples = new ResultSamples();
   private final Plan plan;
+  private boolean slowWatchers;
 
   SyntheticResults(String profile, String... overrides) throws ProfileException {
     plan =
@@ -66,6 +69,16 @@ final class SyntheticResults {
             BuiltInProfiles.text(profile).orElseThrow(),
             Stream.of(overrides).map(ProfileOverride::parse).toList(),
             MemberNames.ours());
+  }
+
+  /** Watchers receive half of their events in time. */
+  SyntheticResults withSlowWatchers() {
+    slowWatchers = true;
+    return this;
+  }
+
+  private boolean fallsBehind(Scenario row) {
+    return slowWatchers && row.operation() == Operation.WATCH;
   }
 
   /** The result of the profile, with one step for each of its events. */
@@ -95,7 +108,13 @@ final class SyntheticResults {
     List<ScenarioResult> rows =
         plan.scenarios().stream()
             .flatMap(whole -> Stream.concat(Stream.of(whole), whole.parts().stream()))
-            .map(row -> new ScenarioResult(row, runs(row), new Verdict(all), BUSY))
+            .map(
+                row ->
+                    new ScenarioResult(
+                        row,
+                        runs(row),
+                        new Verdict(fallsBehind(row) ? List.of(OVERLOADED) : all),
+                        BUSY))
             .toList();
     BenchResult empty = samples.build();
     return new BenchResult(
@@ -120,7 +139,8 @@ final class SyntheticResults {
           samples.run(
               run,
               IntStream.range(0, rates.size())
-                  .mapToObj(i -> iteration(i + 1, rates.get(i) * factor, medianNs))
+                  .mapToObj(
+                      i -> iteration(i + 1, rates.get(i) * factor, medianNs, fallsBehind(row)))
                   .toList(),
               ResultSamples.SHARED_HOST));
     }
@@ -137,9 +157,11 @@ final class SyntheticResults {
   }
 
   /** Of all requests, 2% take a hundred times the median. */
-  private static IterationResult iteration(int index, double perSec, long medianNs) {
+  private static IterationResult iteration(
+      int index, double perSec, long medianNs, boolean behind) {
     long count = Math.max(1, Math.round(perSec * SECONDS));
     long slow = count / 50;
+    long late = behind ? count / 2 : 0;
     Histogram histogram = Latency.newHistogram();
     histogram.recordValueWithCount(medianNs, count - slow);
     if (slow > 0) {
@@ -160,7 +182,8 @@ final class SyntheticResults {
         List.of(new OutcomeResult(Outcome.OK, latency, latency, null)),
         Map.of(),
         0,
-        OpenSamples.generator(windowNs, count, new ScheduleResult(count, count, 0, 0, 0, 1)));
+        OpenSamples.generator(
+            windowNs, count, new ScheduleResult(count, count, late, late, 0, 1, late, behind)));
   }
 
   private DisturbResult disturbance(int events) {

@@ -21,7 +21,7 @@ final class LatencyTrend {
   private static final double MIN_FINAL_RISE_NS = 150e6;
 
   /** In a long window, a smaller share of its length is an incident, not a lack of capacity. */
-  private static final double MIN_FINAL_RISE_SHARE = 0.02;
+  private static final double MIN_FINAL_RISE_SHARE = 0.01;
 
   /** An M/M/1 queue at 90% of its capacity is this long for 0.5% of the time. */
   private static final int CHANCE_REQUESTS = 50;
@@ -35,8 +35,8 @@ final class LatencyTrend {
   /** Six median absolute deviations are four standard deviations of normal noise. */
   private static final int NOISE_DEVIATIONS = 6;
 
-  /** A queue delays fast requests too, and their times vary least. */
-  private static final int FAST_PERCENTILE = 25;
+  /** Fast requests vary least, and slow ones show a queue in which only some connections wait. */
+  private static final List<Integer> PERCENTILES = List.of(25, 75);
 
   private static final int MAX_GROUPS = 100;
   private static final int TENTHS = 10;
@@ -52,20 +52,27 @@ final class LatencyTrend {
 
   private final List<Entry> sample;
   private final double windowNs;
+  private final double margin;
 
   /** The mean time between requests. */
   private final double intervalNs;
 
   /** A request that stands for its group, and its rank in the sample. */
-  private record Point(int rank, double dueNs, double responseNs) {}
+  private record Point(int rank, double dueNs, double responseNs) {
+    double doneNs() {
+      return dueNs + responseNs;
+    }
+  }
 
   /**
    * Creates the trend.
    *
    * @param sample in the order in which it was due
    * @param requests the number that the sample stands for
+   * @param margin multiplies the rise that is tolerated
    */
-  LatencyTrend(List<Entry> sample, double requests, long windowNs) {
+  LatencyTrend(List<Entry> sample, double requests, long windowNs, double margin) {
+    this.margin = margin;
     this.sample = sample;
     this.windowNs = (double) windowNs;
     this.intervalNs = windowNs / requests;
@@ -73,26 +80,40 @@ final class LatencyTrend {
 
   /** Whether the window ended with a queue that no single stall explains, or without responses. */
   boolean showsQueue() {
-    // The 90th percentile shows a queue in which only some of the requests wait.
     return sample.size() >= MIN_REQUESTS
-        && (endsInTimeouts() || endsHigh() || risesSteadily(FAST_PERCENTILE) || risesSteadily(90));
+        && (endsInTimeouts()
+            || PERCENTILES.stream().anyMatch(one -> endsHigh(one) || risesSteadily(one)));
   }
 
   private boolean endsInTimeouts() {
     return sample.stream().skip(sample.size() - (long) MIN_REQUESTS).allMatch(Entry::timedOut);
   }
 
-  /** Compares the last requests with each earlier group, less the longest stall between them. */
-  private boolean endsHigh() {
-    List<Point> groups = groups();
+  /**
+   * etcd works off its queue faster once no more requests arrive, so the last ones can wait half as
+   * long as the oldest that were outstanding at the end. Both are checked.
+   */
+  private boolean endsHigh(double percentile) {
+    // A small sample needs small groups, but a group of one would follow every slow request.
+    int count = (int) Doubles.min(sample.size(), 2 * Math.sqrt(sample.size()) + 1, MAX_GROUPS);
+    List<Point> groups = points(count, percentile);
+    double endNs = (double) sample.get(sample.size() - 1).dueNs();
+    int oldest = count - 1;
+    while (oldest > count / 2 && groups.get(oldest - 1).doneNs() > endNs) {
+      oldest--;
+    }
+    return lastIsQueued(groups) || lastIsQueued(groups.subList(0, oldest + 1));
+  }
+
+  /** Compares the last group with each earlier one, less the longest stall between them. */
+  private boolean lastIsQueued(List<Point> groups) {
     double[] stepsNs = new double[groups.size() - 1];
     Arrays.setAll(stepsNs, i -> groups.get(i + 1).responseNs() - groups.get(i).responseNs());
-    double usualStepNs = Median.upper(stepsNs);
-    double noiseNs =
-        NOISE_DEVIATIONS
-            * Median.upper(Arrays.stream(stepsNs).map(ns -> Math.abs(ns - usualStepNs)).toArray());
+    double noiseNs = noiseNs(stepsNs);
     double toleratedNs =
-        Doubles.max(MIN_FINAL_RISE_NS, MIN_FINAL_RISE_SHARE * windowNs, MIN_QUEUED * intervalNs);
+        margin
+            * Doubles.max(
+                MIN_FINAL_RISE_NS, MIN_FINAL_RISE_SHARE * windowNs, MIN_QUEUED * intervalNs);
     double riseNs = 0;
     double stallNs = 0;
     boolean burst = false;
@@ -101,6 +122,7 @@ final class LatencyTrend {
       // A stall that begins within a group is spread over two steps.
       double jumpNs = stepsNs[i] + (i + 1 < stepsNs.length ? Math.max(0, stepsNs[i + 1]) : 0);
       stallNs = Math.max(stallNs, jumpNs);
+      // A step within the noise is no stall, but the rise must not consist of it alone.
       double queuedNs = stallNs > noiseNs ? riseNs - stallNs : riseNs;
       if (queuedNs > toleratedNs && riseNs - stallNs > noiseNs / 2) {
         // Earlier groups would add time in which the server was idle.
@@ -111,6 +133,13 @@ final class LatencyTrend {
       }
     }
     return false;
+  }
+
+  /** The largest step that chance explains. */
+  private static double noiseNs(double[] stepsNs) {
+    double usualNs = Median.upper(stepsNs);
+    return NOISE_DEVIATIONS
+        * Median.upper(Arrays.stream(stepsNs).map(ns -> Math.abs(ns - usualNs)).toArray());
   }
 
   /** Whether these requests queued only because they happened to arrive above the mean rate. */
@@ -134,7 +163,8 @@ final class LatencyTrend {
     double riseNs = Median.upper(slopes) * windowNs;
     // Chance makes a short queue grow too, but not in every tenth.
     double lowSlope = slopes[riseNs > CHANCE_REQUESTS * intervalNs ? MAX_FALLING_PAIRS : 0];
-    return riseNs > Math.max(MIN_STEADY_RISE_NS, MIN_QUEUED * intervalNs) && lowSlope >= MIN_SLOPE;
+    return riseNs > margin * Math.max(MIN_STEADY_RISE_NS, MIN_QUEUED * intervalNs)
+        && lowSlope >= MIN_SLOPE;
   }
 
   /** The response time before the queue grew. The sample must not be empty. */
@@ -149,11 +179,6 @@ final class LatencyTrend {
   double slope() {
     double[] slopes = sortedSlopes(points(Math.min(sample.size(), TENTHS), 50));
     return slopes.length == 0 ? 0 : Math.max(0, Median.upper(slopes));
-  }
-
-  private List<Point> groups() {
-    int groups = (int) Doubles.min(sample.size(), 2 * Math.sqrt(sample.size()) + 1, MAX_GROUPS);
-    return points(groups, FAST_PERCENTILE);
   }
 
   private List<Point> points(int groups, double percentile) {

@@ -359,7 +359,7 @@ final class OpenLoop implements WindowedLoop {
 
   @Override
   public boolean counts(long intendedNs) {
-    return intendedNs >= startedNs;
+    return startedNs != Long.MAX_VALUE && intendedNs - startedNs >= 0;
   }
 
   @Override

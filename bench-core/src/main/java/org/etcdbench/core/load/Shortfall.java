@@ -18,6 +18,9 @@ import org.etcdbench.core.result.ScheduleResult;
 record Shortfall(boolean fellBehind, double shareOfLate) {
   private static final Shortfall NONE = new Shortfall(false, 0);
 
+  /** Each type and member is another chance of a false alarm, so it needs a larger rise. */
+  private static final int MARGIN_OF_SUBSET = 2;
+
   /**
    * Decides for a window whose requests have all ended.
    *
@@ -31,7 +34,12 @@ record Shortfall(boolean fellBehind, double shareOfLate) {
     }
     double weight = Math.max(1, (double) ok / sample.size());
     Function<List<Entry>, LatencyTrend> trend =
-        some -> new LatencyTrend(some, weight * some.size(), windowNs);
+        some ->
+            new LatencyTrend(
+                some,
+                weight * some.size(),
+                windowNs,
+                some.size() < sample.size() ? MARGIN_OF_SUBSET : 1);
     if (!gaveUp && queues(sample).map(trend).noneMatch(LatencyTrend::showsQueue)) {
       return NONE;
     }

@@ -25,6 +25,9 @@ public final class Judge {
       EnumSet.of(
           Code.ERRORS, Code.SOME_ERRORS, Code.WORKERS, Code.WORKER_APART, Code.LATENCY_WITHHELD);
 
+  /** This share of failures breaks Little's law, even if the profile tolerates it. */
+  private static final double MANY_ERRORS_SHARE = 0.01;
+
   private final double maxErrorPct;
   private final boolean equalMembers;
 
@@ -55,7 +58,8 @@ public final class Judge {
     OverheadChecks.of(unjudged).ifPresent(findings::add);
     findings.addAll(GeneratorChecks.of(unjudged));
     // failed requests also take time outside the window, and a client pauses after each
-    if (findings.stream().anyMatch(finding -> finding.code() == Code.ERRORS)) {
+    if (findings.stream().anyMatch(finding -> finding.code() == Code.ERRORS)
+        || unjudged.errors() > MANY_ERRORS_SHARE * unjudged.attempts()) {
       findings.removeIf(finding -> finding.code() == Code.LITTLES_LAW);
     }
     PauseChecks.of(unjudged).ifPresent(findings::add);

@@ -315,4 +315,28 @@ class ClosedKnownAnswersTest {
     within(0, row).invalid(Code.LITTLES_LAW);
     within(0, SimulatedLoad.judge(scenario, List.of(right))).valid();
   }
+
+  @Test
+  void everyTimeoutIsCountedAndTheirRateIsTrue() {
+    int[] calls = {0};
+
+    ScenarioResult row =
+        measure(
+            millis(20_000), (connection, nowMs) -> nowMs + (++calls[0] % 10 == 0 ? 60_000 : 20));
+
+    assertThat(row.errors()).isEqualTo(calls[0] / 10);
+    assertThat(100.0 * row.errors() / row.attempts()).isBetween(9.9, 10.1);
+    within(0, row).invalid(Code.ERRORS);
+  }
+
+  @Test
+  void successesAroundTheWindowDoNotDiluteFailuresWithinIt() {
+    ScenarioResult row =
+        measure(
+            millis(2000),
+            fixed(50).withThirdMember((connection, nowMs) -> nowMs + (nowMs > 1000 ? 60_000 : 50)));
+
+    assertThat(row.errors()).isEqualTo(CLIENTS / 3);
+    assertThat(row.attempts()).isEqualTo(row.requests());
+  }
 }

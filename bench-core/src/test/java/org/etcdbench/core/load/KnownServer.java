@@ -1,6 +1,7 @@
 package org.etcdbench.core.load;
 
 import java.util.SplittableRandom;
+import java.util.function.DoubleUnaryOperator;
 
 /** A simulated server whose speed is known. Times are milliseconds since the start of the load. */
 @FunctionalInterface
@@ -34,10 +35,16 @@ public interface KnownServer {
 
   /** Serves one request at a time, and then delays its response. */
   static KnownServer queue(double perSec, double delayMs) {
+    return queue(atMs -> perSec).then(fixed(delayMs));
+  }
+
+  /** Serves one request at a time, at a rate that depends on the time. */
+  static KnownServer queue(DoubleUnaryOperator perSecAtMs) {
     double[] freeMs = {0};
     return (connection, nowMs) -> {
-      freeMs[0] = Math.max(freeMs[0], nowMs) + 1000 / perSec;
-      return freeMs[0] + delayMs;
+      double startMs = Math.max(freeMs[0], nowMs);
+      freeMs[0] = startMs + 1000 / perSecAtMs.applyAsDouble(startMs);
+      return freeMs[0];
     };
   }
 
@@ -60,6 +67,11 @@ public interface KnownServer {
 
   static KnownServer hanging() {
     return fixed(Double.POSITIVE_INFINITY);
+  }
+
+  /** Each request goes on to another server. */
+  default KnownServer then(KnownServer next) {
+    return (connection, nowMs) -> next.doneMs(connection, doneMs(connection, nowMs));
   }
 
   /** This share of the requests goes to another server. */

@@ -288,7 +288,7 @@ class ShortWindowsTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {10, 50, 200, 1000, 5000})
-  void aClusterThatStallsAtTheEndHasNotFallenBehind(double perSec) {
+  void anOlderResultWithAStallAtTheEndIsNotOverloaded(double perSec) {
     assertThat(share(Code.OVERLOADED, () -> open(perSec, 0))).isLessThan(0.03);
   }
 

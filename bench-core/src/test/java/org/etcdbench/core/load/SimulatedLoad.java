@@ -13,10 +13,14 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.SimulatedTime;
 import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.core.workload.Workload;
@@ -25,7 +29,7 @@ import org.etcdbench.core.workload.Workload;
 public final class SimulatedLoad {
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Endpoint MEMBER = new Endpoint("m1", URI.create("http://localhost:1"));
+  private static final URI URL = URI.create("http://localhost:1");
 
   /** Shared, because it takes longer to create than most loads take to simulate. */
   private static final Workload WORKLOAD = new Workload(Scenarios.put(3, 1), "");
@@ -37,9 +41,20 @@ public final class SimulatedLoad {
   private double lastSentMs;
 
   public SimulatedLoad(Scenario scenario, KnownServer server) {
+    this(scenario, server, 1, LoadWatch.NONE);
+  }
+
+  /** Creates a load whose Poisson arrivals are those of this run. */
+  public SimulatedLoad(Scenario scenario, KnownServer server, int run, LoadWatch watch) {
     this.scenario = scenario;
     this.server = server;
-    this.loops = new Loops(time, scenario, WORKLOAD, 1);
+    this.loops = new Loops(time, scenario, WORKLOAD, run, watch);
+  }
+
+  /** Writes to three members, with more slots than they can fill. */
+  public static Scenario open(double perSec, Arrival arrival, double windowMs) {
+    OpenLoad load = new OpenLoad(3, new Rate.Constant(perSec), arrival, 30_000);
+    return Scenarios.put(3, Target.ALL, load, 0, 1, millis(windowMs));
   }
 
   public static IterationLength millis(double ms) {
@@ -73,13 +88,13 @@ public final class SimulatedLoad {
   }
 
   /** Runs the load, and returns the row that a user would get. */
-  ScenarioResult measure() {
+  public ScenarioResult measure() {
     return judge(scenario, run());
   }
 
   private Connection connect(int index) {
     return new FakeDriver(FakeDriver.loopOf(time), (request, done) -> answer(index, done))
-        .connect(MEMBER);
+        .connect(new Endpoint("m" + (index % 3 + 1), URL));
   }
 
   private void answer(int connection, Completion completion) {

@@ -77,6 +77,8 @@ class MergedKnownAnswersTest {
   @Test
   void anOpenLoadLacksOnlyWhatOneWorkerWasNotServed() {
     within(0.1, merged(open(400), open(200), fixed(188), fixed(188))).perSec(400).valid();
-    within(1, merged(open(400), open(200), fixed(188), queue(150, 188))).perSec(350);
+    within(1, merged(open(400), open(200), fixed(188), queue(150, 188)))
+        .perSec(350)
+        .invalid(Code.OVERLOADED);
   }
 }

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
+import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
@@ -33,6 +34,7 @@ final class RunSentences {
   private final List<TestRow> tests;
   private final Map<KeyFigure, Figures> throughputs;
   private final Set<Figures> singleClient;
+  private final Map<String, Phase> ramps;
 
   /**
    * Creates the answer for the given tests.
@@ -40,6 +42,7 @@ final class RunSentences {
    * @param members such as {@code 3 members}; empty if the size varies or is unknown
    * @param throughputs the key figures that are throughputs, with their table rows
    * @param singleClient the figures of tests with one client
+   * @param ramps the phases whose rate changes, by label
    */
   RunSentences(
       ComparedKey key,
@@ -47,7 +50,9 @@ final class RunSentences {
       Metric latency,
       List<TestRow> tests,
       Map<KeyFigure, Figures> throughputs,
-      Set<Figures> singleClient) {
+      Set<Figures> singleClient,
+      Map<String, Phase> ramps) {
+    this.ramps = Map.copyOf(ramps);
     this.singleClient = Set.copyOf(singleClient);
     this.key = key;
     this.members = members.isEmpty() ? "The cluster" : members;
@@ -86,7 +91,15 @@ final class RunSentences {
     figures.stream()
         .filter(Figures::fellBehind)
         .min(Comparator.comparingDouble(Figures::offeredPerSec))
-        .ifPresent(least -> notSustained.add(Units.number(least.offeredPerSec()) + what));
+        .ifPresent(least -> notSustained.add(excessiveRate(least) + what));
+  }
+
+  /** A cluster that falls behind a ramp may well sustain its mean rate. */
+  private String excessiveRate(Figures figures) {
+    Phase ramp = ramps.get(figures.value());
+    return ramp == null
+        ? Units.number(figures.offeredPerSec())
+        : "a ramp from " + Units.number(ramp.fromPerSec()) + " to " + Units.number(ramp.toPerSec());
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.etcdbench.report.summary;
 
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.IdentityHashMap;
@@ -20,6 +21,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.ComparedKey;
@@ -40,6 +42,7 @@ import org.etcdbench.report.summary.internal.run.Title;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
 import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.summary.internal.status.ProblemWords;
+import org.etcdbench.report.summary.internal.status.SlowWatchers;
 import org.etcdbench.report.table.PhaseLine;
 
 /** Assembles a {@link Summary} from its parts. */
@@ -95,7 +98,9 @@ final class Summarizer {
         results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
     String onlyMeasured = SeparateMachines.onlyMeasured(keyFigures, figures);
     Headline key = headlines.headline(List.of(onlyMeasured, sufficient, uncompared(headlineTests)));
-    Standing standing = Standings.of(results, wholes, headlineRuns());
+    // parts repeat the problems of their test, but can also have their own
+    boolean onlyPartsInvalid = usable(wholes) && !rows().allMatch(row -> row.verdict().valid());
+    Standing standing = Standings.of(results, onlyPartsInvalid ? tests : wholes, headlineRuns());
     Headline headline = results.size() > 1 ? acrossResults(key, test, standing) : key;
     RunSentences answer =
         new RunSentences(
@@ -104,12 +109,14 @@ final class Summarizer {
             latency,
             headlineGroups().filter(group -> !ImportedChecks.judge(group)).map(test).toList(),
             throughputs(figures, testOf),
-            singleClient(test));
+            singleClient(test),
+            ramps());
     String text = headline.isEmpty() ? text(answer, sufficient) : headline.text();
     List<String> remarks = new ArrayList<>(ImportedChecks.sentences(comparison));
     if (headline.isEmpty() && !remarks.isEmpty()) {
       text = Texts.join(" ", remarks.remove(0), text);
     }
+    SlowWatchers.sentence(results).ifPresent(remarks::add);
     remarks.addAll(FailedCalls.sentences(results));
     remarks.addAll(aboutMembers(Explanation.of(comparison)));
     return new Summary(
@@ -128,6 +135,10 @@ final class Summarizer {
         notes(),
         headline,
         remarks);
+  }
+
+  private static boolean usable(List<TestRow> tests) {
+    return tests.stream().flatMap(test -> test.figures().stream()).allMatch(Figures::usable);
   }
 
   /** Adds the largest changes, and says so if an existing cluster has none. */
@@ -301,6 +312,20 @@ final class Summarizer {
     return Stream.concat(Stream.of(cause.kind()), cause.also().stream())
         .filter(kind -> kind != Cause.Kind.UNKNOWN)
         .toList();
+  }
+
+  /** The phases whose rate changes, by label. */
+  private Map<String, Phase> ramps() {
+    Map<String, Phase> phases = new LinkedHashMap<>();
+    rows()
+        .forEach(
+            row ->
+                Streams.forEachPair(
+                    PhaseLine.of(row).stream().map(PhaseLine::label),
+                    row.scenario().phases().stream(),
+                    phases::put));
+    phases.values().removeIf(phase -> phase.fromPerSec() == phase.toPerSec());
+    return phases;
   }
 
   private List<Figures> phases(ScenarioResult row) {

@@ -24,6 +24,7 @@ import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.internal.status.SlowWatchers;
 import org.etcdbench.report.summary.internal.status.TargetLatencies;
 
 /**
@@ -123,10 +124,7 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
     List<Scenario> parts = mix.scenario().parts();
     return rows.stream()
         .map(Comparison.Row::result)
-        .filter(
-            part ->
-                part.scenario().operation() == Operation.WATCH && parts.contains(part.scenario()))
-        .anyMatch(part -> Results.has(part.verdict().findings(), Finding.Code.OVERLOADED));
+        .anyMatch(part -> SlowWatchers.in(part) && parts.contains(part.scenario()));
   }
 
   /** The quota advice for the largest database, with a leading space; may be empty. */
