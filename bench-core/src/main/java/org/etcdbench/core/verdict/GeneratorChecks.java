@@ -88,15 +88,16 @@ public final class GeneratorChecks {
         measured.stream().collect(Collectors.groupingBy(one -> phased ? one.index() : 1)).values();
   }
 
-  private GeneratorChecks(ScenarioResult row) {
+  /** Creates the checks for a test or one of its parts, which has no observations of its own. */
+  private GeneratorChecks(ScenarioResult row, ScenarioResult whole) {
     this(
         row,
-        row.runs().stream().anyMatch(RunResult::sharedGeneratorsHost) ? SHARED_HOST_FACTOR : 1);
+        whole.runs().stream().anyMatch(RunResult::sharedGeneratorsHost) ? SHARED_HOST_FACTOR : 1);
   }
 
   /** Returns the findings in the order of the checks. */
   public static List<Finding> of(ScenarioResult row) {
-    GeneratorChecks checks = new GeneratorChecks(row);
+    GeneratorChecks checks = new GeneratorChecks(row, row);
     List<Finding> findings = new ArrayList<>();
     if (!row.scenario().operation().takesTurns()) {
       checks.inFlight().ifPresent(findings::add);
@@ -125,8 +126,8 @@ public final class GeneratorChecks {
   }
 
   /** The latencies that the generator's delays raised materially, in any phase. */
-  static List<Slo.Figure> distorted(ScenarioResult row) {
-    List<DelayEffect> effects = effects(row);
+  static List<Slo.Figure> distorted(ScenarioResult row, ScenarioResult whole) {
+    List<DelayEffect> effects = effects(row, whole);
     return Stream.of(Slo.Figure.values())
         .filter(figure -> effects.stream().anyMatch(effect -> effect.distorts(figure)))
         .toList();
@@ -134,7 +135,11 @@ public final class GeneratorChecks {
 
   /** The measured effect of the generator's delays, or estimates where it was not measured. */
   static List<DelayEffect> effects(ScenarioResult row) {
-    GeneratorChecks checks = new GeneratorChecks(row);
+    return effects(row, row);
+  }
+
+  private static List<DelayEffect> effects(ScenarioResult row, ScenarioResult whole) {
+    GeneratorChecks checks = new GeneratorChecks(row, whole);
     List<DelayEffect> effects = new ArrayList<>();
     checks.phases.forEach(phase -> effects.add(StartDelayEffect.of(phase, checks.floorNs)));
     if (!checks.measured.stream().allMatch(StartDelayEffect::covers)) {

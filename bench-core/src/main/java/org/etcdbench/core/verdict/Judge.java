@@ -72,7 +72,7 @@ public final class Judge {
     if (equalMembers) {
       MemberCpuChecks.of(unjudged).ifPresent(findings::add);
     }
-    Verdict verdict = verdict(unjudged, findings.stream().distinct().toList());
+    Verdict verdict = verdict(unjudged, unjudged, findings.stream().distinct().toList());
     return new ScenarioResult(scenario, runs, verdict, null, null, null);
   }
 
@@ -106,13 +106,13 @@ public final class Judge {
         && whole.runs().stream().noneMatch(RunResult::fellBehind)) {
       BacklogChecks.ofWatchers(runs).ifPresent(findings::add);
     }
-    return new ScenarioResult(part, runs, verdict(unjudged, findings), null, null, null);
+    return new ScenarioResult(part, runs, verdict(unjudged, whole, findings), null, null, null);
   }
 
   /** Withholds the distorted latencies of a test that is otherwise valid. */
-  private static Verdict verdict(ScenarioResult row, List<Finding> findings) {
+  private static Verdict verdict(ScenarioResult row, ScenarioResult test, List<Finding> findings) {
     Verdict whole = new Verdict(findings);
-    List<Slo.Figure> distorted = whole.valid() ? GeneratorChecks.distorted(row) : List.of();
+    List<Slo.Figure> distorted = whole.valid() ? GeneratorChecks.distorted(row, test) : List.of();
     if (distorted.isEmpty()) {
       return whole;
     }

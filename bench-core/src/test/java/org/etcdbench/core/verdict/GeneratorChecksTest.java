@@ -17,6 +17,7 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
@@ -369,5 +370,28 @@ class GeneratorChecksTest {
     schedule = new ScheduleResult(1200, 1200, 144, 144, 0, 20);
 
     assertThat(findings(1)).extracting(Finding::code).contains(Code.OVERLOADED);
+  }
+
+  @Test
+  void aPartToleratesTheSameStartDelayAsItsTestOnASharedMachine() {
+    membersHere = List.of("m1");
+    startDelayNs = 5_000_000;
+    List<IterationResult> windows = List.of(iteration(1, IN_TIME));
+    ScenarioResult whole =
+        row(new OpenLoad(10, new Rate.Constant(1000), Arrival.CONSTANT, 100), windows);
+
+    ScenarioResult part =
+        new Judge(0.1, false)
+            .judgePart(whole.scenario(), List.of(new ResultSamples().run(1, windows)), whole);
+
+    assertThat(part.verdict().findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10000, OVERLOADED", "9700, GENERATOR_LIMITED"})
+  void aLoadThatFellBehindIsBlamedOnWhoeverHoldsTheBacklog(long sent, Code expected) {
+    schedule = new ScheduleResult(REQUESTS, sent, 302, 302, 0, 300, 300L, true);
+
+    assertThat(findings(1)).extracting(Finding::code).containsExactly(expected);
   }
 }
