@@ -38,7 +38,6 @@ final class OutsideRequests {
 
   /** The successes for the error rate, but not so many that it falls below the window's own. */
   long okFor(IterationRecording recorded) {
-
     long okWithin = recorded.ok().count();
     long failedWithin = recorded.requests() - okWithin - failed.sum();
     return Math.min(ok(), (long) ((double) failed.sum() * okWithin / Math.max(1, failedWithin)));

@@ -36,7 +36,7 @@ class ShortfallTest {
 
   private static final double WINDOW_MS = 5000;
 
-  /** What a server does in addition to queueing. */
+  /** Delays that a server adds to its queue. */
   enum Behavior {
     PLAIN,
     STALL,

@@ -267,7 +267,7 @@ public final class Measured {
                     a.okBehind() == null && b.okBehind() == null
                         ? null
                         : a.okExcluded() + b.okExcluded(),
-                    a.fellBehind() == null && b.fellBehind() == null ? null : fellBehind));
+                    (a.fellBehind() == null && b.fellBehind() == null) ? null : fellBehind));
   }
 
   private long windowNs() {

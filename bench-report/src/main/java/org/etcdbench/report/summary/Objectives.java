@@ -148,7 +148,6 @@ final class Objectives {
   /** A withheld latency is an upper bound. A small sample bounds a percentile on either side. */
   private static Bound bound(Slo slo, ScenarioResult row, TargetLatencies latencies) {
     Metric metric = Metrics.byName(slo.figure().metric());
-
     double atMostMs = latencies.ms(metric.upperBound());
     double atLeastMs = latencies.ms(metric.lowerBound());
     boolean met = !Double.isNaN(atMostMs) && slo.isMetBy(atMostMs);

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.etcdbench.core.load.KnownServer;
 import org.etcdbench.core.load.SimulatedLoad;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
@@ -67,6 +68,19 @@ class KnownTargetsTest {
     assertThat(verdicts(row, "mean<9s", "p50<9s", "p99<50ms", "p99.9<9s", "max<9s", "qps>395"))
         .containsOnly(Verdict.MISSED);
     assertThat(summary(row).tests().get(0).figures()).allMatch(Figures::fellBehind);
+  }
+
+  @Test
+  void aBacklogThatTheGeneratorCausedLeavesALooseTargetUnknown() {
+    BenchResult result =
+        new ResultSamples()
+            .row(
+                OPEN,
+                measure(OPEN, queue(392, 20)).runs(),
+                new Finding(Finding.Code.GENERATOR_LIMITED, "sent late"))
+            .build();
+
+    assertThat(verdicts(result.scenarios().get(0), "p99<9s")).containsExactly(Verdict.UNKNOWN);
   }
 
   @Test
@@ -168,7 +182,8 @@ class KnownTargetsTest {
   @ValueSource(ints = {1, 2, 3, 4})
   void aSlowerServerNeverTurnsAMissIntoAPass(int seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    Scenario load = SimulatedLoad.open(400, Arrival.values()[seed % 2], 5000);
+    Scenario load =
+        SimulatedLoad.open(400, seed % 2 == 0 ? Arrival.CONSTANT : Arrival.POISSON, 5000);
     double stallAtMs = random.nextDouble(5000);
     double perSec = 520;
     double stallMs = 20;

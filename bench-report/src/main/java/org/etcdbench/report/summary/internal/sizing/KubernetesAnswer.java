@@ -121,10 +121,7 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
   }
 
   private static boolean watchersBehind(ScenarioResult mix, List<Comparison.Row> rows) {
-    List<Scenario> parts = mix.scenario().parts();
-    return rows.stream()
-        .map(Comparison.Row::result)
-        .anyMatch(part -> SlowWatchers.in(part) && parts.contains(part.scenario()));
+    return SlowWatchers.of(mix, rows.stream().map(Comparison.Row::result)).findAny().isPresent();
   }
 
   /** The quota advice for the largest database, with a leading space; may be empty. */

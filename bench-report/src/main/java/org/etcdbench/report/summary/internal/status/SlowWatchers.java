@@ -3,29 +3,40 @@ package org.etcdbench.report.summary.internal.status;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Measured;
 
 /** Finds watchers that did not receive events at the rate of the writes. */
 public final class SlowWatchers {
   private SlowWatchers() {}
 
-  public static boolean in(ScenarioResult row) {
-    return row.scenario().operation() == Operation.WATCH
-        && row.runs().stream().anyMatch(RunResult::fellBehind)
-        && Results.has(row.verdict().findings(), Finding.Code.OVERLOADED);
+  /** The rows of a test's events that fell behind, although its writes did not. */
+  public static Stream<ScenarioResult> of(ScenarioResult test, Stream<ScenarioResult> rows) {
+    if (test.scenario().watched().isEmpty() || fellBehind(test)) {
+      return Stream.empty();
+    }
+    List<Scenario> parts = test.scenario().parts();
+    return rows.filter(row -> fellBehind(row) && parts.contains(row.scenario()));
+  }
+
+  private static boolean fellBehind(ScenarioResult row) {
+    return row.runs().stream().anyMatch(RunResult::fellBehind);
   }
 
   /** Describes the slowest watcher at the lowest rate that was too high. */
   public static Optional<String> sentence(List<BenchResult> results) {
-    return Results.rows(results)
-        .filter(SlowWatchers::in)
+    return results.stream()
+        .map(BenchResult::scenarios)
+        .flatMap(
+            rows ->
+                rows.stream()
+                    .filter(row -> !row.scenario().partOfAnother())
+                    .flatMap(test -> of(test, rows.stream())))
         .map(Measured::of)
         .min(
             Comparator.comparingDouble(Measured::offeredPerSec)

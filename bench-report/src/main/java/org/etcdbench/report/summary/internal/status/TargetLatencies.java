@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
@@ -16,6 +17,7 @@ import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.internal.Backlog;
 import org.etcdbench.core.result.internal.Timeouts;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -38,13 +40,18 @@ public final class TargetLatencies {
    * @param successes the pooled figures of the same iterations
    */
   public TargetLatencies(Measured successes, List<IterationResult> iterations) {
+    this(successes, iterations, false);
+  }
+
+  private TargetLatencies(
+      Measured successes, List<IterationResult> iterations, boolean generatorAtFault) {
     this.timeouts =
         iterations.stream()
             .filter(TargetLatencies::countsTimeouts)
             .flatMap(one -> one.outcomes().stream())
             .mapToLong(Timeouts::count)
             .sum();
-    this.fellBehind = Backlog.clusterFellBehind(iterations);
+    this.fellBehind = !generatorAtFault && Backlog.clusterFellBehind(iterations);
     // like the error rate, their share allows for the successes around a closed window
     double shareWithin =
         Math.max(1, successes.okCount()) / Math.max(1, successes.attempts() - successes.errors());
@@ -53,8 +60,13 @@ public final class TargetLatencies {
   }
 
   public static TargetLatencies of(ScenarioResult row) {
+    // a slow generator also delays watch events, whose own counts cannot show that
+    List<Finding> findings = row.verdict().findings();
     return new TargetLatencies(
-        Measured.of(row), row.runs().stream().flatMap(run -> run.measured().stream()).toList());
+        Measured.of(row),
+        row.runs().stream().flatMap(run -> run.measured().stream()).toList(),
+        Results.has(findings, Finding.Code.GENERATOR_LIMITED)
+            && !Results.has(findings, Finding.Code.OVERLOADED));
   }
 
   /** Older results have neither field, and keep the outcomes of their targets. */
