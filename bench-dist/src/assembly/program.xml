@@ -4,24 +4,7 @@
     <format>tar.gz</format>
     <format>zip</format>
   </formats>
-  <fileSets>
-    <fileSet>
-      <directory>${project.build.directory}/program</directory>
-      <outputDirectory/>
-      <excludes>
-        <exclude>etcd-bench</exclude>
-        <exclude>**/*.sh</exclude>
-      </excludes>
-      <fileMode>0644</fileMode>
-    </fileSet>
-    <fileSet>
-      <directory>${project.build.directory}/program</directory>
-      <outputDirectory/>
-      <includes>
-        <include>etcd-bench</include>
-        <include>**/*.sh</include>
-      </includes>
-      <fileMode>0755</fileMode>
-    </fileSet>
-  </fileSets>
+  <componentDescriptors>
+    <componentDescriptor>program-files.xml</componentDescriptor>
+  </componentDescriptors>
 </assembly>
