@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     results
  * @param calls the calls in that time, even outside the windows, of custom code or of an extra run
  *     on one CPU; otherwise null
+ * @param probeReads the latency of the probe's linearizable reads during the measured iterations,
+ *     which stand for those of other clients; null if there were none
  */
 public record Observations(
     List<MemberMetrics> members,
@@ -27,7 +29,22 @@ public record Observations(
     @Nullable ServerCount serverCount,
     @Nullable List<String> membersHere,
     @Nullable RoundTrips roundTrips,
-    @Nullable Long calls) {
+    @Nullable Long calls,
+    @Nullable Latency probeReads) {
+
+  /** Creates observations without the probe's reads. */
+  public Observations(
+      List<MemberMetrics> members,
+      List<MemberEvents> logs,
+      @Nullable GeneratorPauses pauses,
+      @Nullable MachineUse machine,
+      @Nullable ServerCount serverCount,
+      @Nullable List<String> membersHere,
+      @Nullable RoundTrips roundTrips,
+      @Nullable Long calls) {
+    this(members, logs, pauses, machine, serverCount, membersHere, roundTrips, calls, null);
+  }
+
   /** Creates observations of a built-in operation. */
   public Observations(
       List<MemberMetrics> members,

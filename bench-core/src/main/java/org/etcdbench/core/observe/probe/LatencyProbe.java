@@ -19,19 +19,23 @@ import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
 
 /**
- * Reads a key five times a second from the members in turn, on its own thread and connections. The
- * reads are linearizable, so they wait for the leader, a quorum and pending applies, like other
- * clients' requests. Writes nothing.
+ * Reads a key about five times a second from the members in turn, on its own thread and
+ * connections. The reads are linearizable, so they wait for the leader, a quorum and pending
+ * applies, like other clients' requests. Writes nothing.
  */
 public final class LatencyProbe implements AutoCloseable {
-  private static final Duration PERIOD = Duration.ofMillis(200);
+  /**
+   * With a round period, all reads would meet the same phase of a fixed rate, or of etcd's commits
+   * every 100 ms.
+   */
+  private static final Duration PERIOD = Duration.ofMillis(207);
 
   /** Matches the timeout of etcd's own clients. A pending probe counts as slow much earlier. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -130,22 +134,24 @@ public final class LatencyProbe implements AutoCloseable {
 
   /** Summarizes only the probes whose send time, as a clock reading, is selected. Thread-safe. */
   public Optional<String> waited(LongPredicate selected) {
-    long nowNs = time.nanoTime();
-    long[] tookNs =
-        all.stream()
-            .filter(probe -> selected.test(probe.sentNs()))
-            .mapToLong(probe -> probe.tookNs(nowNs))
-            .sorted()
-            .toArray();
-    return tookNs.length == 0
-        ? Optional.empty()
-        : Optional.of(
-            String.format(
-                Locale.ROOT,
-                "probe latency under load: median %.1f ms, max %.1f ms (%s)",
-                Median.lower(tookNs) / NS_PER_MS,
-                tookNs[tookNs.length - 1] / NS_PER_MS,
-                Units.count(tookNs.length, "read")));
+    return latency(selected)
+        .map(
+            reads ->
+                String.format(
+                    Locale.ROOT,
+                    "probe latency under load: mean %.1f ms, max %.1f ms (%s)",
+                    reads.meanNs() / NS_PER_MS,
+                    reads.maxNs() / NS_PER_MS,
+                    Units.count(reads.count(), "read")));
+  }
+
+  /**
+   * The latency of the probes whose send time is selected; empty if there are none. A pending probe
+   * counts with its time so far, and one that a member refused does not count. Thread-safe.
+   */
+  public Optional<Latency> latency(LongPredicate selected) {
+    return Probe.latency(
+        all.stream().filter(probe -> selected.test(probe.sentNs())).toList(), time.nanoTime());
   }
 
   /** Reports the first exceeded limit, and returns whether there was one. */

@@ -1,7 +1,13 @@
 package org.etcdbench.core.observe.probe;
 
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.OptionalLong;
+import org.HdrHistogram.Histogram;
 import org.etcdbench.core.driver.Completion;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.internal.Timeouts;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
 
@@ -14,6 +20,7 @@ final class Probe implements Completion {
   private final Time time;
   private final long sentNs;
   private volatile OptionalLong doneNs = OptionalLong.empty();
+  private volatile boolean refused;
 
   /** Starts the timer. */
   Probe(String member, Time time) {
@@ -35,6 +42,23 @@ final class Probe implements Completion {
     return doneNs.orElse(nowNs) - sentNs;
   }
 
+  /** Leaves out refusals, whose time says nothing about reads. Empty if no probe remains. */
+  static Optional<Latency> latency(List<Probe> probes, long nowNs) {
+    Histogram histogram = Latency.newHistogram();
+    LongSummaryStatistics exact = new LongSummaryStatistics();
+    probes.stream()
+        .filter(probe -> !probe.refused)
+        .mapToLong(probe -> probe.tookNs(nowNs))
+        .forEach(
+            ns -> {
+              histogram.recordValue(ns);
+              exact.accept(ns);
+            });
+    return exact.getCount() == 0
+        ? Optional.empty()
+        : Optional.of(Latency.of(histogram, exact.getSum(), exact.getMin(), exact.getMax()));
+  }
+
   @Override
   public void succeeded() {
     doneNs = OptionalLong.of(time.nanoTime());
@@ -42,6 +66,8 @@ final class Probe implements Completion {
 
   @Override
   public void failed(Outcome outcome, String message) {
+    // the probe's key need not exist
+    refused = outcome != Outcome.MISSING_KEY && !Timeouts.isOne(outcome, time.nanoTime() - sentNs);
     succeeded();
   }
 }

@@ -16,6 +16,7 @@ import org.etcdbench.core.observe.ClusterWatch;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.observe.probe.LatencyProbe;
 import org.etcdbench.core.quota.WriteRoom;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -115,8 +116,13 @@ public final class GuardMonitor implements AutoCloseable {
   }
 
   /** The latency of the probes sent at these clock readings, as a sentence; empty if none was. */
-  public Optional<String> probeLatency(LongPredicate underLoad) {
+  public Optional<String> probeSummary(LongPredicate underLoad) {
     return Optional.ofNullable(probe).flatMap(running -> running.waited(underLoad));
+  }
+
+  /** The latency of the probes sent at these clock readings; empty if none was. */
+  public Optional<Latency> probeLatency(LongPredicate underLoad) {
+    return Optional.ofNullable(probe).flatMap(running -> running.latency(underLoad));
   }
 
   /** The probe's reads so far, if members count them under one of these gRPC methods. */

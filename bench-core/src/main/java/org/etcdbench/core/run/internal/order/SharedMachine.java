@@ -109,7 +109,8 @@ final class SharedMachine {
         seen.serverCount(),
         seen.membersHere(),
         seen.roundTrips(),
-        seen.calls());
+        seen.calls(),
+        seen.probeReads());
   }
 
   private static Optional<Finding> interference(RunResult run) {

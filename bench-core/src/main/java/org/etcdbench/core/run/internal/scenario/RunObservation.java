@@ -21,6 +21,7 @@ import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberHost;
 import org.etcdbench.core.result.MemberMetrics;
@@ -120,8 +121,9 @@ final class RunObservation implements AutoCloseable {
    * Stops observing, if started. Call after the last iteration.
    *
    * @param sent requests that were sent so far
+   * @param probeReads the latency of the probe during the measured iterations
    */
-  void end(long sent) {
+  void end(long sent, Optional<Latency> probeReads) {
     RunObserver running = observer;
     if (running == null || observed != null) {
       return;
@@ -140,7 +142,8 @@ final class RunObservation implements AutoCloseable {
             seen.whole() ? ServerCounts.of(scenario, sent - sentBefore, seen.members()) : null,
             cluster.sharedHost().map(SharedHost::membersHere).orElse(List.of()),
             roundTrips,
-            onlyCpuTime || (seen.whole() && scenario.custom()) ? sent - sentBefore : null);
+            onlyCpuTime || (seen.whole() && scenario.custom()) ? sent - sentBefore : null,
+            probeReads.orElse(null));
   }
 
   /** What was observed; empty if nothing was measured. */

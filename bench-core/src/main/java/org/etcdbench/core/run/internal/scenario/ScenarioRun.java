@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.Leadership;
@@ -84,8 +85,10 @@ final class ScenarioRun {
 
   private final long createdNs;
 
-  /** When the load ran, counted from {@link #createdNs}, because the clock may wrap around. */
-  private final RangeSet<Long> loadedNs = TreeRangeSet.create();
+  /**
+   * When the load was measured, counted from {@link #createdNs}, because the clock may wrap around.
+   */
+  private final RangeSet<Long> measuredNs = TreeRangeSet.create();
 
   private int position;
   private Lockstep lockstep = Lockstep.alone();
@@ -223,10 +226,9 @@ final class ScenarioRun {
       }
       connect(load, leadership, guards);
       iterateAll(leadership, load, monitor);
-      monitor
-          .probeLatency(sentNs -> loadedNs.contains(sentNs - createdNs))
-          .ifPresent(listener::otherClients);
-      open.end(sent(load, monitor));
+      LongPredicate measured = sentNs -> measuredNs.contains(sentNs - createdNs);
+      monitor.probeSummary(measured).ifPresent(listener::otherClients);
+      open.end(sent(load, monitor), monitor.probeLatency(measured));
       findings.addAll(clusterFindings.silences(monitor.watch(), iterations));
     }
   }
@@ -334,11 +336,11 @@ final class ScenarioRun {
         team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add);
     long startedNs = time.nanoTime();
     List<LoopResult> results = loop.run();
-    loadedNs.add(Range.closed(startedNs - createdNs, time.nanoTime() - createdNs));
     if (step.kind() == Kind.WARMUP) {
       recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
       return results.get(0);
     }
+    measuredNs.add(Range.closed(startedNs - createdNs, time.nanoTime() - createdNs));
     for (int i = 0; i < results.size(); i++) {
       recordIteration(step.kind(), step.index() + i, steadyPart(step.index() + i, results.get(i)));
     }
