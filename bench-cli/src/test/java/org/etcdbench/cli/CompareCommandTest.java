@@ -18,6 +18,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CompareCommandTest {
   @TempDir private Path results;
@@ -45,6 +47,20 @@ class CompareCommandTest {
     Files.createDirectories(second.resolve("pprof/put"));
     assertThat(compare(first, second).endsWith(ExitCode.OK).out())
         .contains("-diff_base " + first.resolve("pprof/all.cpu.pprof"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"html, <svg", "markdown, ########"})
+  void aPageHasAChartAndTheWarningsAsText(String format, String chart) throws IOException {
+    Path first = keep(1, result("3.6.4", 1.6));
+    Path second = keep(2, result("3.7<u>", 2.4));
+
+    assertThat(
+            compare(first, second, "--ignore-fingerprint", "-o", format)
+                .endsWith(ExitCode.OK)
+                .out())
+        .containsSubsequence(chart, "WARNING", "3.6.4")
+        .doesNotContain("3.7<u>");
   }
 
   private Path withParameters() throws IOException {

@@ -17,7 +17,7 @@ final class DocLines {
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^```sh\\R(.*?)^```");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\R(.*?)^```");
   private static final Pattern OURS = Pattern.compile("(\\./)?etcd-bench (?<args>.*)");
-  private static final Pattern COMMENT = Pattern.compile("\\s#\\s.*");
+  private static final Pattern COMMENT_OR_REDIRECTION = Pattern.compile("\\s[#>]\\s.*");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
   private DocLines() {}
@@ -134,7 +134,7 @@ final class DocLines {
   }
 
   private static List<String> words(String line) {
-    return WORD.matcher(COMMENT.matcher(line).replaceFirst(""))
+    return WORD.matcher(COMMENT_OR_REDIRECTION.matcher(line).replaceFirst(""))
         .results()
         .map(word -> word.group(3) != null ? word.group(3) : unquoted(word.group()))
         .toList();

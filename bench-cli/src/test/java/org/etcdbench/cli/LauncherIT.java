@@ -99,6 +99,34 @@ class LauncherIT {
         .toList();
   }
 
+  @Test
+  void aBundledRuntimeIsPreferredToJavaHome() throws Exception {
+    Path bin = Files.createDirectories(home.resolve("runtime/bin"));
+    Files.writeString(home.resolve("runtime/PLATFORM"), "Linux");
+    Files.createSymbolicLink(
+        bin.resolve("java"), Path.of(System.getProperty("java.home"), "bin", "java"));
+
+    assertThat(start(Map.of("JAVA_HOME", "/nonexistent", "ETCD_BENCH_ARCHIVE", "off")).out())
+        .startsWith("etcd-bench ");
+  }
+
+  @Test
+  void aBundledRuntimeThatDoesNotStartNamesItsPlatform() throws Exception {
+    Files.writeString(
+        Files.createDirectories(home.resolve("runtime")).resolve("PLATFORM"), "glibc 2.34");
+
+    Started started =
+        start(
+            Map.of(),
+            "sh",
+            "-c",
+            "\"$0\" --version; echo $?",
+            home.resolve("etcd-bench").toString());
+
+    assertThat(started.out()).isEqualTo("1\n");
+    assertThat(started.err()).contains("glibc 2.34");
+  }
+
   /** Combines several checks, because creating an archive is slow. */
   @Test
   @QuickSystemTest

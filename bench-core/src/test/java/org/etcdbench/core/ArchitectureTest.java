@@ -99,6 +99,8 @@ class ArchitectureTest {
             "cluster",
             "cluster.internal",
             "driver..",
+            "result",
+            "result.internal",
             "scenario..",
             "time..",
             "workload.."),

@@ -60,6 +60,9 @@ import picocli.CommandLine.Spec;
     },
     commonOptions = {
       "--endpoints",
+      "--cacert",
+      "--cert",
+      "--key",
       "--members",
       "--conns",
       "--clients",

@@ -61,6 +61,9 @@ import picocli.CommandLine.Spec;
       "-p",
       "--cluster",
       "--endpoints",
+      "--cacert",
+      "--cert",
+      "--key",
       "--max-rate",
       "-o"
     },

@@ -71,6 +71,9 @@ import picocli.CommandLine.Spec;
     commonOptions = {
       "-p",
       "--endpoints",
+      "--cacert",
+      "--cert",
+      "--key",
       "--hosts",
       "--etcd-version",
       "--runs",

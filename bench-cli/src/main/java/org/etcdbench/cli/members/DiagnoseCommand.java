@@ -64,6 +64,9 @@ import picocli.CommandLine.Spec;
     },
     commonOptions = {
       "--endpoints",
+      "--cacert",
+      "--cert",
+      "--key",
       "--prometheus",
       "--since",
       "--interval",

@@ -20,7 +20,6 @@ import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.Detail;
-import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
@@ -31,14 +30,17 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.compare.internal.ImportLimits;
 import org.etcdbench.report.compare.internal.ImportMatching;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.ParameterKeys;
 import org.etcdbench.report.format.ComparisonJson;
+import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.view.run.ComparisonView;
 import org.etcdbench.report.internal.view.run.OmissionView;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.text.JsonText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,15 +59,17 @@ import picocli.CommandLine.Spec;
 @Usage(
     examples = {
       "etcd-bench compare results/latest --by clients",
-      "etcd-bench compare results/BEFORE results/AFTER"
+      "etcd-bench compare results/BEFORE results/AFTER",
+      "etcd-bench compare results/BEFORE results/AFTER -o html > change.html"
     },
     commonOptions = {"--by", "--base", "--rows", "--ignore-fingerprint", "--full", "-o"})
 public final class CompareCommand implements Callable<Integer> {
   private final Surroundings surroundings;
+  private final List<String> warnings = new ArrayList<>();
 
   @Spec private CommandSpec spec;
 
-  @Mixin private JsonOption json;
+  @Mixin private CompareFormatOption format;
   @Mixin private RowFilterOption rows;
   @Mixin private Detail detail;
 
@@ -96,6 +100,13 @@ public final class CompareCommand implements Callable<Integer> {
           "Compare the results, with a warning, even if they differ in more than the --by key.")
   private boolean ignoreFingerprint;
 
+  @Option(
+      names = StartSpreadOptions.SPREAD,
+      paramLabel = "SHARE",
+      description =
+          "Expected variation between separate invocations of etcd-bench, as a standard deviation in percent. Use the form latency.p99=15%% for a single metric. May be repeated. Default: 10%%.")
+  private List<String> spreads = new ArrayList<>();
+
   /** The keys that {@code --by} accepts, for help and shell completion. */
   static final class KeyNames implements Iterable<String> {
     @Override
@@ -115,9 +126,15 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    warnings.clear();
+    StartSpreads given = Options.read(StartSpreadOptions.SPREAD, () -> StartSpreads.parse(spreads));
     List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
     Optional<ComparedKey> asked = Optional.ofNullable(by).map(label -> key(label, results));
-    Comparison comparison = comparison(asked.orElseGet(() -> defaultKey(results)), results);
+    Comparison comparison =
+        InvocationSpread.given(
+            comparison(asked.orElseGet(() -> defaultKey(results)), results),
+            given.usual(),
+            given.byMetric());
     Comparability comparability = new Comparability(results, ImportLimits.measured(comparison));
     boolean capacities =
         by == null
@@ -130,6 +147,11 @@ public final class CompareCommand implements Callable<Integer> {
     }
     comparability.notes().forEach(this::warn);
     ImportLimits.warnings(comparison, results).forEach(this::warn);
+    if (!spreads.isEmpty() && (capacities || !InvocationSpread.appliesTo(comparison))) {
+      warn(
+          StartSpreadOptions.SPREAD
+              + " is ignored, because it applies only to tests that separate invocations measured");
+    }
     if (capacities) {
       return compareCapacities(results);
     }
@@ -141,8 +163,12 @@ public final class CompareCommand implements Callable<Integer> {
                 results.get(1),
                 this::warn)
             : List.of();
-    if (json.asked()) {
-      CommandOutput.print(spec, out -> ComparisonJson.write(comparison, results, checks, out));
+    if (!format.isText()) {
+      CommandOutput.print(
+          spec,
+          format.content(
+              () -> ComparisonView.page(comparison, results, checks, warnings),
+              out -> ComparisonJson.write(comparison, results, checks, out)));
       return ExitCode.OK;
     }
     if (detail.full()) {
@@ -167,12 +193,15 @@ public final class CompareCommand implements Callable<Integer> {
               "not comparable: the results have no capacity search with the same test, cluster size and target");
       return ExitCode.NOT_COMPARABLE;
     }
-    if (json.asked()) {
-      JsonOption.print(
-          Map.of("capacities", changes.stream().map(CapacityChange::sentence).toList()),
-          spec.commandLine().getOut());
-    } else {
+    if (format.isText()) {
       new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()).print(changes);
+    } else {
+      List<String> sentences = changes.stream().map(CapacityChange::sentence).toList();
+      CommandOutput.print(
+          spec,
+          format.content(
+              () -> ComparisonView.page(changes, warnings),
+              out -> out.append(JsonText.of(Map.of("capacities", sentences)))));
     }
     return ExitCode.OK;
   }
@@ -191,7 +220,7 @@ public final class CompareCommand implements Callable<Integer> {
       new SummaryOutput(surroundings.screen(), out).print(omissions.summary());
     }
     out.println();
-    out.println("Details: run the same command with --full");
+    out.println("Details: run the same command with --full, or with -o html for a page");
   }
 
   private void printChecks(List<PredictionCheck> checks) {
@@ -299,6 +328,7 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private void warn(String text) {
+    warnings.add(text);
     spec.commandLine().getErr().println("WARNING " + text);
   }
 

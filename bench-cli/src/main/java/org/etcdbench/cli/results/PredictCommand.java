@@ -1,5 +1,6 @@
 package org.etcdbench.cli.results;
 
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,10 +33,12 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.ForecastJson;
+import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.internal.view.forecast.ForecastView;
+import org.etcdbench.report.internal.view.forecast.SecondMeasurementView;
 import org.etcdbench.report.internal.write.MarkdownWriter;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
@@ -62,7 +65,18 @@ import picocli.CommandLine.Spec;
       "etcd-bench predict results/latest --members 5,7 --hosts @candidates.txt",
       "etcd-bench predict results/latest --remove m4,m5 --leader m2"
     },
-    commonOptions = {"--endpoints", "--members", "--remove", "--sync", "--hosts", "--slo", "-o"},
+    commonOptions = {
+      "--endpoints",
+      "--cacert",
+      "--cert",
+      "--key",
+      "--members",
+      "--remove",
+      "--sync",
+      "--hosts",
+      "--slo",
+      "-o"
+    },
     exitCodes = {
       @Exit(code = ExitCode.OK, meaning = "Something was predicted"),
       @Exit(code = ExitCode.FAILED, meaning = "The cluster or a host could not be measured"),
@@ -157,7 +171,10 @@ public final class PredictCommand implements Callable<Integer> {
     if (result.environment().existingCluster() && Files.exists(page)) {
       say("Report: " + page);
     }
-    return print(forecast, targets);
+    return print(
+        forecast,
+        targets,
+        SecondMeasurementView.of(result, directory, forecast, surroundings.screen().program()));
   }
 
   /** Turns a refusal into a usage error. */
@@ -200,13 +217,19 @@ public final class PredictCommand implements Callable<Integer> {
     say("WARNING: " + line);
   }
 
-  private int print(Forecast forecast, List<Slo> targets) {
+  private int print(Forecast forecast, List<Slo> targets, Optional<Document> nextStep) {
 
     if (json.asked()) {
       CommandOutput.print(spec, out -> ForecastJson.write(forecast, targets, out));
     } else {
-      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut())
-          .print(ForecastView.of(forecast, targets));
+      PrintWriter out = spec.commandLine().getOut();
+      SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
+      output.print(ForecastView.of(forecast, targets));
+      nextStep.ifPresent(
+          next -> {
+            out.println();
+            output.print(next);
+          });
     }
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (markdown != null) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 
 /** Options that set or estimate the normal variation between results. */
 final class StartSpreadOptions {
-  private static final String SPREAD = "--start-spread";
+  static final String SPREAD = "--start-spread";
   private static final String LAST = "--last";
 
   @Option(

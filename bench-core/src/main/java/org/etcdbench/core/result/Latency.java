@@ -3,6 +3,8 @@ package org.etcdbench.core.result;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.stream.LongStream;
 import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
@@ -34,6 +36,14 @@ public record Latency(long count, long sumNs, long minNs, long maxNs, String his
     long count = histogram.getTotalCount();
     return new Latency(
         count, sumNs, count == 0 ? 0 : minNs, count == 0 ? 0 : maxNs, encode(histogram));
+  }
+
+  /** Summarizes single values. */
+  public static Latency ofValues(long... valuesNs) {
+    Histogram histogram = newHistogram();
+    LongStream.of(valuesNs).forEach(histogram::recordValue);
+    LongSummaryStatistics exact = LongStream.of(valuesNs).summaryStatistics();
+    return of(histogram, exact.getSum(), exact.getMin(), exact.getMax());
   }
 
   /** Combines several distributions into one. */

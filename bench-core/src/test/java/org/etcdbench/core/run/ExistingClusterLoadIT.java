@@ -28,6 +28,7 @@ import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.core.scenario.ClosedLoad;
@@ -250,6 +251,8 @@ class ExistingClusterLoadIT {
     long probeReads = counted.client() - run.ok().count();
     // the probe also reads while the counters are scraped, and the load may end with one in flight
     assertThat(probeReads).isGreaterThan(1);
+    assertThat(run.observations().map(Observations::probeReads).orElseThrow().count())
+        .isBetween(1L, probeReads);
     assertThat(Math.abs(counted.server() - counted.client())).isLessThan(probeReads);
   }
 

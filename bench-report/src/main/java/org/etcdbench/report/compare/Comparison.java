@@ -1,6 +1,7 @@
 package org.etcdbench.report.compare;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -59,11 +60,20 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
    *
    * @param value the value of the compared key
    * @param source the zero-based index of the result that contains the scenario
+   * @param startSpreads the standard deviation between invocations by metric name, where 0.06 is
+   *     6%. For other metrics, it is assumed
    */
-  public record Row(String value, ScenarioResult result, int source) {
+  public record Row(
+      String value, ScenarioResult result, int source, Map<String, Double> startSpreads) {
+    /** Creates a row whose variation between invocations is assumed. */
+    public Row(String value, ScenarioResult result, int source) {
+      this(value, result, source, Map.of());
+    }
+
     public Row {
       Objects.requireNonNull(value, "value is null");
       Objects.requireNonNull(result, "result is null");
+      startSpreads = Map.copyOf(startSpreads);
     }
 
     /** Estimates how a metric differs from the baseline row, across runs. */

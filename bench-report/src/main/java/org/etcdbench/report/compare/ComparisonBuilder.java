@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,9 +61,9 @@ final class ComparisonBuilder {
     for (int source = 0; source < results.size(); source++) {
       for (ScenarioResult row : results.get(source).scenarios()) {
         if (hasKey(row)) {
-          all.add(new Row(value(row, source, names), row, source));
+          all.add(new Row(value(row, source, names), row, source, Map.of()));
         } else if (unvaried.contains(row)) {
-          all.add(new Row(NO_VARIANT, row, source));
+          all.add(new Row(NO_VARIANT, row, source, Map.of()));
         }
       }
     }

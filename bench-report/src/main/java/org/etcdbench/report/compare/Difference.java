@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -86,13 +87,12 @@ public record Difference(
         metric,
         base,
         other,
-        scored -> {
-          RatioEstimate ofRuns = quotient(scored, base, other, false);
-          return LogEstimate.unpaired(scores(scored, base), scores(scored, other))
-              .map(runs -> runs.withError(logError))
-              .map(all -> withTest(ofRuns, all.interval95(ofRuns.ratio()), all.pBeyond(1)))
-              .orElse(ofRuns);
-        });
+        scored ->
+            InvocationSpread.widened(
+                quotient(scored, base, other, false),
+                scores(scored, base),
+                scores(scored, other),
+                logError));
   }
 
   /**

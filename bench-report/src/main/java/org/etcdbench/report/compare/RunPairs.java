@@ -2,9 +2,9 @@ package org.etcdbench.report.compare;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.compare.internal.Alternation;
 import org.etcdbench.report.stats.LogEstimate;
 
 /** Decides whether the runs of two rows are compared in pairs. */
@@ -27,19 +27,11 @@ public final class RunPairs {
     return base.importedRow().isEmpty() && numbers(base).equals(numbers(other));
   }
 
-  /**
-   * Whether there are several repetitions, and both rows began each before either began the next.
-   */
+  /** Whether two results measured the same repetitions in turn. */
   static boolean alternated(ScenarioResult base, ScenarioResult other) {
-    List<RunResult> a = base.measuredRuns();
-    List<RunResult> b = other.measuredRuns();
-    return a.size() >= LogEstimate.MIN_RUNS
+    return base.measuredRuns().size() >= LogEstimate.MIN_RUNS
         && sameRepetitions(base, other)
-        && IntStream.range(1, a.size())
-            .allMatch(
-                i ->
-                    a.get(i - 1).startedAt().isBefore(b.get(i).startedAt())
-                        && b.get(i - 1).startedAt().isBefore(a.get(i).startedAt()));
+        && Alternation.between(base, other);
   }
 
   private static List<Integer> numbers(ScenarioResult row) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.Omission;
 import org.etcdbench.report.format.internal.export.AnswerJson;
 import org.etcdbench.report.format.internal.export.JsonFormat;
@@ -37,13 +38,17 @@ public final class ComparisonJson {
     results.stream().map(BenchResult::id).forEach(object.putArray("results")::add);
     Summary summary = Summary.of(results.size() > 1 ? comparison.shared() : comparison, results);
     AnswerJson.putHeadline(object, summary.headline().changes());
+    if (InvocationSpread.appliesTo(comparison)) {
+      object.put("start_spread", InvocationSpread.isAssumed(comparison) ? "assumed" : "given");
+    }
     for (PredictionCheck check : checks) {
       ForecastJson.put(
           object
               .withArrayProperty("predictions")
               .addObject()
               .put("load", check.load())
-              .put("change", check.change()),
+              .put("change", check.change())
+              .put("held", check.held().orElse(null)),
           check.predicted(),
           Optional.of(check.measured()));
     }

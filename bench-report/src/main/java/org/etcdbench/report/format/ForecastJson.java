@@ -76,6 +76,7 @@ public final class ForecastJson {
         .put("tolerated_failures", FaultTolerance.tolerated(size.members()))
         .put("new_members", size.newMembers().isEmpty() ? null : size.newMembers());
     objectOrNull(node, "assumed", size.assumed(), ForecastJson::put);
+    objectOrNull(node, "causes", size.causes(), ForecastJson::put);
     objectOrNull(node, "predicted_latency_mean_ms", size.latencyMs(), ForecastJson::put);
     objectOrNull(node, "predicted_latency_p99_ms", size.p99Ms(), ForecastJson::put);
     objectOrNull(node, "predicted_qps", size.perSec(), ForecastJson::put);
@@ -103,5 +104,15 @@ public final class ForecastJson {
     node.put("leader", members.leader());
     members.leaving().forEach(node.putArray("leaving")::add);
     members.joiningSyncMs().forEach(node.putArray("joining_sync_ms")::add);
+  }
+
+  private static void put(ObjectNode node, Forecast.Causes causes) {
+    node.put("member_count_ms", causes.memberCountMs())
+        .put("disks_ms", causes.disksMs())
+        .put("network_ms", causes.networkMs())
+        .put("slow_quorum", causes.slowQuorum())
+        .put("slow_member_ms", causes.slowMemberMs().stream().boxed().findFirst().orElse(null))
+        .put("reason", causes.reason())
+        .put("remedy", causes.remedy());
   }
 }

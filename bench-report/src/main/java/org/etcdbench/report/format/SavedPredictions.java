@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -178,9 +179,25 @@ public final class SavedPredictions {
         node.path("new_members").asText(""),
         range(node.path("predicted_latency_p99_ms")),
         Optional.empty(),
-        Optional.of(node.path("assumed"))
-            .filter(JsonNode::isObject)
-            .map(SavedPredictions::members));
+        Optional.of(node.path("assumed")).filter(JsonNode::isObject).map(SavedPredictions::members),
+        causes(node.path("causes")));
+  }
+
+  private static Optional<Forecast.Causes> causes(JsonNode node) {
+    return Optional.of(
+            new Forecast.Causes(
+                node.path("member_count_ms").asDouble(Double.NaN),
+                node.path("disks_ms").asDouble(Double.NaN),
+                node.path("network_ms").asDouble(Double.NaN),
+                node.path("slow_quorum").asBoolean(),
+                DoubleStream.of(node.path("slow_member_ms").asDouble())
+                    .filter(ms -> ms > 0)
+                    .findFirst(),
+                node.path("reason").asText(),
+                node.path("remedy").asText()))
+        .filter(
+            causes ->
+                Double.isFinite(causes.memberCountMs() + causes.disksMs() + causes.networkMs()));
   }
 
   private static Forecast.Members members(JsonNode node) {

@@ -78,6 +78,8 @@ public record Forecast(
    * @param p99Ms empty if it is withheld, and for concurrent clients
    * @param measured the same test at this size, if the result has it
    * @param assumed empty for a prediction that was saved without it
+   * @param causes empty if the mean is withheld, for all tests but the lightest, and for a
+   *     prediction that was saved without them
    */
   public record Size(
       int members,
@@ -88,7 +90,33 @@ public record Forecast(
       String newMembers,
       Optional<Range> p99Ms,
       Optional<ScenarioResult> measured,
-      Optional<Members> assumed) {
+      Optional<Members> assumed,
+      Optional<Causes> causes) {
+
+    /** Creates a prediction without causes. */
+    public Size(
+        int members,
+        Optional<Range> latencyMs,
+        Optional<Range> perSec,
+        Optional<String> withheld,
+        Optional<String> limit,
+        String newMembers,
+        Optional<Range> p99Ms,
+        Optional<ScenarioResult> measured,
+        Optional<Members> assumed) {
+      this(
+          members,
+          latencyMs,
+          perSec,
+          withheld,
+          limit,
+          newMembers,
+          p99Ms,
+          measured,
+          assumed,
+          Optional.empty());
+    }
+
     /** Creates a prediction of the mean and the throughput only. */
     public Size(
         int members,
@@ -108,6 +136,26 @@ public record Forecast(
           Optional.empty());
     }
   }
+
+  /**
+   * Why the mean latency would change. The three parts add up to the change, and may be negative.
+   *
+   * @param slowQuorum whether writes would wait for slow members, because they are a majority or
+   *     lead
+   * @param slowMemberMs how long the slowest member would take to acknowledge a write; empty if
+   *     none is much slower than the others
+   * @param reason a clause such as {@code the new disks are slow}; empty if the change is small, or
+   *     no part causes most of it
+   * @param remedy a sentence; empty if no step would help much
+   */
+  public record Causes(
+      double memberCountMs,
+      double disksMs,
+      double networkMs,
+      boolean slowQuorum,
+      OptionalDouble slowMemberMs,
+      String reason,
+      String remedy) {}
 
   /**
    * The members that a prediction assumes.

@@ -1,5 +1,6 @@
 package org.etcdbench.report.scaleout;
 
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,7 +10,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
@@ -209,6 +209,7 @@ public final class Forecaster {
     ScenarioResult row = model.test().row();
     String details = words.details(row);
     Optional<TailModel> tail = model.tail();
+    boolean explained = representative().equals(Optional.of(model));
     return new Forecast.Test(
         row,
         words.loadAlone(row) + (details.isEmpty() ? "" : ", " + details),
@@ -222,7 +223,8 @@ public final class Forecaster {
                         outcome,
                         PredictionCheck.sameTest(row, outcome.members(), result)
                             .filter(any -> !plan.namesMembers()),
-                        tail))
+                        tail,
+                        explained))
             .toList());
   }
 
@@ -245,9 +247,12 @@ public final class Forecaster {
             model -> {
               OutcomeRemarks about = new OutcomeRemarks(model, outcomes);
               List<Forecast.Size> sizes = tests.get(models.indexOf(model)).sizes();
-              IntStream.range(0, outcomes.size())
-                  .filter(i -> sizes.get(i).latencyMs().isPresent())
-                  .forEach(i -> about.about(outcomes.get(i)).ifPresent(remarks::add));
+              Streams.forEachPair(
+                  outcomes.stream(),
+                  sizes.stream(),
+                  (outcome, size) ->
+                      size.causes()
+                          .ifPresent(causes -> remarks.addAll(about.about(outcome, causes))));
               about.aboutCurrent().filter(any -> model.misfit().isEmpty()).ifPresent(remarks::add);
               remarks.add(String.join(" ", about.assumptions()));
             });

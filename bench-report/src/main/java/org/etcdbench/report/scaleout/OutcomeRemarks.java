@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.MemberTiming;
@@ -17,8 +17,6 @@ import org.etcdbench.report.compare.RowWords;
 
 /** Explains the outcomes of a plan, from the test that best reflects the members' timings. */
 record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
-  /** A change of the mean latency by this factor is explained. */
-  private static final double LARGE_FACTOR = 1.25;
 
   /** Uneven syncs are named if they cause this share of a slowdown. */
   private static final double UNEVEN_SHARE = 0.5;
@@ -39,16 +37,18 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
                     + RowWords.uncapitalized(text));
   }
 
-  /** The causes, risks and remedies of an outcome; empty if there are none. */
-  Optional<String> about(Outcome outcome) {
+  /**
+   * A remark on the causes and risks of an outcome, and one on its remedy, as far as it has them.
+   */
+  List<String> about(Outcome outcome, Forecast.Causes causes) {
     Quorum after = outcome.of(current());
     SlowMembers slow = SlowMembers.in(List.of(after));
     double latencyMs = model.predictedMs(outcome::of);
     QuorumText text = new QuorumText(after, slow, latencyMs);
-    boolean large = Math.abs(Math.log(latencyMs / model.measuredMs())) >= Math.log(LARGE_FACTOR);
+    boolean large = OutcomeCauses.isLarge(model.measuredMs(), latencyMs);
     List<String> sentences = new ArrayList<>();
     if (large) {
-      sentences.add(causes(outcome));
+      sentences.add(parts(causes));
       double unevenMs = latencyMs - model.steady().predictedMs(outcome::of);
       double addedMs = latencyMs - model.measuredMs();
       // overlapping writes wait in ways that the steady model omits, even if syncs are even
@@ -68,10 +68,11 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
     if (!text.delaysWrites()) {
       text.risk().ifPresent(risk -> sentences.add(text.evidence() + " " + risk));
     }
-    new Remedies(model, outcome::of).sentence().ifPresent(sentences::add);
-    return sentences.isEmpty()
-        ? Optional.empty()
-        : Optional.of(name(outcome) + ": " + String.join(" ", sentences));
+
+    return Stream.of(String.join(" ", sentences), causes.remedy())
+        .filter(remark -> !remark.isEmpty())
+        .map(remark -> name(outcome) + ": " + remark)
+        .toList();
   }
 
   private static String name(Outcome outcome) {
@@ -79,31 +80,14 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
         + (outcome.label().isEmpty() ? "" : ", if new ones are " + outcome.label());
   }
 
-  /** Changes one thing at a time, as {@link LatencySplit} does for measurements. */
-  private String causes(Outcome outcome) {
-    double countMs = changeMs(outcome, (typical, member) -> typical);
-    double disksMs =
-        changeMs(outcome, (typical, member) -> member.withRoundTrip(typical.roundTripMs()))
-            - countMs;
-    double networkMs = model.predictedMs(outcome::of) - model.measuredMs() - countMs - disksMs;
+  private static String parts(Forecast.Causes causes) {
     return "The change comes from the member count ("
-        + Units.signed(countMs, 1)
+        + Units.signed(causes.memberCountMs(), 1)
         + " ms), disks ("
-        + Units.signed(disksMs, 1)
+        + Units.signed(causes.disksMs(), 1)
         + " ms) and the network ("
-        + Units.signed(networkMs, 1)
+        + Units.signed(causes.networkMs(), 1)
         + " ms).";
-  }
-
-  /** The change in latency if each member were replaced, given the typical current member. */
-  private double changeMs(Outcome outcome, BinaryOperator<MemberTiming> replacement) {
-    return model.mean(
-        run -> {
-          UnaryOperator<MemberTiming> replace =
-              member -> replacement.apply(run.timings().typical(), member);
-          return run.predictedMs(outcome.of(run.timings()).map(replace))
-              - run.predictedMs(run.timings().map(replace));
-        });
   }
 
   private static String waitsFor(Quorum cluster) {

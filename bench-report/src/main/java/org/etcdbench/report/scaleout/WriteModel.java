@@ -120,9 +120,13 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
    *
    * @param measured the same test at the outcome's size, if the result has it
    * @param tail from {@link #tail}
+   * @param explained whether to find the causes
    */
   Forecast.Size predict(
-      Outcome outcome, Optional<ScenarioResult> measured, Optional<TailModel> tail) {
+      Outcome outcome,
+      Optional<ScenarioResult> measured,
+      Optional<TailModel> tail,
+      boolean explained) {
     Optional<Resource> limit = limit(outcome);
     Optional<String> withheld =
         misfit(predictedMs(outcome::of)).or(() -> limit.flatMap(this::obstacle));
@@ -137,7 +141,8 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
           outcome.label(),
           Optional.empty(),
           measured,
-          assumed);
+          assumed,
+          Optional.empty());
     }
     Range latency = latencyMs(outcome, limit);
     // Little's law, scaled to the measured throughput
@@ -160,7 +165,8 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
         outcome.label(),
         tail.flatMap(model -> p99Ms(model, outcome, latency)),
         measured,
-        assumed);
+        assumed,
+        explained ? Optional.of(new OutcomeCauses(this, outcome).find()) : Optional.empty());
   }
 
   private Range latencyMs(Outcome outcome, Optional<Resource> limit) {

@@ -66,4 +66,9 @@ final class ChangeText {
     double pct = 100 * Math.abs(ratio - 1);
     return Units.percent(pct, pct < 0.95 || ratio < 0.01 ? 1 : 0);
   }
+
+  /** Such as {@code 2.1 times} or {@code 18 times}. */
+  static String times(double ratio) {
+    return Units.fixed(ratio, ratio < 9.95 ? 1 : 0) + " times";
+  }
 }

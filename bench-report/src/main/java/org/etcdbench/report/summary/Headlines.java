@@ -59,8 +59,9 @@ final class Headlines {
    * Builds the headline.
    *
    * @param more sentences to end with; empty ones are ignored
+   * @param findings sentences for a conclusion about sizes; may be empty
    */
-  Headline headline(List<String> more) {
+  Headline headline(List<String> more, String findings) {
     if (figures.isEmpty()) {
       return Headline.NONE;
     }
@@ -85,7 +86,7 @@ final class Headlines {
     int omitted = all.size() - shown.size();
     String rest =
         omitted == 0 ? "" : "The full report has " + Units.count(omitted, "more change") + ".";
-    Optional<String> conclusion = conclusion();
+    Optional<String> conclusion = conclusion(findings);
     List<String> remarks = new ArrayList<>(List.of(rest));
     remarks.addAll(more);
     if (effects.comparesSizes() && conclusion.isEmpty()) {
@@ -96,7 +97,7 @@ final class Headlines {
   }
 
   /** Empty if a size has no usable figure for its writes, because the rest would flatter it. */
-  private Optional<String> conclusion() {
+  private Optional<String> conclusion(String findings) {
     Set<String> sizesWithCost =
         figures.stream()
             .filter(this::isCostOfSize)
@@ -111,10 +112,10 @@ final class Headlines {
     List<HeadlineChange> changes = figures.stream().map(this::valueForSentence).toList();
     return new SizeConclusion(changes, !cpus().isEmpty(), conditions())
         .sentence()
-        .map(sentence -> sentence + " " + FaultTolerance.conclusion(voters()));
+        .map(sentence -> Texts.join(" ", sentence, findings, FaultTolerance.conclusion(voters())));
   }
 
-  private List<String> voters() {
+  List<String> voters() {
     return FaultTolerance.voters(
         comparison.values(), Results.rows(comparison).map(Comparison.Row::result).toList());
   }
@@ -145,9 +146,7 @@ final class Headlines {
   }
 
   private String allowance() {
-    return InvocationSpread.appliesTo(comparison)
-        ? ", which include the variation between invocations"
-        : "";
+    return InvocationSpread.allowance(comparison).map(", which "::concat).orElse("");
   }
 
   private String heading() {

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -33,9 +32,6 @@ record LargestChanges(
 
   /** Members' costs are precise enough that smaller changes are often significant, but harmless. */
   private static final double MIN_COST_FACTOR = 1.05;
-
-  /** Runs that cannot rule out a change by this factor are no evidence that nothing changed. */
-  private static final double UNDETECTED_FACTOR = 2;
 
   private record Found(Comparison.Group group, Comparison.Row row, Metric metric, Change change) {
     double factor() {
@@ -80,25 +76,9 @@ record LargestChanges(
         headline.heading(), lines, headline.remarks(), changes, headline.conclusion());
   }
 
-  /**
-   * Whether every test was compared, and no change is significant or nearly so, or could be very
-   * large.
-   */
-  boolean findsNothing(Headline headline) {
-    Stream<Change> ofTests =
-        wholeTests().flatMap(group -> speeds(group).skip(1)).map(Found::change);
-    Differences differences = Differences.of(comparison);
-    return !headline.isEmpty()
-        && Results.rows(comparison)
-            .flatMap(row -> differences.of(row).stream())
-            .map(Change::of)
-            .noneMatch(Change::significant)
-        && Stream.concat(headline.changes().stream().map(HeadlineChange::change), ofTests)
-            .allMatch(
-                change ->
-                    change.interval95().filter(interval -> interval.contains(1)).isPresent()
-                        && change.low() > 1 / UNDETECTED_FACTOR
-                        && change.high() < UNDETECTED_FACTOR);
+  /** The change in the throughput of each whole test, or in its latency if its rate is fixed. */
+  List<HeadlineChange> ofAllTests() {
+    return wholeTests().flatMap(group -> speeds(group).skip(1)).map(this::value).toList();
   }
 
   private static Optional<Found> largest(Stream<Found> all, double aboveFactor) {

@@ -124,7 +124,7 @@ record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String co
             && Set.of(Operation.PUT, Operation.RANGE).contains(change.scenario().operation());
     String what = countable ? name(change) : change.metric().title() + " for " + name(change);
     if (ratio >= ChangeText.MANY_TIMES) {
-      return Units.fixed(ratio, ratio < 9.95 ? 1 : 0) + " times the " + what;
+      return ChangeText.times(ratio) + " the " + what;
     }
     String less = countable ? " fewer" : " lower";
     String more = countable ? " more" : " higher";

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,7 +17,6 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.scenario.Phase;
@@ -57,6 +55,8 @@ final class Summarizer {
   private final RowWords words;
   private final Metric latency;
   private final MachineEffects effects;
+  private final OtherClients otherClients;
+  private final MemberRemarks members;
   private final KeyFigures keyFigures;
   private final List<KeyFigure> figures;
 
@@ -69,6 +69,8 @@ final class Summarizer {
     List<ScenarioResult> rows = ImportMatching.naming(comparison);
     this.words = RowWords.without(comparison.key(), rows);
     this.effects = new MachineEffects(results, comparison);
+    this.otherClients = new OtherClients(comparison, words);
+    this.members = new MemberRemarks(results, comparison, Explanation.of(comparison));
     this.keyFigures = new KeyFigures(results, comparison);
     this.figures = keyFigures.all();
     this.latency = keyFigures.latency();
@@ -97,11 +99,13 @@ final class Summarizer {
     String sufficient =
         results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
     String onlyMeasured = SeparateMachines.onlyMeasured(keyFigures, figures);
-    Headline key = headlines.headline(List.of(onlyMeasured, sufficient, uncompared(headlineTests)));
+    Headline key =
+        headlines.headline(
+            List.of(onlyMeasured, sufficient, uncompared(headlineTests)), findings());
     // parts repeat the problems of their test, but can also have their own
     boolean onlyPartsInvalid = usable(wholes) && !rows().allMatch(row -> row.verdict().valid());
     Standing standing = Standings.of(results, onlyPartsInvalid ? tests : wholes, headlineRuns());
-    Headline headline = results.size() > 1 ? acrossResults(key, test, standing) : key;
+    Headline headline = results.size() > 1 ? acrossResults(key, test, standing, headlines) : key;
     RunSentences answer =
         new RunSentences(
             comparison.key(),
@@ -118,7 +122,8 @@ final class Summarizer {
     }
     SlowWatchers.sentence(results).ifPresent(remarks::add);
     remarks.addAll(FailedCalls.sentences(results));
-    remarks.addAll(aboutMembers(Explanation.of(comparison)));
+    otherClients.sentence().ifPresent(remarks::add);
+    remarks.addAll(members.sentences());
     return new Summary(
         Title.of(results, comparison),
         standing,
@@ -137,24 +142,40 @@ final class Summarizer {
         remarks);
   }
 
+  /**
+   * What the conclusion of a scale-out must say, so that nobody blames the member count or
+   * overlooks the reads.
+   */
+  private String findings() {
+    return results.size() == 1
+        ? ""
+        : Texts.join(" ", members.mainCause().orElse(""), otherClients.loss().orElse(""));
+  }
+
   private static boolean usable(List<TestRow> tests) {
     return tests.stream().flatMap(test -> test.figures().stream()).allMatch(Figures::usable);
   }
 
-  /** Adds the largest changes, and says so if an existing cluster has none. */
+  /** Adds the largest changes, and the answer if separate invocations have no significant one. */
   private Headline acrossResults(
-      Headline key, Function<Comparison.Group, TestRow> test, Standing standing) {
+      Headline key,
+      Function<Comparison.Group, TestRow> test,
+      Standing standing,
+      Headlines headlines) {
     LargestChanges largest = new LargestChanges(comparison, effects, words, latency, test);
-    Headline headline = largest.addTo(key);
-    boolean unchanged =
-        standing.badge() == Standing.Badge.RESULT
-            && InvocationSpread.appliesTo(comparison)
-            && largest.findsNothing(headline);
-    if (!unchanged) {
+    Headline headline = otherClients.addTo(largest.addTo(key));
+    boolean complete =
+        standing.badge() == Standing.Badge.RESULT || standing.badge() == Standing.Badge.PRELIMINARY;
+    if (!complete || !InvocationSpread.appliesTo(comparison)) {
       return headline;
     }
-    return headline.withConclusion(
-        Texts.join(" ", "No significant change was found.", headline.conclusion()));
+    // a conclusion about sizes ends with their fault tolerance
+    String tolerance =
+        key.conclusion().isEmpty() ? "" : FaultTolerance.conclusion(headlines.voters());
+    return new UndecidedConclusion(comparison, differences, largest.ofAllTests())
+        .sentence(headline)
+        .map(sentence -> headline.withConclusion(Texts.join(" ", sentence, tolerance)))
+        .orElse(headline);
   }
 
   /** The fewest runs behind the headline of a comparison of sizes; empty for other summaries. */
@@ -167,42 +188,6 @@ final class Summarizer {
         .filter(group -> KeyFigures.inHeadline(group.rows().get(0).result().scenario()));
   }
 
-  /** Results from before and after a scale-out get estimated causes even if no member is slow. */
-  private List<String> aboutMembers(Explanation explanation) {
-    List<String> sentences = new ArrayList<>(explanation.answer());
-    if (sentences.isEmpty() && results.size() > 1) {
-      explanation.sizes().stream()
-          .reduce((smaller, larger) -> larger)
-          .flatMap(Explanation.Size::change)
-          .ifPresent(sentences::add);
-    }
-    // the explanation of results with equal sizes names the leaders if slow members mattered
-    if (!(comparison.key() instanceof ComparedKey.OfResult) || explanation.doubts().isEmpty()) {
-      leaderChange().ifPresent(sentences::add);
-    }
-    explanation.risk().ifPresent(sentences::add);
-    return sentences;
-  }
-
-  /** Managed members elect a new leader in every run, so only existing clusters are compared. */
-  private Optional<String> leaderChange() {
-    List<String> leaders =
-        results.stream()
-            .filter(result -> result.environment().existingCluster())
-            .flatMap(
-                result ->
-                    result.scenarios().stream()
-                        .flatMap(row -> row.measuredRuns().stream())
-                        .flatMap(run -> run.before().answered().stream())
-                        .filter(MemberStatus::leader)
-                        .map(MemberStatus::name)
-                        .limit(1))
-            .toList();
-    return leaders.size() == results.size() && Set.copyOf(leaders).size() > 1
-        ? Optional.of("The leader differs: " + String.join(", then ", leaders) + ".")
-        : Optional.empty();
-  }
-
   private Set<Figures> singleClient(Function<Comparison.Group, TestRow> test) {
     return comparison.groups().stream()
         .flatMap(
@@ -213,9 +198,14 @@ final class Summarizer {
         .collect(Collectors.toSet());
   }
 
-  /** Empty if results are compared, because a sentence about one cluster would be ambiguous. */
+  /**
+   * Empty if a sentence about one of several results would be ambiguous, or hide that another
+   * stopped.
+   */
   private String text(RunSentences answer, String sufficient) {
-    if (comparison.key() instanceof ComparedKey.OfResult && results.size() > 1) {
+    boolean stopped =
+        results.stream().anyMatch(result -> result.status() != BenchResult.Status.COMPLETE);
+    if (results.size() > 1 && (stopped || comparison.key() instanceof ComparedKey.OfResult)) {
       return "";
     }
     return sufficient.isEmpty() ? answer.text() : sufficient;

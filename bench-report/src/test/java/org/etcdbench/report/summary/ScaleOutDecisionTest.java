@@ -87,8 +87,8 @@ class ScaleOutDecisionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5, 2.2, true", "3, 2.2, false", "5, 4, false"})
-  void noChangeIsConcludedOnlyFromEnoughSimilarRuns(int runs, double afterMs, boolean concluded) {
+  @CsvSource({"5, 2.2, true", "3, 2.2, true", "5, 4, false"})
+  void onlyAnUndecidedChangeNeedsAConclusion(int runs, double afterMs, boolean concluded) {
     List<BenchResult> results = List.of(measured(3, runs, 2), measured(3, 5, afterMs));
 
     Summary summary = Summary.of(Comparison.by(new ComparedKey.OfResult(), results), results);
@@ -118,7 +118,7 @@ class ScaleOutDecisionTest {
     Summary summary = Summary.of(Comparison.by(new ComparedKey.OfResult(), results), results);
 
     assertThat(summary.headline().changes().get(0).decision()).isEqualTo(Change.Kind.UNCLEAR);
-    assertThat(summary.headline().conclusion()).isEmpty();
+    assertThat(summary.headline().conclusion()).containsSubsequence("78%", "98%");
     assertThat(summary.caveats()).anyMatch(caveat -> caveat.contains("30%"));
   }
 }

@@ -120,7 +120,8 @@ public final class BenchmarkHelp {
     boolean range = topic.subcommand() == Subcommand.RANGE;
     List<OptionHelp> options =
         all.options().stream().flatMap(option -> asUsedBy(topic, option).stream()).toList();
-    List<String> common = new ArrayList<>(List.of("--endpoints", "--members"));
+    List<String> common =
+        new ArrayList<>(List.of("--endpoints", "--cacert", "--cert", "--key", "--members"));
     options.stream()
         .filter(option -> option.group() == Heading.Group.LOAD)
         .forEach(option -> common.addAll(option.names()));

@@ -63,6 +63,9 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
           .ifPresent(command -> lines.add("Try: " + command.text(program)));
     }
     lines.addAll(warnings(summary));
+    if (result.environment().existingCluster()) {
+      lines.addAll(summary.explanation());
+    }
     List<String> explanation = new ArrayList<>();
     if (!summary.bottleneck().isEmpty()) {
       explanation.add("Bottleneck: " + summary.bottleneck() + ".");

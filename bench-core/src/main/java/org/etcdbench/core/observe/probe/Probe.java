@@ -1,10 +1,8 @@
 package org.etcdbench.core.observe.probe;
 
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.HdrHistogram.Histogram;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.internal.Timeouts;
@@ -44,19 +42,12 @@ final class Probe implements Completion {
 
   /** Leaves out refusals, whose time says nothing about reads. Empty if no probe remains. */
   static Optional<Latency> latency(List<Probe> probes, long nowNs) {
-    Histogram histogram = Latency.newHistogram();
-    LongSummaryStatistics exact = new LongSummaryStatistics();
-    probes.stream()
-        .filter(probe -> !probe.refused)
-        .mapToLong(probe -> probe.tookNs(nowNs))
-        .forEach(
-            ns -> {
-              histogram.recordValue(ns);
-              exact.accept(ns);
-            });
-    return exact.getCount() == 0
-        ? Optional.empty()
-        : Optional.of(Latency.of(histogram, exact.getSum(), exact.getMin(), exact.getMax()));
+    long[] tookNs =
+        probes.stream()
+            .filter(probe -> !probe.refused)
+            .mapToLong(probe -> probe.tookNs(nowNs))
+            .toArray();
+    return tookNs.length == 0 ? Optional.empty() : Optional.of(Latency.ofValues(tookNs));
   }
 
   @Override

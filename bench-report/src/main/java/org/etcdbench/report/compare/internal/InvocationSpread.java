@@ -1,9 +1,16 @@
 package org.etcdbench.report.compare.internal;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -11,11 +18,12 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.stats.RatioEstimate;
 
 /**
- * The variation between two measurements of an existing cluster that their runs do not show. The
- * runs of one invocation share the state of the machines, and cannot alternate with those from
- * before a change.
+ * The variation between two invocations that their runs do not show. The runs of one invocation
+ * share the state of the machines, which cancels out only if they alternate with the others.
  */
 public final class InvocationSpread {
   /** The assumed standard deviation of one invocation's logarithm. */
@@ -27,7 +35,59 @@ public final class InvocationSpread {
   /** From here on, steal time adds more to an interval than the usual variation does. */
   private static final double NOTABLE_STEAL_PCT = 5;
 
+  /**
+   * Kernel work for the members counts as that of other processes, and differs by up to this much.
+   */
+  private static final double KERNEL_BUSY_PCT = 7;
+
+  /** These do not depend on the speed of the machine. */
+  private static final Set<Metric> SIZES =
+      Set.of(Metrics.MEMORY_HEAP, Metrics.MEMORY_RESIDENT, Metrics.BYTES_WAL, Metrics.BYTES_PEER);
+
   private InvocationSpread() {}
+
+  /**
+   * Replaces the assumed variation with the user's, as standard deviations where 0.06 is 6%.
+   *
+   * @param usual for the metrics that have no value of their own
+   */
+  public static Comparison given(
+      Comparison comparison, OptionalDouble usual, Map<String, Double> byMetric) {
+    Map<String, Double> spreads = new HashMap<>();
+    usual.ifPresent(share -> Metrics.all().forEach(metric -> spreads.put(metric.name(), share)));
+    spreads.putAll(byMetric);
+    UnaryOperator<Comparison.Row> withSpreads =
+        row -> new Comparison.Row(row.value(), row.result(), row.source(), spreads);
+    return new Comparison(
+        comparison.key(),
+        comparison.values(),
+        comparison.groups().stream()
+            .map(
+                group ->
+                    new Comparison.Group(
+                        group.label(), group.rows().stream().map(withSpreads).toList()))
+            .toList());
+  }
+
+  /** Whether any metric lacks a value from the user. */
+  public static boolean isAssumed(Comparison comparison) {
+    return Results.rows(comparison)
+        .anyMatch(row -> row.startSpreads().size() < Metrics.all().size());
+  }
+
+  /**
+   * What the intervals allow for, to follow "intervals"; empty if this variation does not apply.
+   */
+  public static Optional<String> allowance(Comparison comparison) {
+    boolean anyGiven = Results.rows(comparison).anyMatch(row -> !row.startSpreads().isEmpty());
+    String assumed =
+        "assume that invocations vary by "
+            + Math.round(100 * LOG_DEVIATION)
+            + (anyGiven ? "%, except as given in --start-spread" : "% (--start-spread)");
+    return Optional.of(
+            isAssumed(comparison) ? assumed : "include the given variation between invocations")
+        .filter(any -> appliesTo(comparison));
+  }
 
   /** Whether the intervals of any compared rows include this variation. */
   public static boolean appliesTo(Comparison comparison) {
@@ -43,8 +103,52 @@ public final class InvocationSpread {
     if (fixedRate || !separates(base, other)) {
       return 0;
     }
+    if (SIZES.contains(metric)) {
+      return Math.sqrt(2) * other.startSpreads().getOrDefault(metric.name(), 0.0);
+    }
+    double deviation = other.startSpreads().getOrDefault(metric.name(), LOG_DEVIATION);
     double stealPoints = stealPct(other.result()) - stealPct(base.result());
-    return Math.hypot(Math.sqrt(2) * LOG_DEVIATION, LOG_DEVIATION_PER_STEAL_POINT * stealPoints);
+    return Math.hypot(
+        Math.sqrt(2) * deviation,
+        Math.hypot(
+            LOG_DEVIATION_PER_STEAL_POINT * stealPoints,
+            otherProcessesLogError(base.result(), other.result())));
+  }
+
+  /** Busy members are as fast as the share of the CPUs that other processes leave them. */
+  private static double otherProcessesLogError(ScenarioResult base, ScenarioResult other) {
+    double[] busyPct =
+        Stream.of(base, other)
+            .flatMap(row -> row.foundCause().stream())
+            .flatMap(cause -> Stream.ofNullable(cause.indicators().get(Indicator.OTHERS_BUSY_PCT)))
+            .mapToDouble(pct -> pct)
+            .sorted()
+            .toArray();
+    if (busyPct.length < 2 || busyPct[1] - busyPct[0] <= KERNEL_BUSY_PCT) {
+      return 0;
+    }
+    return Math.log((100 - busyPct[0]) / (100 - busyPct[1] + KERNEL_BUSY_PCT));
+  }
+
+  /**
+   * Adds a {@link #logError} to a ratio of unpaired runs with these scores, if they give an
+   * interval.
+   */
+  public static RatioEstimate widened(
+      RatioEstimate of, double[] baseScores, double[] otherScores, double logError) {
+    return LogEstimate.unpaired(baseScores, otherScores)
+        .map(runs -> runs.withError(logError))
+        .map(
+            all ->
+                new RatioEstimate(
+                    of.design(),
+                    of.baseSize(),
+                    of.size(),
+                    of.ratio(),
+                    all.interval95(of.ratio()),
+                    all.pBeyond(1),
+                    of.superiority()))
+        .orElse(of);
   }
 
   /** A sentence on steal time that slowed an existing cluster; empty if there was little. */
@@ -76,9 +180,13 @@ public final class InvocationSpread {
   }
 
   private static boolean separates(Comparison.Row base, Comparison.Row other) {
-    return base.source() != other.source()
-        && isOfExistingCluster(base.result())
-        && isOfExistingCluster(other.result());
+    if (base.source() == other.source()
+        || base.result().importedRow().isPresent()
+        || other.result().importedRow().isPresent()) {
+      return false;
+    }
+    boolean existing = isOfExistingCluster(base.result()) && isOfExistingCluster(other.result());
+    return existing || !Alternation.between(base.result(), other.result());
   }
 
   /** Only runs on an existing cluster keep their keys under a prefix. */

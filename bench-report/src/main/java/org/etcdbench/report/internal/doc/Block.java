@@ -3,6 +3,7 @@ package org.etcdbench.report.internal.doc;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 
 /** An element of a {@link Document}. */
@@ -48,6 +49,18 @@ public sealed interface Block
           sentences.subList(1, sentences.size()),
           reason,
           "");
+    }
+
+    Answer withRemarks(List<String> more) {
+      return new Answer(
+          tone,
+          word,
+          text,
+          figures,
+          evidence,
+          Stream.concat(remarks.stream(), more.stream()).toList(),
+          reason,
+          command);
     }
 
     public Answer withoutCommand() {

@@ -2,6 +2,7 @@ package org.etcdbench.report.internal.doc;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -30,9 +31,18 @@ public record Document(
 
   /** Removes the command that the answer suggests. */
   public Document withoutCommand() {
+    return withAnswer(Block.Answer::withoutCommand);
+  }
+
+  /** Appends sentences to the remarks of the answer. */
+  public Document withRemarks(List<String> more) {
+    return withAnswer(answer -> answer.withRemarks(more));
+  }
+
+  private Document withAnswer(UnaryOperator<Block.Answer> change) {
     List<Block> blocks =
         summary.stream()
-            .map(block -> block instanceof Block.Answer answer ? answer.withoutCommand() : block)
+            .map(block -> block instanceof Block.Answer answer ? change.apply(answer) : block)
             .toList();
     return new Document(title, context, blocks, sections);
   }

@@ -1,11 +1,17 @@
 package org.etcdbench.report.internal.scaleout;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
 
 /**
@@ -26,6 +32,47 @@ public record PredictionCheck(
     SAME,
     OTHER_LEADER,
     OTHER_MEMBERS
+  }
+
+  /**
+   * A figure that was both predicted and measured.
+   *
+   * @param measured in milliseconds, or writes per second
+   */
+  public record Checked(Metric metric, Forecast.Range predicted, double measured) {
+    public boolean held() {
+      return predicted.low() <= measured && measured <= predicted.high();
+    }
+  }
+
+  /**
+   * The mean, and the throughput of concurrent clients or else the p99, as far as they are known.
+   */
+  public List<Checked> figures() {
+    List<Checked> figures = new ArrayList<>();
+    if (!measured.verdict().withholds(Slo.Figure.MEAN)) {
+      double meanMs = measured.ok().meanNs() / Units.NS_PER_MS;
+      predicted
+          .latencyMs()
+          .ifPresent(range -> figures.add(new Checked(Metrics.LATENCY_MEAN, range, meanMs)));
+    }
+    OptionalDouble p99Ms = Forecast.p99Ms(measured);
+    if (ForecastHeadline.concurrent(measured)) {
+      predicted
+          .perSec()
+          .ifPresent(range -> figures.add(new Checked(Metrics.QPS, range, measured.okPerSec())));
+    } else if (p99Ms.isPresent()) {
+      predicted
+          .p99Ms()
+          .ifPresent(
+              range -> figures.add(new Checked(Metrics.LATENCY_P99, range, p99Ms.getAsDouble())));
+    }
+    return figures;
+  }
+
+  /** Whether all of the {@link #figures} are within their intervals; empty if there are none. */
+  public Optional<Boolean> held() {
+    return figures().stream().map(Checked::held).reduce(Boolean::logicalAnd);
   }
 
   /** Counts a change that is not known as the same. */

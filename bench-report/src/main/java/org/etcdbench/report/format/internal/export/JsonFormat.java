@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.compare.internal.ProbeReads;
 import org.etcdbench.report.internal.view.run.FindingNotes;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.Interval;
@@ -69,7 +70,22 @@ public final class JsonFormat {
         }
       }
     }
+    ProbeReads.of(comparison).stream()
+        .flatMap(List::stream)
+        .forEach(
+            reads ->
+                putReads(object.withArrayProperty("probe_reads").addObject(), comparison, reads));
     JsonText.write(object, out);
+  }
+
+  private static void putReads(ObjectNode node, Comparison comparison, ProbeReads reads) {
+    node.put("group", comparison.groups().get(reads.group()).label())
+        .put("value", reads.row().value())
+        .put("requests", reads.latency().count())
+        .put("latency_mean_ms", reads.meanMs())
+        .put("latency_p50_ms", reads.medianMs().orElse(null))
+        .put("latency_max_ms", reads.maxMs());
+    JsonFields.objectOrNull(node, "ratio", reads.difference(), JsonFormat::putDifference);
   }
 
   private static void putKeys(ObjectNode node, ScenarioResult row) {

@@ -1,10 +1,7 @@
 package org.etcdbench.report.internal.view.forecast;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
@@ -14,6 +11,7 @@ import org.etcdbench.report.chart.Interval;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.TextBars;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecast.Range;
@@ -22,7 +20,6 @@ import org.etcdbench.report.scaleout.Forecast.Range;
  * Draws the measured and predicted figures of a test: as a chart on a page, and otherwise as text.
  */
 final class ForecastCharts {
-  private static final int LONGEST_BAR_CHARS = 36;
 
   private ForecastCharts() {}
 
@@ -44,8 +41,8 @@ final class ForecastCharts {
             : new BarChart("Write latency" + load, Unit.MS, groups, BarChart.Scaling.TOGETHER);
     Block text =
         concurrent
-            ? new Block.Verbatim("Writes per second" + load, text(groups, Units::number))
-            : new Block.Verbatim("Mean write latency in ms" + load, text(groups, Units::ms));
+            ? TextBars.of("Writes per second" + load, text(groups, Units::number))
+            : TextBars.of("Mean write latency in ms" + load, text(groups, Units::ms));
     return new Block.Graphic(
         () -> List.of(new Block.Plots(List.of(Figure.of(chart, id)))), List.of(text));
   }
@@ -58,7 +55,7 @@ final class ForecastCharts {
       bars.add(new BarChart.Bar("mean", test.row().ok().meanNs() / Units.NS_PER_MS, null));
       Forecast.p99Ms(test.row()).ifPresent(ms -> bars.add(new BarChart.Bar("p99", ms, null)));
     }
-    return new BarChart.Group(Units.count(test.row().voters(), "member") + ", measured", bars);
+    return new BarChart.Group(label(test), bars);
   }
 
   private static BarChart.Group predicted(Forecast.Size size, boolean concurrent) {
@@ -66,11 +63,17 @@ final class ForecastCharts {
         concurrent
             ? bar("writes", size.perSec())
             : Stream.concat(bar("mean", size.latencyMs()), bar("p99", size.p99Ms()));
-    return new BarChart.Group(
-        Units.count(size.members(), "member")
-            + ", predicted"
-            + (size.newMembers().isEmpty() ? "" : " if " + size.newMembers()),
-        bars.toList());
+    return new BarChart.Group(label(size), bars.toList());
+  }
+
+  private static String label(Forecast.Test test) {
+    return Units.count(test.row().voters(), "member") + ", measured";
+  }
+
+  private static String label(Forecast.Size size) {
+    return Units.count(size.members(), "member")
+        + ", predicted"
+        + (size.newMembers().isEmpty() ? "" : " if " + size.newMembers());
   }
 
   private static Stream<BarChart.Bar> bar(String name, Optional<Range> figure) {
@@ -81,23 +84,17 @@ final class ForecastCharts {
   }
 
   /** The first bar of each group. */
-  private static String text(List<BarChart.Group> groups, DoubleFunction<String> digits) {
-    Map<String, Double> values = new LinkedHashMap<>();
-    groups.forEach(
-        group ->
-            group.bars().stream().limit(1).forEach(bar -> values.put(group.label(), bar.value())));
-    int labelChars = values.keySet().stream().mapToInt(String::length).max().orElseThrow();
-    double greatest = Collections.max(values.values());
-    StringBuilder text = new StringBuilder();
-    values.forEach(
-        (label, value) ->
-            text.append(label)
-                .append(" ".repeat(labelChars - label.length() + 2))
-                .append(
-                    "#".repeat((int) Math.max(1, Math.round(LONGEST_BAR_CHARS * value / greatest))))
-                .append(' ')
-                .append(digits.apply(value))
-                .append('\n'));
-    return text.toString();
+  private static List<TextBars.Bar> text(
+      List<BarChart.Group> groups, DoubleFunction<String> digits) {
+    return groups.stream()
+        .flatMap(
+            group ->
+                group.bars().stream()
+                    .limit(1)
+                    .map(
+                        bar ->
+                            new TextBars.Bar(
+                                group.label(), bar.value(), digits.apply(bar.value()))))
+        .toList();
   }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.doc.Block;
@@ -62,7 +61,11 @@ public final class ForecastView {
     slos.forEach(slo -> blocks.add(target(slo)));
     for (Forecast.Test test : forecast.tests()) {
       if (charts) {
-        blocks.add(ForecastCharts.of(test, "prediction-" + blocks.size()));
+        Optional<Block> causes = CauseChart.of(test, "causes-" + blocks.size());
+        causes.ifPresent(blocks::add);
+        if (causes.isEmpty() || ForecastHeadline.concurrent(test.row())) {
+          blocks.add(ForecastCharts.of(test, "prediction-" + blocks.size()));
+        }
       }
       blocks.add(table(test));
     }
@@ -89,30 +92,8 @@ public final class ForecastView {
         + " measured";
   }
 
-  private static String name(Forecast.Size size) {
-    return "with "
-        + size.members()
-        + (size.newMembers().isEmpty() ? "" : " if new members are " + size.newMembers());
-  }
-
-  /** One line for each test that has a prediction, and the fault tolerance. */
   private List<String> answer() {
-    List<String> lines = new ArrayList<>();
-    for (Forecast.Test test : forecast.tests()) {
-      boolean concurrent = ForecastHeadline.concurrent(test.row());
-      List<String> changes = new ArrayList<>();
-      for (Forecast.Size size : test.sizes()) {
-        ForecastHeadline.of(forecast, test, size)
-            .ifPresent(change -> changes.add(Units.change(change.ratio()) + " " + name(size)));
-      }
-      if (!changes.isEmpty()) {
-        String figure = concurrent ? "Write throughput" : "Write latency";
-        lines.add(figure + " (" + test.load() + "): " + String.join(", ", changes) + ".");
-      }
-    }
-    if (lines.isEmpty()) {
-      lines.add("This result does not support a prediction.");
-    }
+    List<String> lines = new ArrayList<>(new ForecastAnswer(forecast).sentences());
     lines.add(
         FaultTolerance.change(
             Stream.concat(Stream.of(Integer.toString(forecast.members())), sizes().stream())
@@ -125,7 +106,7 @@ public final class ForecastView {
     for (Forecast.Test test : forecast.tests()) {
       lines.add(
           test.sizes().stream()
-              .map(size -> words(TargetCheck.of(slo, size)) + " " + name(size))
+              .map(size -> words(TargetCheck.of(slo, size)) + " " + ForecastAnswer.name(size))
               .collect(Collectors.joining(", ", slo.text() + " (" + test.load() + "): ", ".")));
     }
     return switch (TargetCheck.verdict(forecast, List.of(slo))) {
@@ -177,8 +158,11 @@ public final class ForecastView {
             .ifPresent(limit -> remarks.add("Predicted bottleneck" + load + limit + "."));
       }
     }
+    // the answer already has the remedies
+    List<String> answer = answer();
     return Stream.of(remarks, forecast.remarks(), missing)
         .flatMap(List::stream)
+        .filter(remark -> answer.stream().noneMatch(remark::endsWith))
         .distinct()
         .toList();
   }

@@ -1,19 +1,24 @@
 package org.etcdbench.report.internal.view.forecast;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.DoubleFunction;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.scaleout.ActualChange;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
 
 /** Earlier predictions beside what was measured after the change. */
@@ -26,13 +31,20 @@ public final class PredictionCheckView {
   private PredictionCheckView() {}
 
   public static Document of(List<PredictionCheck> checks) {
-    Map<String, List<PredictionCheck>> byLoad =
-        checks.stream()
-            .collect(
-                Collectors.groupingBy(
-                    PredictionCheck::load, LinkedHashMap::new, Collectors.toList()));
+    List<Block> blocks =
+        new ArrayList<>(List.of(new Block.Prose(String.join(" ", verdicts(checks)))));
+    blocks.addAll(evidence(checks));
+    return Document.of(title(checks), blocks);
+  }
+
+  /** The figures, for a report whose answer has the {@link #verdicts}. */
+  public static Section section(List<PredictionCheck> checks) {
+    return new Section("prediction", title(checks), "", true, evidence(checks));
+  }
+
+  private static List<Block> evidence(List<PredictionCheck> checks) {
     List<Block> blocks = new ArrayList<>();
-    for (List<PredictionCheck> same : byLoad.values()) {
+    for (List<PredictionCheck> same : Groups.by(checks, PredictionCheck::load).values()) {
       ScenarioResult row = same.get(0).measured();
       List<Table.Line> lines = new ArrayList<>();
       same.forEach(check -> lines.add(ForecastTables.predicted(row, check.predicted())));
@@ -43,12 +55,74 @@ public final class PredictionCheckView {
     if (!differences.isEmpty()) {
       blocks.add(new Block.Prose(String.join(" ", differences)));
     }
+    return blocks;
+  }
+
+  private static String title(List<PredictionCheck> checks) {
     String change = checks.get(0).change();
-    return Document.of(
-        "The earlier prediction"
-            + (change.isEmpty() ? "" : " (" + change + ")")
-            + ", and the outcome",
-        blocks);
+    return "The earlier prediction"
+        + (change.isEmpty() ? "" : " (" + change + ")")
+        + ", and the outcome";
+  }
+
+  /** Whether the prediction held, with a sentence for each test. */
+  public static List<String> verdicts(List<PredictionCheck> checks) {
+    Map<String, List<PredictionCheck>> byLoad = Groups.by(checks, PredictionCheck::load);
+    return byLoad.values().stream()
+        .map(
+            same ->
+                Collections.min(same, Comparator.comparingDouble(PredictionCheckView::logDistance)))
+        .map(check -> verdict(check, byLoad.size() > 1))
+        .toList();
+  }
+
+  /** Of the predictions for fast and for slow new members, the nearer one is judged. */
+  private static double logDistance(PredictionCheck check) {
+    return check.figures().stream()
+        .limit(1)
+        .mapToDouble(one -> Math.abs(Math.log(one.measured() / one.predicted().value())))
+        .sum();
+  }
+
+  private static String verdict(PredictionCheck check, boolean namesLoad) {
+    String members = check.predicted().newMembers();
+    String subject =
+        "The prediction"
+            + (members.isEmpty() ? "" : " for " + members + " new members")
+            + (namesLoad ? " (" + check.load() + ")" : "");
+    List<PredictionCheck.Checked> figures = check.figures();
+    if (figures.isEmpty()) {
+      return subject + " cannot be checked, because the measured latency was withheld.";
+    }
+    List<String> held =
+        figures.stream()
+            .filter(PredictionCheck.Checked::held)
+            .map(one -> "the " + one.metric().title())
+            .toList();
+    List<String> missed =
+        figures.stream().filter(one -> !one.held()).map(PredictionCheckView::miss).toList();
+    if (held.isEmpty()) {
+      return subject + " did not hold: " + String.join(", and ", missed) + ".";
+    }
+    return subject
+        + " held for "
+        + Words.list(held)
+        + (missed.isEmpty() ? "" : ", but " + Words.list(missed))
+        + ".";
+  }
+
+  private static String miss(PredictionCheck.Checked figure) {
+    boolean throughput = figure.metric().equals(Metrics.QPS);
+    DoubleFunction<String> digits = throughput ? Units::number : Units::ms;
+    return "the "
+        + figure.metric().title()
+        + " was "
+        + digits.apply(figure.measured())
+        + (throughput ? "/s" : " ms")
+        + " instead of "
+        + digits.apply(figure.predicted().low())
+        + " to "
+        + digits.apply(figure.predicted().high());
   }
 
   /** The assumptions that did not hold. */

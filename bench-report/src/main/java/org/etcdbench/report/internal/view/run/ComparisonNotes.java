@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Difference;
+import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.summary.Change;
@@ -30,6 +31,10 @@ final class ComparisonNotes {
         context.pairs().filter(Pair::valid).flatMap(ComparisonNotes::shown).toList(),
         QUOTIENT,
         notes);
+    if (context.rows().allMatch(row -> row.result().runCount() > 1)) {
+      InvocationSpread.allowance(context.comparison())
+          .ifPresent(text -> notes.add("The intervals " + text + "."));
+    }
     context
         .summary()
         .marks()

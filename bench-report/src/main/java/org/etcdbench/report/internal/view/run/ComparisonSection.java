@@ -163,7 +163,8 @@ final class ComparisonSection {
       for (Pair pair : group.pairs()) {
         String step =
             " (95% confidence interval), "
-                + ValueLabels.step(context.key(), pair.base().value(), pair.other().value());
+                + ValueLabels.step(
+                    context.comparison().key(), pair.base().value(), pair.other().value());
         if (!pair.base().open()) {
           add(charts, "Change in requests per second" + step, group, pair, Pair::throughput);
         }

@@ -11,7 +11,12 @@ import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.view.summary.AnswerView;
+import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.table.Row;
 
@@ -39,6 +44,53 @@ public final class ComparisonView {
     return Document.of("", opening).plus(() -> sections(ReportContext.of(shown, summary), results));
   }
 
+  /**
+   * The report as a page or as Markdown. It is passed on to others, so it includes what a terminal
+   * prints beside it, and omits commands, which name the cluster's addresses.
+   *
+   * @param checks earlier predictions for the last result; may be empty
+   * @param warnings how the results differ, apart from the compared key
+   */
+  public static Document page(
+      Comparison comparison,
+      List<BenchResult> results,
+      List<PredictionCheck> checks,
+      List<String> warnings) {
+    Comparison shown = results.size() > 1 ? comparison.shared() : comparison;
+    Summary summary = Summary.of(shown, results);
+    List<Block> blocks =
+        new ArrayList<>(
+            SummaryView.withCharts(summary, shown)
+                .withoutCommand()
+                .withRemarks(PredictionCheckView.verdicts(checks))
+                .summary());
+    blocks.add(warnings(warnings));
+    blocks.addAll(new OmissionView(comparison, results).full());
+    List<String> context =
+        results.stream()
+            .flatMap(result -> SummaryView.context(result).stream())
+            .distinct()
+            .toList();
+    return Document.of(summary.title(), blocks)
+        .withContext(context)
+        .plus(() -> checks.isEmpty() ? List.of() : List.of(PredictionCheckView.section(checks)))
+        .plus(() -> sections(ReportContext.of(shown, summary), results));
+  }
+
+  /** The page for results of capacity searches. */
+  public static Document page(List<CapacityChange> changes, List<String> warnings) {
+    return Document.of(
+        "Comparison of capacities",
+        List.of(
+            new Block.Items(changes.stream().map(CapacityChange::sentence).toList()),
+            warnings(warnings)));
+  }
+
+  private static Block warnings(List<String> warnings) {
+    return new Block.Notes(
+        warnings.stream().map(text -> new Block.Note(Tone.WARN, "WARNING", "", text, "")).toList());
+  }
+
   private static Block step(String title, List<SizeSentence> sentences) {
     List<String> items = sentences.stream().map(SizeSentence::item).toList();
     return new Block.Group(title + ":", List.of(new Block.Items(items)));
@@ -64,6 +116,7 @@ public final class ComparisonView {
     }
     sections.add(CheckSection.findings(findings));
     QuorumSection.of(context).ifPresent(sections::add);
+    ProbeSection.of(context).ifPresent(sections::add);
     CostSection.of(context).ifPresent(sections::add);
     BottleneckSection.of(context).ifPresent(sections::add);
     List<String> generator = GeneratorNotes.sentences(context.rows().map(Row::result).toList());

@@ -30,7 +30,8 @@ final class QuorumSection {
             "Quorum",
             "When each member acknowledges a write, and which members the leader waits for.",
             List.of(new Block.Graphic(() -> charts(sizes), Table.all(explanation.tables()))));
-    return Optional.of(context.summary().explanation().isEmpty() ? section : section.opened());
+    boolean unremarkable = explanation.answer().isEmpty() && explanation.risk().isEmpty();
+    return Optional.of(unremarkable ? section : section.opened());
   }
 
   private static List<Block> charts(List<Explanation.Size> sizes) {

@@ -82,7 +82,7 @@ public record ReportContext(Comparison comparison, Summary summary, List<Group> 
         .toList();
   }
 
-  /** The compared key for charts, which always compare the scenarios of a single result. */
+  /** The compared key of a single result's page, which always compares scenarios. */
   ScenarioKey key() {
     return comparison.key().ofScenario().orElseThrow();
   }

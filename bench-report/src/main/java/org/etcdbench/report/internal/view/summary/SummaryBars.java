@@ -3,8 +3,10 @@ package org.etcdbench.report.internal.view.summary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.ValueBar;
 import org.etcdbench.report.compare.RowWords;
@@ -14,9 +16,12 @@ import org.etcdbench.report.internal.doc.BarTable;
 import org.etcdbench.report.internal.doc.BarTable.Line;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.TextBars;
 import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.Figures;
+import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
@@ -27,9 +32,10 @@ record SummaryBars(Summary summary) {
   private static final int MAX_BARS = 28;
 
   /** The share of a cell that the longest bar fills. The rest holds its figure. */
-  private static final double LONGEST_BAR = 0.85;
+  static final double LONGEST_BAR = 0.85;
 
-  List<Block> blocks() {
+  /** The tests' charts, followed by that of the probe. */
+  List<Block> blocks(Optional<BarTable> probe) {
     int maxTests = Math.max(1, MAX_BARS / Math.max(1, summary.values().size()));
     int omitted = summary.tests().size() - maxTests;
     List<String> notes = new ArrayList<>();
@@ -42,7 +48,9 @@ record SummaryBars(Summary summary) {
             summary, shown.stream().flatMap(test -> test.figures().stream().map(test::telling))));
     summary.marks().forEach(mark -> notes.add(mark.footnote()));
     return List.of(
-        new Block.Bars(SummaryLabels.measuredTitle(summary), charts(shown)),
+        new Block.Bars(
+            SummaryLabels.measuredTitle(summary),
+            Stream.concat(charts(shown).stream(), probe.stream()).toList()),
         new Block.Prose(String.join(" ", notes).strip()));
   }
 
@@ -186,5 +194,27 @@ record SummaryBars(Summary summary) {
     }
     boolean comparable = test.of(summary.values().get(0)).filter(Figures::usable).isPresent();
     return comparable ? SummaryLabels.changeCell(summary, test, change) : Table.Cell.EMPTY;
+  }
+
+  /** The headline's measured throughputs and latencies, for formats without pictures. */
+  Stream<Block> text() {
+    return summary.headline().changes().stream()
+        .filter(
+            change ->
+                change.basis() == HeadlineChange.Basis.MEASURED && change.metric().cost().isEmpty())
+        .map(
+            change ->
+                TextBars.of(
+                    change.test() + ": " + change.metric().title(),
+                    List.of(text(change, change.base()), text(change, change.other()))));
+  }
+
+  private TextBars.Bar text(HeadlineChange change, HeadlineChange.Side side) {
+    return new TextBars.Bar(
+        SummaryLabels.value(summary, side.value()),
+        side.figure(),
+        change.metric().equals(Metrics.QPS)
+            ? Units.number(side.figure()) + "/s"
+            : Units.time(side.figure()));
   }
 }

@@ -5,10 +5,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.ProbeReads;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Tone;
@@ -49,6 +53,21 @@ public final class SummaryView {
         .withContext(context(result));
   }
 
+  /**
+   * The first screen of a comparison as a page or as Markdown, with bars for the tests and the
+   * probe.
+   */
+  public static Document withCharts(Summary summary, Comparison comparison) {
+    SummaryBars tests = new SummaryBars(summary);
+    ProbeBars probe = new ProbeBars(summary, ProbeReads.mostAffected(comparison));
+    Block contrast = AnswerView.contrast(summary);
+    Block bars =
+        new Block.Graphic(
+            () -> Stream.concat(Stream.of(contrast), tests.blocks(probe.table()).stream()).toList(),
+            Stream.concat(tests.text(), probe.text().stream()).toList());
+    return new SummaryView(summary).document(bars, false);
+  }
+
   /** Summarizes two interleaved variants, with an interval for each change. */
   static Document ofVariants(Summary summary) {
     return new SummaryView(summary).document(VariantTable.of(summary), false);
@@ -86,7 +105,7 @@ public final class SummaryView {
     SummaryRows rows = new SummaryRows(summary);
     Block bars =
         new Block.Graphic(
-            new SummaryBars(summary)::blocks,
+            () -> new SummaryBars(summary).blocks(Optional.empty()),
             EstimateTable.of(summary).isPresent()
                 ? new SummaryTable(summary, rows, 0).blocks(SummaryLabels.measuredTitle(summary))
                 : List.of());

@@ -1,5 +1,6 @@
 package org.etcdbench.report.internal.view.summary;
 
+import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
@@ -10,8 +11,9 @@ public final class ValueLabels {
   private ValueLabels() {}
 
   /** What is compared: {@code 7 members compared with 3}. */
-  public static String step(ScenarioKey key, String base, String other) {
-    String with = key == ScenarioKey.MEMBERS ? base : value(key, base);
+  public static String step(ComparedKey key, String base, String other) {
+    String with =
+        key.ofScenario().equals(Optional.of(ScenarioKey.MEMBERS)) ? base : value(key, base);
     return value(key, other) + " compared with " + with;
   }
 

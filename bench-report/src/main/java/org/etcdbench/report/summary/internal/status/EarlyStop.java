@@ -17,9 +17,12 @@ import org.etcdbench.report.internal.Results;
 
 /** Infers from its runs why a benchmark stopped early. */
 public record EarlyStop(BenchResult result) {
+  /** The limit without {@code --stop-if}. */
+  public static final Duration DEFAULT_LIMIT = Duration.ofMillis(100);
+
   private static final String STOP_IF = "stop-if=";
   private static final Pattern LIMIT = Pattern.compile(">\\s*([\\w.]+)");
-  private static final Duration DEFAULT_LIMIT = Duration.ofMillis(100);
+
   private static final Duration MAX_LIMIT = Duration.ofMinutes(1);
 
   /** The margin of a suggested limit. A full benchmark sees slower requests than a short one. */
@@ -73,13 +76,29 @@ public record EarlyStop(BenchResult result) {
             .max()
             .orElse(0);
     double neededNs = HEADROOM * Math.max(slowestNs, (double) givenLimit().toNanos());
-    Duration limit =
-        LongStream.of(500, 1_000, 2_000, 5_000, 10_000, 30_000)
-            .mapToObj(Duration::ofMillis)
-            .filter(round -> round.toNanos() >= neededNs)
-            .findFirst()
-            .orElse(MAX_LIMIT);
-    return Optional.of("p99>" + Durations.format(limit));
+    return Optional.of(rule(roundedUp(neededNs)));
+  }
+
+  /**
+   * A limit that allows reads of this duration; empty if the result's own is as high, or it had
+   * none.
+   */
+  public Optional<Duration> limitAllowing(double readNs) {
+    return Optional.of(roundedUp(readNs))
+        .filter(limit -> isGuarded() && limit.compareTo(givenLimit()) > 0);
+  }
+
+  /** The value of {@code --stop-if} for a limit. */
+  public static String rule(Duration limit) {
+    return "p99>" + Durations.format(limit);
+  }
+
+  private static Duration roundedUp(double neededNs) {
+    return LongStream.of(500, 1_000, 2_000, 5_000, 10_000, 30_000)
+        .mapToObj(Duration::ofMillis)
+        .filter(round -> round.toNanos() >= neededNs)
+        .findFirst()
+        .orElse(MAX_LIMIT);
   }
 
   /** Whether the benchmark failed on SSH hosts, with no crash in a run that resuming would keep. */
@@ -102,13 +121,17 @@ public record EarlyStop(BenchResult result) {
         .orElse(DEFAULT_LIMIT);
   }
 
+  private boolean isGuarded() {
+    return !result.profile().overrides().contains(STOP_IF + "never");
+  }
+
   private boolean exceededLimit() {
     return runs().anyMatch(run -> Results.has(run.findings(), Finding.Code.PROBE_LATENCY));
   }
 
   private boolean stoppedByElection() {
     return result.environment().existingCluster()
-        && !result.profile().overrides().contains(STOP_IF + "never")
+        && isGuarded()
         && runs()
             .max(Comparator.comparingInt(RunResult::position))
             .filter(last -> Results.has(last.findings(), Finding.Code.LEADER_CHANGED))

@@ -1,0 +1,51 @@
+package org.etcdbench.cli.results;
+
+import java.util.Locale;
+import java.util.function.Supplier;
+import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.options.Heading;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.write.MarkdownWriter;
+import picocli.CommandLine.Option;
+
+/** Options that select the output format of {@code compare}. */
+@Heading(Heading.Group.OUTPUT)
+final class CompareFormatOption {
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      description = "Output format: text, json, html or markdown (md). Default: text.")
+  private Format format = Format.TEXT;
+
+  @Option(names = "--json", description = "Same as -o json.")
+  private boolean json;
+
+  /** The values of {@code --output}. As in {@code report}, Markdown has two names. */
+  enum Format {
+    TEXT,
+    JSON,
+    HTML,
+    MARKDOWN,
+    MD;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  boolean isText() {
+    return !json && format == Format.TEXT;
+  }
+
+  /** The output in any other format. The HTML page embeds the JSON. */
+  SideFiles.Content content(Supplier<Document> page, SideFiles.Content data) {
+    if (json || format == Format.JSON) {
+      return data;
+    }
+    return format == Format.HTML
+        ? CommandOutput.page(page.get(), data)
+        : out -> MarkdownWriter.write(page.get(), out);
+  }
+}

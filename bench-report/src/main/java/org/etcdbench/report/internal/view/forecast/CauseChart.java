@@ -1,0 +1,97 @@
+package org.etcdbench.report.internal.view.forecast;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.chart.SplitBar;
+import org.etcdbench.report.chart.Unit;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.TextBars;
+import org.etcdbench.report.scaleout.Forecast;
+
+/** Draws each predicted mean latency as the current one, plus what each cause adds. */
+final class CauseChart {
+  /** A smaller part would be printed as 0.0 ms. */
+  private static final double MIN_PART_MS = 0.05;
+
+  private CauseChart() {}
+
+  /**
+   * Empty unless an outcome is slower and has known causes. The {@code id} must be unique on the
+   * page.
+   */
+  static Optional<Block> of(Forecast.Test test, String id) {
+    List<Forecast.Size> sizes =
+        test.sizes().stream()
+            .filter(size -> size.causes().isPresent() && size.latencyMs().isPresent())
+            .toList();
+    if (sizes.stream().allMatch(size -> latencyMs(size) <= test.measuredMs())) {
+      return Optional.empty();
+    }
+    List<SplitBar.Row> rows =
+        new ArrayList<>(
+            List.of(row(test.row().voters() + ", measured", test.measuredMs(), List.of())));
+    sizes.forEach(
+        size -> rows.add(row(label(size), latencyMs(size), added(size.causes().orElseThrow()))));
+    SplitBar chart =
+        new SplitBar(
+            "Mean write latency (" + test.load() + "), by members and cause", Unit.MS, rows, null);
+    Block text =
+        TextBars.of(
+            "Mean write latency in ms (" + test.load() + "), by members",
+            rows.stream().map(CauseChart::text).toList());
+    return Optional.of(
+        new Block.Graphic(
+            () -> List.of(new Block.Plots(List.of(Figure.of(chart, id)))), List.of(text)));
+  }
+
+  private static String label(Forecast.Size size) {
+    return size.members()
+        + ", predicted"
+        + (size.newMembers().isEmpty() ? "" : " if " + size.newMembers());
+  }
+
+  private static double latencyMs(Forecast.Size size) {
+    return size.latencyMs().orElseThrow().value();
+  }
+
+  private static List<SplitBar.Part> added(Forecast.Causes causes) {
+    return List.of(
+        part("member count", causes.memberCountMs()),
+        part("disks", causes.disksMs()),
+        part("network", causes.networkMs()));
+  }
+
+  private static SplitBar.Part part(String name, double ms) {
+    return new SplitBar.Part(name, ms < MIN_PART_MS ? 0 : ms);
+  }
+
+  /** A bar has no negative parts, so causes that save time shorten the first ones. */
+  private static SplitBar.Row row(String label, double totalMs, List<SplitBar.Part> added) {
+    List<SplitBar.Part> parts = new ArrayList<>();
+    double restMs = totalMs;
+    for (SplitBar.Part part : Lists.reverse(added)) {
+      double ms = Math.min(restMs, part.value());
+      parts.add(new SplitBar.Part(part.name(), ms));
+      restMs -= ms;
+    }
+    parts.add(new SplitBar.Part("as now", restMs));
+    return new SplitBar.Row(label, Lists.reverse(parts));
+  }
+
+  private static TextBars.Bar text(SplitBar.Row row) {
+    double totalMs = row.parts().stream().mapToDouble(SplitBar.Part::value).sum();
+    String causes =
+        row.parts().stream()
+            .skip(1)
+            .filter(part -> part.value() > 0)
+            .map(part -> part.name() + " " + Units.signed(part.value(), 1))
+            .collect(Collectors.joining(", "));
+    return new TextBars.Bar(
+        row.label(), totalMs, Units.ms(totalMs) + (causes.isEmpty() ? "" : " (" + causes + ")"));
+  }
+}

@@ -1,0 +1,102 @@
+package org.etcdbench.report.internal.view.forecast;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Invocation;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.summary.ResultCommand;
+import org.etcdbench.report.summary.internal.status.EarlyStop;
+
+/** Says how to measure an existing cluster again after the change that was predicted. */
+public final class SecondMeasurementView {
+  /**
+   * The slowest reads took about 5 times as long as a slow minority's sync, or a slow majority's
+   * write.
+   */
+  private static final int READ_FACTOR = 5;
+
+  private static final int HEADROOM = 2;
+
+  private SecondMeasurementView() {}
+
+  /**
+   * Empty unless the result records a command that measured an existing cluster alone.
+   *
+   * @param directory where the result is
+   * @param program the name that starts etcd-bench
+   */
+  public static Optional<Document> of(
+      BenchResult result, Path directory, Forecast forecast, String program) {
+    if (!result.environment().existingCluster()
+        || !ResultCommand.isRecorded(result)
+        || ResultCommand.of(result).has("--worker")) {
+      return Optional.empty();
+    }
+    List<Forecast.Size> sizes =
+        forecast.tests().stream().flatMap(test -> test.sizes().stream()).toList();
+    ResultCommand command = ResultCommand.of(result).with("--cluster-members");
+    List<String> notes = new ArrayList<>();
+    Optional<Duration> limit = higherLimit(result, sizes);
+    if (limit.isPresent()) {
+      command = command.withoutOverrides("stop-if").with("--stop-if", EarlyStop.rule(limit.get()));
+      notes.add(
+          "This raises --stop-if, because slow members could otherwise stop the run. Other clients may wait "
+              + Units.time((double) limit.get().toMillis())
+              + " for a read, so choose a quiet period.");
+    }
+    if (sizes.stream()
+        .flatMap(size -> size.assumed().stream())
+        .anyMatch(members -> !members.leaving().isEmpty())) {
+      notes.add("Remove the URLs of members that have left.");
+    }
+    if (command.has("--metrics-urls")) {
+      notes.add("Add any new members to --metrics-urls.");
+    }
+    return Optional.of(
+        Document.of(
+            "",
+            List.of(
+                new Block.Verbatim(
+                    "After the change, measure again, and compare the two results:",
+                    command.text(program) + "\n" + comparison(result, directory, program)),
+                new Block.Prose(String.join(" ", notes)))));
+  }
+
+  private static String comparison(BenchResult result, Path directory, String program) {
+    String out =
+        Stream.ofNullable(result.profile().invocation())
+            .flatMap(invocation -> invocation.arguments().stream())
+            .filter(argument -> "--out".equals(argument.option()))
+            .map(argument -> String.valueOf(argument.value()))
+            .findFirst()
+            .orElse("results");
+    return ResultCommand.stored(new Invocation("compare", List.of(), List.of()))
+        .withOperands(List.of(directory.toString(), out + "/latest"))
+        .text(program);
+  }
+
+  private static Optional<Duration> higherLimit(BenchResult result, List<Forecast.Size> sizes) {
+    List<Forecast.Causes> causes = sizes.stream().flatMap(size -> size.causes().stream()).toList();
+    double memberMs =
+        causes.stream().flatMapToDouble(one -> one.slowMemberMs().stream()).max().orElse(0);
+    if (causes.stream().noneMatch(Forecast.Causes::slowQuorum)
+        && READ_FACTOR * memberMs < EarlyStop.DEFAULT_LIMIT.toMillis()) {
+      return Optional.empty();
+    }
+    double slowestMs =
+        sizes.stream()
+            .flatMap(size -> size.latencyMs().stream())
+            .mapToDouble(Forecast.Range::value)
+            .reduce(memberMs, Math::max);
+    return new EarlyStop(result)
+        .limitAllowing(HEADROOM * READ_FACTOR * slowestMs * Units.NS_PER_MS);
+  }
+}

@@ -1,0 +1,63 @@
+package org.etcdbench.report.internal.view.run;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.compare.internal.ProbeReads;
+import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.summary.Change;
+
+/** Shows how long the probe's reads took during each test. */
+final class ProbeSection {
+  private ProbeSection() {}
+
+  /** Empty if no probe ran. */
+  static Optional<Section> of(ReportContext context) {
+    List<Table.Body> bodies =
+        ProbeReads.of(context.comparison()).stream()
+            .map(
+                reads ->
+                    new Table.Body(
+                        context.groups().get(reads.get(0).group()).name(),
+                        reads.stream().map(ProbeSection::line).toList()))
+            .toList();
+    if (bodies.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Table.Head> heads =
+        Stream.concat(
+                Stream.of(Table.Head.text(context.keyName())),
+                Stream.of("reads", "mean ms", "p50 ms", "max ms", "change in mean")
+                    .map(Table.Head::figures))
+            .toList();
+    String note =
+        "The probe sends about 5 linearizable reads a second, to the voters in turn. That is too few for a p99.";
+    return Optional.of(
+        new Section(
+            "probe",
+            "Probe reads",
+            "How long another client's reads took during each test.",
+            List.of(new Table("", note, heads, bodies))));
+  }
+
+  private static Table.Line line(ProbeReads reads) {
+    Change change = reads.difference().map(Change::of).orElse(Change.NONE);
+    Stream<Table.Cell> figures =
+        Stream.of(
+                reads.row().value(),
+                Long.toString(reads.latency().count()),
+                Units.ms(reads.meanMs()),
+                reads.medianMs().map(Units::ms).orElse(""),
+                Units.ms(reads.maxMs()))
+            .map(Table.Cell::of);
+    return new Table.Line(
+        false,
+        Stream.concat(
+                figures,
+                Stream.of(new Table.Cell(change.text(), change.interval(), Tone.of(change))))
+            .toList());
+  }
+}

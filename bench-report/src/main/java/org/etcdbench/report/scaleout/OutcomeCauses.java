@@ -1,0 +1,107 @@
+package org.etcdbench.report.scaleout;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.DoubleStream;
+import org.etcdbench.core.result.member.MemberTiming;
+import org.etcdbench.core.result.member.Quorum;
+import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.core.result.member.SlowMembers;
+
+/**
+ * Finds why an outcome changes the mean latency, by changing one thing at a time as {@link
+ * LatencySplit} does for measurements.
+ */
+record OutcomeCauses(WriteModel model, Outcome outcome) {
+  /** A change of the mean latency by this factor is explained. */
+  private static final double LARGE_FACTOR = 1.25;
+
+  static boolean isLarge(double measuredMs, double predictedMs) {
+    return Math.abs(Math.log(predictedMs / measuredMs)) >= Math.log(LARGE_FACTOR);
+  }
+
+  Forecast.Causes find() {
+    double latencyMs = model.predictedMs(outcome::of);
+    double countMs = changeMs((typical, member) -> typical);
+    double disksMs =
+        changeMs((typical, member) -> member.withRoundTrip(typical.roundTripMs())) - countMs;
+    double networkMs = latencyMs - model.measuredMs() - countMs - disksMs;
+    Quorum after = outcome.of(model.typical().timings());
+    SlowMembers slow = SlowMembers.in(List.of(after));
+    boolean slowQuorum = new QuorumText(after, slow, latencyMs).delaysWrites();
+    Optional<String> remedy =
+        new Remedies(model, outcome::of)
+            .sentence()
+            .or(() -> slowQuorum ? withEqualMembers(slow, latencyMs) : Optional.empty());
+    return new Forecast.Causes(
+        countMs,
+        disksMs,
+        networkMs,
+        slowQuorum,
+        after.inOrder().stream()
+            .filter(slow::includes)
+            .mapToDouble(MemberTiming::acknowledgementMs)
+            .max(),
+        isLarge(model.measuredMs(), latencyMs) ? reason(countMs, disksMs, networkMs, slow) : "",
+        remedy.orElse(""));
+  }
+
+  /** The change in latency if each member were replaced, given the typical current member. */
+  private double changeMs(BinaryOperator<MemberTiming> replacement) {
+    return model.mean(
+        run -> {
+          UnaryOperator<MemberTiming> replace =
+              member -> replacement.apply(run.timings().typical(), member);
+          return run.predictedMs(outcome.of(run.timings()).map(replace))
+              - run.predictedMs(run.timings().map(replace));
+        });
+  }
+
+  /** Names the part that exceeds the others together, of those that point the way of the change. */
+  private String reason(double countMs, double disksMs, double networkMs, SlowMembers slow) {
+    double sign = Math.signum(countMs + disksMs + networkMs);
+    double halfMs =
+        DoubleStream.of(countMs, disksMs, networkMs).map(ms -> Math.max(0, sign * ms)).sum() / 2;
+    if (sign * disksMs > halfMs) {
+      return sign > 0 && areNew(slow.disks())
+          ? "the new disks are slow"
+          : "they would wait for " + (sign > 0 ? "slower" : "faster") + " disks";
+    }
+    if (sign * networkMs > halfMs) {
+      return sign > 0 && areNew(slow.distant())
+          ? "the new members are far away"
+          : "they would wait for " + (sign > 0 ? "longer" : "shorter") + " round trips";
+    }
+    return sign * countMs > halfMs ? "there are " + (sign > 0 ? "more" : "fewer") + " members" : "";
+  }
+
+  private boolean areNew(Set<String> names) {
+    return !names.isEmpty()
+        && model.typical().timings().inOrder().stream()
+            .map(MemberTiming::name)
+            .noneMatch(names::contains);
+  }
+
+  /** The remedy where no single step is enough. */
+  private Optional<String> withEqualMembers(SlowMembers slow, double latencyMs) {
+    double equalMs =
+        model.predictedMs(
+            current -> slow.withEqualDistances(slow.withEqualDisks(outcome.of(current))));
+    String condition =
+        slow.distant().isEmpty()
+            ? "had fast disks"
+            : slow.disks().isEmpty()
+                ? "were close together"
+                : "had fast disks and were close together";
+    return Optional.of(
+            "Writes would take about "
+                + QuorumText.ms(equalMs)
+                + " if all members "
+                + condition
+                + ".")
+        .filter(any -> LARGE_FACTOR * equalMs <= latencyMs);
+  }
+}

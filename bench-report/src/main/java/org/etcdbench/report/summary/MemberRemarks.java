@@ -1,0 +1,84 @@
+package org.etcdbench.report.summary;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.scaleout.StoppedRuns;
+import org.etcdbench.report.scaleout.Explanation;
+import org.etcdbench.report.scaleout.LatencySplit;
+
+/** What a summary says about slow members and the leader. */
+record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanation explanation) {
+
+  /**
+   * Names slow members as the cause of a slowdown between two sizes; empty unless they explain most
+   * of it.
+   */
+  Optional<String> mainCause() {
+    return explanation.sizes().stream()
+        .filter(size -> comparison.values().size() == 2 && size.cause().isPresent())
+        .flatMap(size -> size.split().stream())
+        .flatMap(split -> mainCause(split).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> mainCause(LatencySplit split) {
+    double halfMs = (split.toMs() - split.fromMs()) / 2;
+    double networkMs = split.networkMs().orElse(0);
+    return Optional.of(
+            (split.disksMs() > networkMs ? "Slow disks" : "Distant members")
+                + " cause most of the difference in write latency.")
+        .filter(any -> halfMs > 0 && Math.max(split.disksMs(), networkMs) > halfMs);
+  }
+
+  /** Results from before and after a scale-out get estimated causes even if no member is slow. */
+  List<String> sentences() {
+    List<String> sentences = new ArrayList<>(slowMembers());
+    if (sentences.isEmpty() && results.size() > 1) {
+      explanation.sizes().stream()
+          .reduce((smaller, larger) -> larger)
+          .flatMap(Explanation.Size::change)
+          .ifPresent(sentences::add);
+    }
+    // the explanation of results with equal sizes names the leaders if slow members mattered
+    if (!(comparison.key() instanceof ComparedKey.OfResult) || explanation.doubts().isEmpty()) {
+      leaderChange().ifPresent(sentences::add);
+    }
+    explanation.risk().ifPresent(sentences::add);
+    return sentences;
+  }
+
+  /** The explanation needs valid tests, and would ask for the evidence that a stopped run has. */
+  private List<String> slowMembers() {
+    boolean named = explanation.sizes().stream().anyMatch(size -> !size.test().slow().isEmpty());
+    return StoppedRuns.slowMembers(Results.rows(comparison).map(Comparison.Row::result))
+        .filter(any -> !named)
+        .map(List::of)
+        .orElseGet(explanation::answer);
+  }
+
+  /** Managed members elect a new leader in every run, so only existing clusters are compared. */
+  private Optional<String> leaderChange() {
+    List<String> leaders =
+        results.stream()
+            .filter(result -> result.environment().existingCluster())
+            .flatMap(
+                result ->
+                    result.scenarios().stream()
+                        .flatMap(row -> row.measuredRuns().stream())
+                        .flatMap(run -> run.before().answered().stream())
+                        .filter(MemberStatus::leader)
+                        .map(MemberStatus::name)
+                        .limit(1))
+            .toList();
+    return leaders.size() == results.size() && Set.copyOf(leaders).size() > 1
+        ? Optional.of("The leader differs: " + String.join(", then ", leaders) + ".")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,99 @@
+package org.etcdbench.report.summary;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.ProbeReads;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.internal.run.Title;
+
+/** Summarizes how long other clients' reads took, in the test that affected them most. */
+final class OtherClients {
+  private final Comparison comparison;
+  private final RowWords words;
+  private final List<ProbeReads> reads;
+
+  OtherClients(Comparison comparison, RowWords words) {
+    this.comparison = comparison;
+    this.words = words;
+    this.reads = ProbeReads.mostAffected(comparison);
+  }
+
+  /** Adds a line for each change. These reads are no test, so the headline's changes omit them. */
+  Headline addTo(Headline headline) {
+    if (headline.isEmpty()) {
+      return headline;
+    }
+    List<Headline.Line> lines = new ArrayList<>(headline.lines());
+    for (ProbeReads one : reads) {
+      one.difference().map(Change::of).ifPresent(change -> lines.add(line(one, change)));
+    }
+    return new Headline(
+        headline.heading(), lines, headline.remarks(), headline.changes(), headline.conclusion());
+  }
+
+  private Headline.Line line(ProbeReads one, Change change) {
+    return new Headline.Line(
+        "Probe reads",
+        comparison.values().size() > 2 ? one.row().value() : "",
+        ChangeText.of(change, Metrics.LATENCY_MEAN, Metrics.LATENCY_MEAN.title()),
+        change,
+        HeadlineChange.Basis.MEASURED);
+  }
+
+  /**
+   * A sentence for the conclusion about two sizes; empty unless the reads became significantly
+   * slower.
+   */
+  Optional<String> loss() {
+    return reads.stream()
+        .flatMap(one -> one.difference().stream())
+        .map(Change::of)
+        .filter(change -> change.kind() == Change.Kind.WORSE && comparison.values().size() == 2)
+        .map(change -> "Other clients' reads took " + longer(change.ratio()) + ".")
+        .findFirst();
+  }
+
+  private static String longer(double ratio) {
+    return ratio >= ChangeText.MANY_TIMES
+        ? ChangeText.times(ratio) + " as long"
+        : ChangeText.percent(ratio) + " longer";
+  }
+
+  /** Empty if no probe ran. */
+  Optional<String> sentence() {
+    if (reads.isEmpty()) {
+      return Optional.empty();
+    }
+    ProbeReads slowest = Collections.max(reads, Comparator.comparingDouble(ProbeReads::meanMs));
+    String load = comparison.groups().size() > 1 ? words.of(slowest.row().result()) : "this load";
+    String figures =
+        reads.size() == 2 && comparison.values().size() == 2
+            ? "went from "
+                + Units.time(reads.get(0).meanMs())
+                + " to "
+                + Units.time(reads.get(1).meanMs())
+                + " on average"
+            : "took "
+                + Units.time(slowest.meanMs())
+                + " on average"
+                + side(slowest)
+                + ", and at most "
+                + Units.time(slowest.maxMs());
+    return Optional.of("During " + load + ", another client's linearizable reads " + figures + ".");
+  }
+
+  private String side(ProbeReads one) {
+    if (comparison.values().size() == 1) {
+      return "";
+    }
+    return (comparison.key() instanceof ComparedKey.OfResult ? " in " : " with ")
+        + Title.named(comparison.key(), one.row().value());
+  }
+}

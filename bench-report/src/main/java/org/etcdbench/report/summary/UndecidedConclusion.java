@@ -1,0 +1,90 @@
+package org.etcdbench.report.summary;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.summary.internal.run.Title;
+
+/**
+ * Answers a comparison of separate invocations in which no change is significant. That is good news
+ * only if the intervals are narrow, so the answer states the largest loss and its bound.
+ *
+ * @param ofTests the main change of every test
+ */
+record UndecidedConclusion(
+    Comparison comparison, Differences differences, List<HeadlineChange> ofTests) {
+
+  /** Empty if a line of the headline is significant, or has no interval. */
+  Optional<String> sentence(Headline headline) {
+    List<Change> shown = headline.lines().stream().map(Headline.Line::change).toList();
+    boolean measured =
+        headline.changes().stream()
+            .allMatch(
+                one -> one.basis() == HeadlineChange.Basis.MEASURED && one.interval().isPresent());
+    if (shown.isEmpty()
+        || !measured
+        || Stream.concat(shown.stream(), ofTests.stream().map(HeadlineChange::change))
+            .anyMatch(Change::significant)) {
+      return Optional.empty();
+    }
+    return Stream.concat(headline.changes().stream(), ofTests.stream())
+        .filter(one -> one.decision() == Change.Kind.UNCLEAR)
+        .max(Comparator.comparingDouble(UndecidedConclusion::lossFactor))
+        .map(this::undecided)
+        .or(() -> Optional.of("No test changed by more than 5%.").filter(any -> unchanged()));
+  }
+
+  private boolean unchanged() {
+    return ofTests.stream().allMatch(one -> one.decision() == Change.Kind.SAME)
+        && Results.rows(comparison)
+            .flatMap(row -> differences.of(row).stream())
+            .map(Change::of)
+            .noneMatch(Change::significant);
+  }
+
+  private static double lossFactor(HeadlineChange change) {
+    return change.metric().better() == Metric.Better.HIGHER ? 1 / change.ratio() : change.ratio();
+  }
+
+  private String undecided(HeadlineChange change) {
+    double worst = ChangeText.worstRatio(change.change(), change.metric());
+    String test =
+        change.scenario().custom() ? change.test() : RowWords.uncapitalized(change.test());
+    return "Undecided: "
+        + side(change)
+        + "the "
+        + change.metric().title()
+        + " of "
+        + test
+        + " was "
+        + amount(change.ratio())
+        + ", which may be noise. At worst, it is "
+        + amount(worst)
+        + ".";
+  }
+
+  /** The title already says which of two results is meant. */
+  private String side(HeadlineChange change) {
+    if (comparison.key() instanceof ComparedKey.OfResult) {
+      return comparison.values().size() > 2 ? "in " + change.other().value() + ", " : "";
+    }
+    return "with "
+        + Title.named(comparison.key(), change.other().value())
+        + " instead of "
+        + change.base().value()
+        + ", ";
+  }
+
+  private static String amount(double ratio) {
+    return ratio >= ChangeText.MANY_TIMES
+        ? ChangeText.times(ratio) + " as high"
+        : ChangeText.percent(ratio) + (ratio < 1 ? " lower" : " higher");
+  }
+}
