@@ -63,9 +63,11 @@ record ForecastAnswer(Forecast forecast) {
   private String outcome(Forecast.Test test, Forecast.Size size, Forecast.Causes causes) {
     return Texts.join(
             ", ",
-            "With "
-                + Units.count(size.members(), "member")
-                + (forecast.change().isEmpty() ? "" : " (" + forecast.change() + ")"),
+            Texts.join(
+                " ",
+                forecast.change().isEmpty() ? "With" : "For",
+                Units.count(size.members(), "member"),
+                forecast.change()),
             size.newMembers().isEmpty() ? "" : "if new ones are " + size.newMembers(),
             "writes"
                 + (forecast.tests().size() > 1 ? " (" + test.load() + ")" : "")
