@@ -50,7 +50,7 @@ class CompareCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"html, <svg", "markdown, ########"})
+  @CsvSource({"html, >#2<", "markdown, ########"})
   void aPageHasAChartAndTheWarningsAsText(String format, String chart) throws IOException {
     Path first = keep(1, result("3.6.4", 1.6));
     Path second = keep(2, result("3.7<u>", 2.4));

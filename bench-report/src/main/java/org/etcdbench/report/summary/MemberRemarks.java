@@ -13,7 +13,7 @@ import org.etcdbench.report.internal.scaleout.StoppedRuns;
 import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.scaleout.LatencySplit;
 
-/** What a summary says about slow members and the leader. */
+/** The summary's sentences about slow members and the leader. */
 record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanation explanation) {
 
   /**

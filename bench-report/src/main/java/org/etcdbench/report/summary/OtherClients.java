@@ -39,10 +39,12 @@ final class OtherClients {
   }
 
   private Headline.Line line(ProbeReads one, Change change) {
+    // an undecided change names no metric, and the other lines may be about throughput
+    String metric = change.printedAsNumber() || change.kind() == Change.Kind.SAME ? "" : "latency ";
     return new Headline.Line(
         "Probe reads",
         comparison.values().size() > 2 ? one.row().value() : "",
-        ChangeText.of(change, Metrics.LATENCY_MEAN, Metrics.LATENCY_MEAN.title()),
+        metric + ChangeText.of(change, Metrics.LATENCY_MEAN, Metrics.LATENCY_MEAN.title()),
         change,
         HeadlineChange.Basis.MEASURED);
   }
@@ -86,7 +88,15 @@ final class OtherClients {
                 + side(slowest)
                 + ", and at most "
                 + Units.time(slowest.maxMs());
-    return Optional.of("During " + load + ", another client's linearizable reads " + figures + ".");
+    return Optional.of(
+        "During " + load + ", another client's linearizable reads " + figures + caveat() + ".");
+  }
+
+  private String caveat() {
+    long fewest = reads.stream().mapToLong(one -> one.latency().count()).min().orElseThrow();
+    return fewest < ProbeReads.MIN_READS
+        ? " (based on only " + Units.count(fewest, "read") + ")"
+        : "";
   }
 
   private String side(ProbeReads one) {

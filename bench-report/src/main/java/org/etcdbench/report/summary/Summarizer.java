@@ -142,10 +142,7 @@ final class Summarizer {
         remarks);
   }
 
-  /**
-   * What the conclusion of a scale-out must say, so that nobody blames the member count or
-   * overlooks the reads.
-   */
+  /** The cause and the effect on reads, for the conclusion of a scale-out. */
   private String findings() {
     return results.size() == 1
         ? ""

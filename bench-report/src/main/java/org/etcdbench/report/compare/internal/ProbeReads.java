@@ -24,10 +24,12 @@ import org.etcdbench.report.stats.RatioEstimate;
  * @param group the index of the row's group in the comparison
  * @param latency over all runs
  * @param difference of the mean from the baseline's; empty unless both tests are valid and have
- *     reads
+ *     enough reads
  */
 public record ProbeReads(
     int group, Comparison.Row row, Latency latency, Optional<Difference> difference) {
+  /** Fewer reads get no median and no ratio. They may not even have reached every member. */
+  public static final int MIN_READS = 2 * Metrics.LEAST_BEYOND_QUANTILE;
 
   /**
    * The reads of each group that has any, in the order of its rows. Their differences are adjusted
@@ -89,7 +91,10 @@ public record ProbeReads(
 
   private static Optional<Difference> difference(Comparison.Row base, Comparison.Row row) {
     if (!Stream.of(base, row)
-        .allMatch(one -> one.result().verdict().valid() && !runs(one).isEmpty())) {
+        .allMatch(
+            one ->
+                one.result().verdict().valid()
+                    && runs(one).stream().mapToLong(Latency::count).sum() >= MIN_READS)) {
       return Optional.empty();
     }
     double baseNs = Latency.merge(runs(base)).meanNs();
@@ -120,7 +125,7 @@ public record ProbeReads(
 
   /** Empty if there are too few reads. */
   public Optional<Double> medianMs() {
-    return latency.count() < 2 * Metrics.LEAST_BEYOND_QUANTILE
+    return latency.count() < MIN_READS
         ? Optional.empty()
         : Optional.of(latency.percentileNs(50) / Units.NS_PER_MS);
   }

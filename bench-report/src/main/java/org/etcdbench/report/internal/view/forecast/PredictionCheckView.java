@@ -76,7 +76,7 @@ public final class PredictionCheckView {
         .toList();
   }
 
-  /** Of the predictions for fast and for slow new members, the nearer one is judged. */
+  /** Of the predictions for fast and for slow new members, the nearer one is checked. */
   private static double logDistance(PredictionCheck check) {
     return check.figures().stream()
         .limit(1)

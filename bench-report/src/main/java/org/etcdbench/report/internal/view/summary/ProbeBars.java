@@ -41,7 +41,7 @@ record ProbeBars(Summary summary, List<ProbeReads> reads) {
   private BarTable.Line line(ProbeReads one) {
     double greatestMs = reads.stream().mapToDouble(ProbeReads::meanMs).max().orElseThrow();
     return new BarTable.Line(
-        one.row().value(),
+        new SummaryBars(summary).label(one.row().value()),
         ValueBar.svg(
             summary.values().indexOf(one.row().value()),
             SummaryBars.LONGEST_BAR * one.meanMs() / greatestMs),

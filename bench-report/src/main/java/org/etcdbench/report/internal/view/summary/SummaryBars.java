@@ -39,6 +39,9 @@ record SummaryBars(Summary summary) {
     int maxTests = Math.max(1, MAX_BARS / Math.max(1, summary.values().size()));
     int omitted = summary.tests().size() - maxTests;
     List<String> notes = new ArrayList<>();
+    if (numbersValues()) {
+      notes.add(SummaryLabels.legend(summary));
+    }
     if (omitted > 0) {
       notes.add(Units.count(omitted, "more test") + " in the Comparison section.");
     }
@@ -170,7 +173,7 @@ record SummaryBars(Summary summary) {
             + (throttled ? " " + Mark.THROTTLED.symbol() : "");
     boolean drawn = figures.usable() && value <= greatest && greatest > 0;
     return new Line(
-        figures.value(),
+        label(figures.value()),
         drawn
             ? ValueBar.svg(
                 Math.max(0, summary.values().indexOf(figures.value())),
@@ -179,6 +182,17 @@ record SummaryBars(Summary summary) {
         timed ? latency : SummaryLabels.rateText(summary, test, figures),
         change(test, figures, timed ? figures.latency() : figures.throughput()),
         timed ? rate(figures) : latency);
+  }
+
+  /** The names of results and environments can be too long for their column. */
+  private boolean numbersValues() {
+    return summary.values().size() > 1 && summary.key().ofScenario().isEmpty();
+  }
+
+  String label(String value) {
+    return numbersValues() && summary.values().contains(value)
+        ? SummaryLabels.heading(summary, value)
+        : value;
   }
 
   private static String rate(Figures figures) {

@@ -80,12 +80,14 @@ public record EarlyStop(BenchResult result) {
   }
 
   /**
-   * A limit that allows reads of this duration; empty if the result's own is as high, or it had
-   * none.
+   * A limit that allows reads of this duration; empty if the result's own is as high, is off, or is
+   * set by its profile.
    */
   public Optional<Duration> limitAllowing(double readNs) {
+    boolean inProfile =
+        result.profile().text().lines().anyMatch(line -> line.startsWith("stop-if:"));
     return Optional.of(roundedUp(readNs))
-        .filter(limit -> isGuarded() && limit.compareTo(givenLimit()) > 0);
+        .filter(limit -> !inProfile && isGuarded() && limit.compareTo(givenLimit()) > 0);
   }
 
   /** The value of {@code --stop-if} for a limit. */
