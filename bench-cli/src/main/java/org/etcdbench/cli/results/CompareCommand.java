@@ -150,7 +150,7 @@ public final class CompareCommand implements Callable<Integer> {
     if (!spreads.isEmpty() && (capacities || !InvocationSpread.appliesTo(comparison))) {
       warn(
           StartSpreadOptions.SPREAD
-              + " is ignored, because it applies only to tests that separate invocations measured");
+              + " is ignored, because it applies only to tests with several runs from separate invocations");
     }
     if (capacities) {
       return compareCapacities(results);

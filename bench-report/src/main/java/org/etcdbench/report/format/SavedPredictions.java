@@ -193,8 +193,8 @@ public final class SavedPredictions {
                 DoubleStream.of(node.path("slow_member_ms").asDouble())
                     .filter(ms -> ms > 0)
                     .findFirst(),
-                node.path("reason").asText(),
-                node.path("remedy").asText()))
+                node.path("reason").asText(""),
+                node.path("remedy").asText("")))
         .filter(
             causes ->
                 Double.isFinite(causes.memberCountMs() + causes.disksMs() + causes.networkMs()));

@@ -181,12 +181,17 @@ public final class InvocationSpread {
 
   private static boolean separates(Comparison.Row base, Comparison.Row other) {
     if (base.source() == other.source()
-        || base.result().importedRow().isPresent()
-        || other.result().importedRow().isPresent()) {
+        || !hasOwnRuns(base.result())
+        || !hasOwnRuns(other.result())) {
       return false;
     }
     boolean existing = isOfExistingCluster(base.result()) && isOfExistingCluster(other.result());
     return existing || !Alternation.between(base.result(), other.result());
+  }
+
+  /** A single run gives no interval to widen, and the times of imported runs are unknown. */
+  private static boolean hasOwnRuns(ScenarioResult row) {
+    return row.importedRow().isEmpty() && row.runCount() >= LogEstimate.MIN_RUNS;
   }
 
   /** Only runs on an existing cluster keep their keys under a prefix. */

@@ -31,10 +31,8 @@ final class ComparisonNotes {
         context.pairs().filter(Pair::valid).flatMap(ComparisonNotes::shown).toList(),
         QUOTIENT,
         notes);
-    if (context.rows().allMatch(row -> row.result().runCount() > 1)) {
-      InvocationSpread.allowance(context.comparison())
-          .ifPresent(text -> notes.add("The intervals " + text + "."));
-    }
+    InvocationSpread.allowance(context.comparison())
+        .ifPresent(text -> notes.add("The intervals " + text + "."));
     context
         .summary()
         .marks()
