@@ -76,7 +76,7 @@ public final class PredictionCheckView {
         .toList();
   }
 
-  /** Of the predictions for fast and for slow new members, the nearer one is checked. */
+  /** Selects the nearer prediction if there is one for fast and one for slow new members. */
   private static double logDistance(PredictionCheck check) {
     return check.figures().stream()
         .limit(1)
