@@ -4,6 +4,9 @@
 @if(!answer.text().isEmpty())
 <p class="answer${answer.figures().isEmpty() && answer.evidence().isEmpty() ? "" : " heading"}">${answer.text()}</p>
 @endif
+@for(String condition : answer.conditions())
+<p>${condition}</p>
+@endfor
 @if(!answer.figures().isEmpty())
 <div class="headline">
 @for(Block.KeyLine line : answer.figures())

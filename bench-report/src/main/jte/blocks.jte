@@ -38,6 +38,9 @@
 <figure>
 <figcaption>${figure.caption()}</figcaption>
 $unsafe{figure.chart().svg(figure.id())}
+@for(String narrow : figure.chart().narrowSvg(figure.id() + "-narrow").stream().toList())
+<div class="narrow" hidden="hidden">$unsafe{narrow}</div>
+@endfor
 </figure>
 @endfor
 </div>

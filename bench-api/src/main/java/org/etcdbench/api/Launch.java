@@ -78,7 +78,7 @@ record Launch(
               return runner.run(listener);
             });
     outcomes.forEach(outcome -> BenchException.requireComplete(outcome, failures));
-    outcomes.forEach(outcome -> listener.warnOfGenerator(outcome.result()));
+    outcomes.forEach(outcome -> listener.logWarnings(outcome.result()));
     return outcomes.stream()
         .map(outcome -> new Result(outcome.result(), outcome.directory(), failures))
         .toList();

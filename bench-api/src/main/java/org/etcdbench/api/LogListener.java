@@ -2,12 +2,14 @@ package org.etcdbench.api;
 
 import java.time.Duration;
 import org.etcdbench.api.runner.RunnerListener;
+import org.etcdbench.core.internal.ParameterText;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.run.RunListener;
-import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.summary.Summary;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,23 @@ final class LogListener implements RunnerListener, RunListener {
   }
 
   @Override
+  public void generatorWarmup(Duration duration) {
+    log.info("Warming up the load generator");
+  }
+
+  @Override
+  public void runStarted(Scenario scenario, int run, int position, int total) {
+    String test =
+        Texts.join(
+            ", ",
+            scenario.name(),
+            ParameterText.format(scenario.parameters()),
+            Units.count(scenario.members(), "member"),
+            "load " + scenario.load().label());
+    log.info("Measuring {} of {}: {}, run {}", position, total, test, run);
+  }
+
+  @Override
   public void aftermath(String sentence) {
     warning(sentence);
   }
@@ -44,7 +63,8 @@ final class LogListener implements RunnerListener, RunListener {
   @Override
   public void codeWarmup(Duration limit) {
     log.info(
-        "Warming up the custom code on temporary members, for at most {}", Durations.format(limit));
+        "Warming up the custom code on temporary members, for at most {} s",
+        Units.fixed(Math.ceil(limit.toMillis() / 1e3), 0));
   }
 
   @Override
@@ -55,19 +75,8 @@ final class LogListener implements RunnerListener, RunListener {
   }
 
   /** Warns once for each result, since a program may read figures without printing the summary. */
-  void warnOfGenerator(BenchResult result) {
-    warnOf(Finding.Code.GENERATOR_OVERHEAD, result);
-    warnOf(Finding.Code.GENERATOR_COMPILING, result);
-  }
-
-  private void warnOf(Finding.Code code, BenchResult result) {
-    result.scenarios().stream()
-        .flatMap(
-            row ->
-                row.verdict().findings().stream()
-                    .filter(finding -> finding.code() == code)
-                    .map(finding -> row.scenario().name() + ": " + finding.message()))
-        .findFirst()
-        .ifPresent(this::warning);
+  void logWarnings(BenchResult result) {
+    ProgramHints hints = ProgramHints.of(result);
+    Summary.of(result).warnings().forEach(text -> log.warn("{}", hints.reword(text)));
   }
 }

@@ -1,6 +1,8 @@
 package org.etcdbench.api;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Difference;
@@ -48,6 +50,23 @@ public final class Ratios {
    */
   public Ratio cost(MemberCost cost) {
     return of(Metrics.byName(cost.label()));
+  }
+
+  /** Returns a line each for throughput, p50 and p99, with the ratio or why there is none. */
+  @Override
+  public String toString() {
+    return Stream.of(Metrics.QPS, Metrics.LATENCY_P50, Metrics.LATENCY_P99)
+        .map(this::describe)
+        .distinct()
+        .collect(Collectors.joining("\n"));
+  }
+
+  private String describe(Metric metric) {
+    try {
+      return of(metric).toString();
+    } catch (BenchException | InconclusiveException e) {
+      return String.valueOf(e.getMessage());
+    }
   }
 
   private Ratio of(Metric metric) {

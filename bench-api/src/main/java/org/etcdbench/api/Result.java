@@ -85,7 +85,7 @@ public final class Result {
               + "'"
               + (keys.isEmpty() ? "" : " with " + keys)
               + "; available rows: "
-              + rows());
+              + rows().stream().map(Row::label).toList());
     }
     return found.get(0);
   }

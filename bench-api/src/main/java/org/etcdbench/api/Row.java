@@ -2,6 +2,7 @@ package org.etcdbench.api;
 
 import com.google.common.collect.Maps;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.ParameterText;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCost;
@@ -299,8 +301,31 @@ public final class Row {
     return usable;
   }
 
+  /** Returns the test's settings with its throughput and latencies, or with why it is invalid. */
   @Override
   public String toString() {
+    if (!valid()) {
+      return label() + ": invalid (" + details.verdict().label() + ")";
+    }
+    Measured measured = Measured.of(details);
+    List<String> figures = new ArrayList<>();
+    if (Double.isFinite(Metrics.QPS.of(measured))) {
+      figures.add(Units.number(Metrics.QPS.of(measured)) + " requests/s");
+    }
+    for (Metric latency : List.of(Metrics.LATENCY_MEAN, Metrics.LATENCY_P99)) {
+      double ns = latency.ifSupported(measured);
+      if (Double.isFinite(ns)) {
+        figures.add(latency.title() + " " + Units.time(ns / Units.NS_PER_MS));
+      }
+    }
+    return label()
+        + ": "
+        + (figures.isEmpty() ? "no figures" : String.join(", ", figures))
+        + (details.throttled() ? " (slowed by a CPU quota)" : "");
+  }
+
+  /** The settings that identify the test. */
+  String label() {
     return custom() ? RowLabels.ofAllKeys().of(details) : details.scenario().id();
   }
 }

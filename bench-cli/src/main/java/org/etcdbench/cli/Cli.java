@@ -55,7 +55,7 @@ final class Cli {
   }
 
   private CommandLine printing(CommandLine commands) {
-    return commands
+    return NumberOptions.register(commands)
         .setOut(out)
         .setErr(err)
         .setParameterExceptionHandler(this::usage)

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.etcdbench.api.internal.SweepQuota;
 import org.etcdbench.api.internal.ToolBuild;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -284,6 +285,10 @@ public final class Runner {
       throws ClusterException, InterruptedException {
     ClusterProvider provider = factory.provider(job, to, listener);
     closer.register((Closeable) provider::close);
+    provider
+        .memberCpus()
+        .flatMap(cpus -> SweepQuota.of(job.plan(), cpus))
+        .ifPresent(listener::warning);
     Optional<DatabaseImages> images = factory.images(job, to, listener);
     images.ifPresent(cache -> closer.register((Closeable) cache::close));
     return new Session(

@@ -97,12 +97,7 @@ public final class Invocations {
    */
   static Summary runnable(
       Summary summary, List<BenchResult> results, List<Path> directories, String program) {
-    boolean readable =
-        results.stream()
-            .flatMap(result -> Stream.ofNullable(result.profile().invocation()))
-            .flatMap(invocation -> invocation.inputFiles().stream())
-            .allMatch(file -> new File(file).isFile());
-    if (!readable) {
+    if (!hasInputs(results)) {
       return summary.withCommand("");
     }
     ResultCommand command = summary.standing().suggestion();
@@ -113,5 +108,13 @@ public final class Invocations {
       command = ResumeCommand.locate(command, results.get(i), directories.get(i));
     }
     return summary.withCommand(command.text(program));
+  }
+
+  /** Whether the files that these results' commands read are still there. */
+  static boolean hasInputs(List<BenchResult> results) {
+    return results.stream()
+        .flatMap(result -> Stream.ofNullable(result.profile().invocation()))
+        .flatMap(invocation -> invocation.inputFiles().stream())
+        .allMatch(file -> new File(file).isFile());
   }
 }

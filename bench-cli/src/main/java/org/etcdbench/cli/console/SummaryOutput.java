@@ -17,6 +17,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.TurnsText;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.capacity.CapacityView;
 import org.etcdbench.report.internal.view.disturb.DisturbView;
 import org.etcdbench.report.internal.view.pprof.PprofView;
 import org.etcdbench.report.internal.view.summary.InterleavedView;
@@ -94,7 +95,12 @@ public final class SummaryOutput {
 
   /** Prints the summary that suits the kind of the result. */
   public void print(BenchResult result) {
-    print(Views.of(result));
+    if (result.searches().isEmpty()) {
+      print(Views.of(result));
+    } else {
+      boolean runnable = Invocations.hasInputs(List.of(result));
+      print(CapacityView.of(result, command -> runnable ? command.text(screen.program()) : ""));
+    }
   }
 
   /** Prints the impact of each event. */
@@ -140,6 +146,15 @@ public final class SummaryOutput {
 
   /** Prints where the rest of a result is. */
   public void printPlaces(Summary summary, Path directory) {
+    printPlaces(directory, summary.notes());
+  }
+
+  /** Prints where the rest of a capacity result is. */
+  public void printPlaces(Path directory) {
+    printPlaces(directory, 0);
+  }
+
+  private void printPlaces(Path directory, int notes) {
     out.println();
     Path page = directory.resolve(ResultFiles.PAGE);
     if (Files.exists(page)) {
@@ -150,7 +165,7 @@ public final class SummaryOutput {
             + ResultCommand.quoted(screen.program())
             + " report --full "
             + ResultCommand.quoted(directory.toString())
-            + (summary.notes() == 0 ? "" : "  (" + Units.count(summary.notes(), "note") + ")"));
+            + (notes == 0 ? "" : "  (" + Units.count(notes, "note") + ")"));
     out.flush();
   }
 }

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.RunOutcome;
@@ -47,24 +48,25 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Find the highest request rate that meets a latency target, and the bottleneck at that rate, for each test and cluster size in a profile.")
+        "Find the highest request rate that meets a latency target, or the cluster sizes that sustain your rate. Each test and size in the profile gets its own search, which also names the bottleneck.")
 @Usage(
     examples = {
       "etcd-bench capacity quick --slo 'put.p99<20ms' --quick",
       "etcd-bench capacity quick --slo 'put.p99<20ms' --slo 'errors<0.1%'",
-      "etcd-bench capacity quick --slo 'put.p99<50ms' --at-least 4000"
+      "etcd-bench capacity writes --members 3,5,7 --at-least 2000 --slo 'p99<50ms'"
     },
     commonOptions = {
       "--slo",
       "--at-least",
+      "--members",
       "--quick",
       "-p",
-      "--cluster",
       "--endpoints",
       "--cacert",
       "--cert",
       "--key",
       "--max-rate",
+      "--dry-run",
       "-o"
     },
     exitCodes = {
@@ -75,7 +77,7 @@ import picocli.CommandLine.Spec;
       @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
       @Exit(
           code = ExitCode.REGRESSION,
-          meaning = "No rate meets the targets, or the --at-least rate misses them"),
+          meaning = "No rate meets the targets, or the --at-least rate misses them at any size"),
       @Exit(code = ExitCode.INCONCLUSIVE, meaning = "Inconclusive"),
       @Exit(code = ExitCode.INVALID, meaning = "The load generator was the bottleneck"),
       @Exit(code = ExitCode.INTERRUPTED, meaning = "Interrupted")
@@ -88,6 +90,7 @@ public final class CapacityCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private ProfileOptions options;
+  @Mixin private SizesOption sizes;
   @Mixin private ClusterOptions cluster;
   @Mixin private CapacityOptions capacity;
 
@@ -104,6 +107,11 @@ public final class CapacityCommand implements Callable<Integer> {
       description =
           "Target to meet, such as 'put.p99<20ms' or 'errors<0.1%%'. Supported metrics: p50, p90, p99, p99.9 and errors. May be repeated; all targets must be met.")
   private List<String> slo = new ArrayList<>();
+
+  @Option(
+      names = "--dry-run",
+      description = "Print the searches and their duration without running them.")
+  private boolean dryRun;
 
   @Mixin private JsonOption json;
   @Mixin private Detail detail;
@@ -137,16 +145,26 @@ public final class CapacityCommand implements Callable<Integer> {
             new ShippedProfiles(surroundings.home()).find(profile), options.overrides());
     chosen.set("slo", SloOption.NAME, slo);
     chosen.set(cluster);
+    sizes.applyTo(chosen, cluster);
     RunSession session = new RunSession(surroundings, cluster, spec, options.out());
     Runner runner = session.prepare(chosen.read(), search, cluster.etcd(), false);
     session.announce(runner);
     int searches = runner.preview().plan().scenarios().size() * search.effort().repetitions();
-    session.say(
+    String total =
         searches
             + (searches == 1 ? " search" : " searches")
             + (search.atLeastPerSec() != null ? ", about " : ", at most ")
             + Units.clock(runner.preview().expected())
-            + " in total");
+            + " in total";
+    if (dryRun) {
+      CapacityDryRun.print(
+          runner.preview().plan(),
+          search,
+          total,
+          new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()));
+      return ExitCode.OK;
+    }
+    session.say(total);
     session.confirm(runner);
     CapacityProgress progress = new CapacityProgress(session.err());
     List<RunOutcome> outcomes =
@@ -164,7 +182,7 @@ public final class CapacityCommand implements Callable<Integer> {
   private int finish(RunSession session, RunOutcome outcome) {
     BenchResult result = outcome.result();
     if (!result.searches().isEmpty()) {
-      print(result);
+      print(result, outcome.directory());
     }
     SideFiles side = new SideFiles(session.err());
     if (junit != null) {
@@ -177,14 +195,16 @@ public final class CapacityCommand implements Callable<Integer> {
     return session.end(outcome, side.code(code(result)));
   }
 
-  private void print(BenchResult result) {
+  private void print(BenchResult result, Optional<Path> directory) {
     PrintWriter to = spec.commandLine().getOut();
     if (json.asked()) {
       CommandOutput.print(spec, sink -> CapacityJson.write(result, sink));
     } else if (detail.full()) {
       new SummaryOutput(surroundings.screen(), to).printFull(result);
     } else {
-      new SummaryOutput(surroundings.screen(), to).print(result);
+      SummaryOutput output = new SummaryOutput(surroundings.screen(), to);
+      output.print(result);
+      directory.ifPresent(output::printPlaces);
     }
     to.flush();
   }

@@ -170,6 +170,10 @@ final class ClusterOptions {
     return existing.given();
   }
 
+  boolean onHosts() {
+    return hosts.given();
+  }
+
   boolean docker() {
     return cluster != null && cluster.startsWith("docker");
   }

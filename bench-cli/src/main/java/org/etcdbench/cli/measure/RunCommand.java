@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.etcdbench.api.internal.SweepQuota;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.Fork;
 import org.etcdbench.api.runner.ResultFiles;
@@ -64,12 +65,13 @@ import picocli.CommandLine.Spec;
 @Usage(
     examples = {
       "etcd-bench run quick",
-      "etcd-bench run cluster-size -p members=3,5,7",
+      "etcd-bench run cluster-size --members 3,5,7",
       "etcd-bench run cluster-size --precision 5% --max-time 20m",
       "etcd-bench run quick --endpoints http://10.0.0.1:2379 --slo 'put.p99<50ms'"
     },
     commonOptions = {
       "-p",
+      "--members",
       "--endpoints",
       "--cacert",
       "--cert",
@@ -101,6 +103,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private ProfileOptions options;
+  @Mixin private SizesOption sizes;
   @Mixin private ClusterOptions cluster;
   @Mixin private VariantOptions variantOptions;
   @Mixin private RepeatOptions repeat;
@@ -219,6 +222,10 @@ public final class RunCommand implements Callable<Integer> {
           .runOrPrint(runner, script.get(), List.of(""), dryRun);
     }
     if (dryRun) {
+      if (!cluster.existing() && !cluster.onHosts()) {
+        SweepQuota.possible(runner.preview().plan())
+            .ifPresent(text -> session.say("WARNING: " + text));
+      }
       DryRun.print(
           runner.preview().plan(),
           runner.preview().expected(),
@@ -318,6 +325,7 @@ public final class RunCommand implements Callable<Integer> {
     chosen.set("driver", "--driver", drivers);
     chosen.set("observe.metrics", "--no-metrics", noMetrics ? List.of("off") : List.of());
     chosen.set(cluster);
+    sizes.applyTo(chosen, cluster);
     return chosen;
   }
 

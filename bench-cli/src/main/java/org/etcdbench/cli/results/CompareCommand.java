@@ -32,6 +32,7 @@ import org.etcdbench.report.compare.internal.ImportLimits;
 import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.ParameterKeys;
+import org.etcdbench.report.compare.internal.QuotaBoundary;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
@@ -258,7 +259,8 @@ public final class CompareCommand implements Callable<Integer> {
 
   private Comparison comparison(ComparedKey key, List<BenchResult> results) {
     List<RowPattern> patterns = rows.patterns();
-    Comparison all = Options.read("--by", () -> ImportMatching.by(key, results));
+    Comparison matched = Options.read("--by", () -> ImportMatching.by(key, results));
+    Comparison all = ignoreFingerprint ? QuotaBoundary.ignore(matched) : matched;
     Comparison chosen = Options.read(RowFilterOption.ROWS, () -> all.withRows(patterns));
     // the first result is the baseline, also after a cluster has shrunk
     boolean resized = by == null && results.size() > 1 && key.ofScenario().isPresent();

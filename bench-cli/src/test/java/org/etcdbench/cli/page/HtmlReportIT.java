@@ -114,6 +114,20 @@ class HtmlReportIT {
         .isLessThanOrEqualTo(width);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1280, 390})
+  void showsOneLayoutOfEachChart(int width) throws Exception {
+    browser.resize(width, 800);
+    browser.open(file.toUri().toString());
+    openAll();
+
+    String visible =
+        "[...document.querySelectorAll('figure svg')].filter(svg => svg.checkVisibility()).length";
+    assertThat(browser.evaluate(visible).asInt())
+        .isPositive()
+        .isEqualTo(browser.evaluate("document.querySelectorAll('figure').length").asInt());
+  }
+
   @Test
   void theAnswerIsOnTheFirstScreen() throws Exception {
     browser.resize(1366, 768);

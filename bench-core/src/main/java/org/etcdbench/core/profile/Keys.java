@@ -164,34 +164,6 @@ final class Keys {
     };
   }
 
-  static String unknown(String key, List<String> allowed) {
-    String message = "unknown key '" + key + "'; allowed here: " + String.join(", ", allowed);
-    if (TOP.contains(key)) {
-      return message + " ('" + key + "' is a top-level key)";
-    }
-    return Spelling.nearest(key, allowed)
-        .map(near -> message + " (did you mean '" + near + "'?)")
-        .orElse(message);
-  }
-
-  static String notOverridable(String key) {
-    if (OVERRIDE.contains(key + ".NAME")) {
-      return "'" + key + "' is a map; set one entry with -p " + key + ".NAME=VALUE";
-    }
-    return TOP.contains(key)
-        ? "'"
-            + key
-            + "' cannot be overridden; -p accepts these keys: "
-            + String.join(", ", OVERRIDE)
-        : "unknown key '"
-            + key
-            + "'"
-            + Spelling.nearest(key, OVERRIDE)
-                .map(near -> " (did you mean '" + near + "'?)")
-                .orElse("")
-            + "; docs/reference/profile-keys.md lists all keys";
-  }
-
   private static List<String> inside(String map, List<String> keys) {
     return keys.stream().map(key -> map + "." + key).toList();
   }

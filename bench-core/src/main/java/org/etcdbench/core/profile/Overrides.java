@@ -45,7 +45,7 @@ final class Overrides {
   private void accept(ProfileOverride override, SourceLocation place) {
     String key = override.key();
     if (!Keys.OVERRIDE.contains(key) && MemberSettings.of(key).isEmpty()) {
-      problems.add(place, Keys.notOverridable(key));
+      problems.add(place, UnknownKeys.inOverride(key));
     } else if (known.stream().anyMatch(p -> p.key().equals(key))) {
       problems.add(
           place, "'" + key + "' is specified twice; put multiple values in one option: name=v1,v2");

@@ -1,12 +1,16 @@
 package org.etcdbench.core.profile;
 
+import com.google.common.base.Splitter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Reads typed values from one YAML map, recording errors as problems. */
 final class Section {
+  private static final Pattern THOUSANDS = Pattern.compile("\\d{1,3}(,\\d{3}){1,4}");
+
   private final String prefix;
   private final MapNode map;
   private final Problems problems;
@@ -28,23 +32,37 @@ final class Section {
 
   /** Returns the nested section under a key, or an empty section if the key is absent. */
   Section inner(String key, List<String> allowed) {
-    return innerWithAnyKeys(key).allow(allowed);
+    String example = allowed.contains("time") ? "{time: 1s}" : "{" + allowed.get(0) + ": ...}";
+    return nested(key, example).allow(allowed);
   }
 
   /** Like {@link #inner}, for a map whose keys the user chooses. */
   Section innerWithAnyKeys(String key) {
+    return nested(key, "{NAME: VALUE}");
+  }
+
+  private Section nested(String key, String example) {
     Node value = node(key).orElseGet(() -> (Node) new MapNode(map.place(), List.of()));
     if (value instanceof MapNode found) {
       return new Section(prefix + key + ".", found, problems);
     }
-    problems.add(value.place(), prefix + key + " must be a map, got: " + value.kind());
+    problems.add(
+        value.place(),
+        prefix
+            + key
+            + " must be a map, got: "
+            + value.kind()
+            + "; write it like "
+            + key
+            + ": "
+            + example);
     return new Section(prefix + key + ".", new MapNode(value.place(), List.of()), problems);
   }
 
   private Section allow(List<String> allowed) {
     for (MapNode.Entry entry : map.entries()) {
       if (!allowed.contains(entry.key())) {
-        problems.add(entry.place(), Keys.unknown(entry.key(), allowed));
+        problems.add(entry.place(), UnknownKeys.inFile(entry.key(), allowed));
       }
     }
     return this;
@@ -131,8 +149,24 @@ final class Section {
     if (node.isEmpty()) {
       return Axis.absent();
     }
-    List<Node> items = node.get() instanceof ListNode list ? list.items() : List.of(node.get());
-    return values(key, items, parser);
+    return node.get() instanceof ListNode list
+        ? values(key, list.items(), parser)
+        : values(key, List.of(node.get()), (name, text) -> suggestingList(parser, name, text));
+  }
+
+  /** YAML reads {@code 3,5,7} as one value. */
+  private static <T> T suggestingList(ValueParser<T> parser, String name, String text) {
+    try {
+      return parser.parse(name, text);
+    } catch (IllegalArgumentException e) {
+      if (!text.contains(",") || THOUSANDS.matcher(text).matches()) {
+        throw e;
+      }
+      String items =
+          String.join(", ", Splitter.on(',').trimResults().omitEmptyStrings().split(text));
+      throw new IllegalArgumentException(
+          e.getMessage() + "; for several values, write [" + items + "]", e);
+    }
   }
 
   /** Reads exactly one value. */

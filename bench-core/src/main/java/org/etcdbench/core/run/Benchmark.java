@@ -102,7 +102,10 @@ public final class Benchmark {
     this.time = session.time();
     this.listener = session.listener();
     boolean equalMembers = clusters.memberCpus().flatMap(MemberCpus::equalShare).isPresent();
-    this.rows = new MeasuredRows(new Judge(plan.maxErrorPct(), equalMembers), plan.scenarios());
+    this.rows =
+        new MeasuredRows(
+            new Judge(plan.maxErrorPct(), equalMembers, plan.generatorWarmup().isZero()),
+            plan.scenarios());
     Optional<ClusterProvider> oneCpu = PlannedRuns.oneCpuClusters(plan, session);
     this.repetitions = new PlannedRuns(plan, oneCpu.isPresent());
     this.pool = new ClusterPool(session, oneCpu, plan.freshMembers());

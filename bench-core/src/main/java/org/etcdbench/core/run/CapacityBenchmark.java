@@ -87,7 +87,10 @@ public final class CapacityBenchmark {
     this.runs = session.listener();
     this.listener = listener;
     boolean equalMembers = clusters.memberCpus().flatMap(MemberCpus::equalShare).isPresent();
-    this.rows = new MeasuredRows(new Judge(plan.maxErrorPct(), equalMembers), List.of());
+    this.rows =
+        new MeasuredRows(
+            new Judge(plan.maxErrorPct(), equalMembers, plan.generatorWarmup().isZero()),
+            List.of());
   }
 
   /** Runs all searches. If interrupted, returns the results so far. */

@@ -84,7 +84,9 @@ public final class Forks {
     boolean equalMembers =
         environment.sharesOfMembers().flatMap(MemberCpus::equalShare).isPresent();
     MeasuredRows rows =
-        new MeasuredRows(new Judge(plan.maxErrorPct(), equalMembers), plan.scenarios());
+        new MeasuredRows(
+            new Judge(plan.maxErrorPct(), equalMembers, plan.generatorWarmup().isZero()),
+            plan.scenarios());
     int position = 0;
     int clusters = 0;
     for (BenchResult repetition : repetitions) {

@@ -28,10 +28,11 @@ final class CompilationChecks {
 
   private static final int DRIVER_WARMUP_S = 5;
   private static final int CODE_WARMUP_S = 30;
+  private static final int WINDOW_S = 5;
 
   private CompilationChecks() {}
 
-  static Optional<Finding> of(ScenarioResult row) {
+  static Optional<Finding> of(ScenarioResult row, boolean coldGenerator) {
     List<RunResult> runs = row.measuredRuns();
     double share = compilationShare(runs);
     if (share <= LIMIT_SHARE || isHarmless(row)) {
@@ -47,7 +48,7 @@ final class CompilationChecks {
                 "Java's compilers were still busy (%.0f%% of a CPU%s), which can worsen the figures; %s",
                 Units.PERCENT * share,
                 runs.size() > 1 ? ", most in run " + worst.run() : "",
-                remedy(row.scenario()))));
+                remedy(row.scenario(), coldGenerator))));
   }
 
   /** Whether CPUs were free, and all of the generator's work is a small part of the latency. */
@@ -58,21 +59,32 @@ final class CompilationChecks {
         && ownNs < GeneratorChecks.MATERIAL_SHARE * row.ok().sumNs();
   }
 
-  private static String remedy(Scenario test) {
+  /**
+   * Each run's new connections and metrics cause some compilation after any warm-up, which only a
+   * longer window makes negligible.
+   */
+  private static String remedy(Scenario test, boolean coldGenerator) {
     if (test.measurement().length().exact()) {
       return "raise the total number of requests";
     }
-    if (test.warmup().count() == 0
-        || !(test.warmup().length() instanceof IterationLength.Time warmup)) {
-      return "warm up or measure for longer";
+    if (coldGenerator && !test.custom()) {
+      return "warm up the generator, with -p generator-warmup=steady";
     }
-    long seconds =
-        Math.max(
-            test.custom() ? CODE_WARMUP_S : DRIVER_WARMUP_S, 2 * warmup.duration().toSeconds());
-    return "warm up for longer, with "
-        + (test.custom()
-            ? "warmup(ofSeconds(" + seconds + "))"
-            : "-p warmup.time=" + seconds + "s");
+    if (test.warmup().count() == 0
+        || !test.phases().isEmpty()
+        || !(test.warmup().length() instanceof IterationLength.Time warmup)
+        || !(test.measurement().length() instanceof IterationLength.Time window)) {
+      return "warm up and measure for longer";
+    }
+    long warmupSeconds = longer(warmup, test.custom() ? CODE_WARMUP_S : DRIVER_WARMUP_S);
+    long windowSeconds = longer(window, WINDOW_S);
+    return test.custom()
+        ? "use warmup(ofSeconds(" + warmupSeconds + ")).time(ofSeconds(" + windowSeconds + "))"
+        : "use -p warmup.time=" + warmupSeconds + "s -p measurement.time=" + windowSeconds + "s";
+  }
+
+  private static long longer(IterationLength.Time length, int minSeconds) {
+    return Math.max(minSeconds, 2 * length.duration().toSeconds());
   }
 
   private static double compilationShare(List<RunResult> runs) {

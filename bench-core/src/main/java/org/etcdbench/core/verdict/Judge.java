@@ -30,6 +30,7 @@ public final class Judge {
 
   private final double maxErrorPct;
   private final boolean equalMembers;
+  private final boolean coldGenerator;
 
   /**
    * Creates a judge.
@@ -37,6 +38,16 @@ public final class Judge {
    * @param equalMembers whether members were given equal CPU shares
    */
   public Judge(double maxErrorPct, boolean equalMembers) {
+    this(maxErrorPct, equalMembers, false);
+  }
+
+  /**
+   * Creates a judge whose advice fits the generator's warm-up.
+   *
+   * @param coldGenerator whether that warm-up was turned off
+   */
+  public Judge(double maxErrorPct, boolean equalMembers, boolean coldGenerator) {
+    this.coldGenerator = coldGenerator;
     this.maxErrorPct = maxErrorPct;
     this.equalMembers = equalMembers;
   }
@@ -63,7 +74,7 @@ public final class Judge {
       findings.removeIf(finding -> finding.code() == Code.LITTLES_LAW);
     }
     PauseChecks.of(unjudged).ifPresent(findings::add);
-    CompilationChecks.of(unjudged).ifPresent(findings::add);
+    CompilationChecks.of(unjudged, coldGenerator).ifPresent(findings::add);
     // members that are saturated under a quota log its pauses as slow requests and syncs
     if (!(scenario.saturates() && unjudged.throttled())) {
       findings.addAll(LogFindings.of(unjudged));

@@ -155,8 +155,7 @@ class OverridesTest {
             "-p conns=0,x: conns must be a whole number, got: 'x'",
             "-p runz=3: unknown key 'runz' (did you mean 'runs'?); docs/reference/profile-keys.md lists all keys",
             "-p load=1/1: load and conns are mutually exclusive; remove one",
-            "-p name=x: 'name' cannot be overridden; -p accepts these keys: "
-                + String.join(", ", Keys.OVERRIDE));
+            "-p name=x: 'name' cannot be overridden; set it in a copy of the profile");
   }
 
   @Test
@@ -181,7 +180,8 @@ class OverridesTest {
   @Test
   void doNotMaskAMalformedMap() {
     assertThat(problems("warmup: 5s\nscenarios: [{operation: put}]", "warmup.time=1s"))
-        .containsExactly("dir/p.yaml:1:9: warmup must be a map, got: a single value");
+        .containsExactly(
+            "dir/p.yaml:1:9: warmup must be a map, got: a single value; write it like warmup: {time: 1s}");
   }
 
   @Test

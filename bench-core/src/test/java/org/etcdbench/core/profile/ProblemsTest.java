@@ -32,16 +32,12 @@ class ProblemsTest {
                 """))
         .containsExactly(
             "dir/p.yaml:1:7: runs must be 1..1000, got: 0",
-            "dir/p.yaml:2:1: unknown key 'konns'; allowed here: "
-                + String.join(", ", Keys.TOP)
-                + " (did you mean 'conns'?)",
+            "dir/p.yaml:2:1: unknown key 'konns' (did you mean 'conns'?); docs/reference/profile-keys.md lists all keys",
             "dir/p.yaml:3:7: seed must be a whole number, got: 'x'",
             "dir/p.yaml:4:14: members must be 1..9, got: 99",
             "dir/p.yaml:6:16: operation must be put, range, txn, list, keys, count, delete, create, remove, conflict, list-all, history, watch, catch-up, grant, keep-alive, lock, election, takeover or expiry, got: 'putt'",
             "dir/p.yaml:7:12: conns 5 > clients 1: 4 of the connections would be idle; set idle-conns: true if this is intended",
-            "dir/p.yaml:8:5: unknown key 'runs'; allowed here: "
-                + String.join(", ", Keys.SCENARIO)
-                + " ('runs' is a top-level key)",
+            "dir/p.yaml:8:5: unknown key 'runs' ('runs' is a top-level key); docs/reference/profile-keys.md lists all keys",
             "dir/p.yaml:10:13: target m5 must be leader, followers, all or one of the 3 members: m1, m2, m3",
             "dir/p.yaml:11:30: measurement.time and measurement.requests are mutually exclusive; remove one",
             "dir/p.yaml:12:5: a scenario must be a map, got: a single value",
@@ -81,10 +77,16 @@ class ProblemsTest {
           members: 0                    | 10 | members must be 1..9, got: 0
           members: []                   | 10 | members must have at least one value, got: []
           members: [3, [5]]             | 14 | members needs a value here, got: a list
-          etcd: 3.5                     | 7  | etcd must be a map, got: a single value
+          etcd: 3.5                     | 7  | etcd must be a map, got: a single value; write it like etcd: {version: ...}
+          members: 3,5,7                | 10 | members must be a whole number, got: '3,5,7'; for several values, write [3, 5, 7]
+          duration: 1s                  | 1  | unknown key 'duration' (did you mean 'measurement: {time: ...}'?); docs/reference/profile-keys.md lists all keys
+          warmup.time: 1s               | 1  | unknown key 'warmup.time' (did you mean 'warmup: {time: ...}'?); docs/reference/profile-keys.md lists all keys
+          tests: []                     | 1  | unknown key 'tests' (did you mean 'scenarios'?); docs/reference/profile-keys.md lists all keys
+          VALUE_SIZE: 1                 | 1  | unknown key 'VALUE_SIZE' (did you mean 'value-size'?); docs/reference/profile-keys.md lists all keys
+          delay: 1ms                    | 1  | unknown key 'delay' (did you mean 'peer-delay' or 'sync-delay'?); docs/reference/profile-keys.md lists all keys
           etcd: {version: x3.5}         | 17 | etcd.version must be a full or partial version, like 3.5 or 3.5.12, or latest, got: 'x3.5'
           etcd: {args: [""]}            | 15 | etcd.args must be an etcd argument, got: ''
-          etcd: {versoin: 3.5}          | 8  | unknown key 'versoin'; allowed here: version, args, flags, env, tls, auth (did you mean 'version'?)
+          etcd: {versoin: 3.5}          | 8  | unknown key 'versoin' (did you mean 'version'?); allowed here: version, args, flags, env, tls, auth
           max-error-pct: 101            | 16 | max-error-pct must be 0..100, got: 101.0
           max-error-pct: NaN            | 16 | max-error-pct must be a plain number like 0.1 or 1000, got: 'NaN'
           peer-delay: 1                 | 13 | peer-delay: a delay must be a number and a unit (us, ms, s) like 1ms or 0.5ms, got: '1'

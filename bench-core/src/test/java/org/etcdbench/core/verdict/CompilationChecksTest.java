@@ -51,6 +51,21 @@ class CompilationChecksTest {
         .noneMatch(Finding::invalidates);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, -p generator-warmup=steady",
+    "false, -p warmup.time=5s -p measurement.time=5s"
+  })
+  void advisesTheGeneratorsWarmupOnlyIfItWasOff(boolean off, String options) {
+    List<Finding> findings =
+        new Judge(0, false, off)
+            .judge(ResultSamples.put(3), List.of(run(1, S / 2, 100, 1)))
+            .verdict()
+            .findings();
+
+    assertThat(findings).extracting(Finding::message).anyMatch(text -> text.endsWith(options));
+  }
+
   /** 1,000 requests in a second, each of which costs the generator 0.2 ms. */
   private static RunResult run(int number, long compilationNs, double busyPct, long latencyMs) {
     long ns = latencyMs * 1_000_000;

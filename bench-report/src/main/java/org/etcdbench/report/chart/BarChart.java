@@ -2,6 +2,7 @@ package org.etcdbench.report.chart;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
@@ -119,24 +120,41 @@ public record BarChart(String title, Unit unit, List<Group> groups, Scaling scal
 
   @Override
   public String svg(String id) {
+    return render(id, false);
+  }
+
+  /** Each group's label is above its bars. */
+  @Override
+  public Optional<String> narrowSvg(String id) {
+    return Optional.of(render(id, true));
+  }
+
+  private String render(String id, boolean narrow) {
+    double width = narrow ? Svg.NARROW : Svg.WIDE;
+    double labelHeight = narrow ? STEP : 0;
     List<String> series = bars().stream().map(Bar::series).distinct().toList();
-    double groupWidth = widest(groups.stream().map(Group::label).toList(), MAX_GROUP);
+    double groupWidth = narrow ? 0 : widest(groups.stream().map(Group::label).toList(), MAX_GROUP);
     double nameWidth = widest(series, MAX_NAME);
     List<String> values = bars().stream().map(bar -> unit.text(bar.value())).toList();
     double valueWidth = TextWidth.widest(values, Svg.FONT) + GAP;
     double height = groups.stream().mapToDouble(Group::height).sum();
-    double bottom = TOP + Math.max(STEP, height + BETWEEN * groups.size());
-    Frame frame = new Frame(groupWidth + nameWidth + 2 * GAP, TOP, Svg.WIDE - valueWidth, bottom);
+    double bottom = TOP + Math.max(STEP, height + (BETWEEN + labelHeight) * groups.size());
+    Frame frame = new Frame(groupWidth + nameWidth + 2 * GAP, TOP, width - valueWidth, bottom);
     boolean together = scaling == Scaling.TOGETHER;
-    Svg svg = Svg.of(this, id, Svg.WIDE, bottom + (together ? BELOW : 0));
+    Svg svg = Svg.of(this, id, width, bottom + (together ? BELOW : 0));
     Scale all = scale(bars(), frame);
     if (together) {
       new Axes(svg, frame).bottom(all, unit.ticks(all));
     }
     double y = TOP + BETWEEN / 2;
     for (Group group : groups) {
+      y += labelHeight;
       Scale scale = together ? all : ofGroup(svg, group, y, frame);
-      RowLabel.draw(svg, group.label(), y + group.height() / 2, groupWidth);
+      if (narrow) {
+        svg.label(0, y - 4, TextWidth.cut(group.label(), width, Svg.FONT));
+      } else {
+        RowLabel.draw(svg, group.label(), y + group.height() / 2, groupWidth);
+      }
       double first = y + (group.height() - group.bars().size() * STEP) / 2;
       for (int i = 0; i < group.bars().size(); i++) {
         Bar bar = group.bars().get(i);

@@ -1,6 +1,7 @@
 package org.etcdbench.report.chart;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * An immutable chart that renders as one {@code svg} element. Colors are presentation attributes,
@@ -11,6 +12,7 @@ import java.io.IOException;
  */
 public sealed interface Chart
     permits BarChart,
+        CurveChart,
         HeatMap,
         IntervalChart,
         PercentileChart,
@@ -33,6 +35,11 @@ public sealed interface Chart
    *     {@code _} or {@code -}
    */
   String svg(String id);
+
+  /** Like {@link #svg}, in a layout for phones; empty if the usual one fits them. */
+  default Optional<String> narrowSvg(String id) {
+    return Optional.empty();
+  }
 
   /** Writes {@link #svg}. */
   default void write(Appendable out, String id) throws IOException {

@@ -1,6 +1,7 @@
 package org.etcdbench.report.chart;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
@@ -17,6 +18,7 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
   private static final double TOP = 8;
   private static final double ROW = 28;
   private static final double ROW_OF_TWO_LINES = 34;
+  private static final double STACKED_ROW = 58;
   private static final double BELOW = 24;
   private static final double MAX_LABEL = 220;
   private static final double GAP = 14;
@@ -103,6 +105,33 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     return svg.finish();
   }
 
+  /** Each row's label, figures and interval are below one another. */
+  @Override
+  public Optional<String> narrowSvg(String id) {
+    double bottom = Math.max(1, rows.size()) * STACKED_ROW;
+    Frame frame = new Frame(SIGN, 0, Svg.NARROW - SIGN, bottom);
+    Svg svg = Svg.of(this, id, Svg.NARROW, bottom + BELOW);
+    Scale scale = scale(frame);
+    Axes axes = new Axes(svg, frame);
+    axes.grid(
+        IntStream.range(1, rows.size())
+            .mapToObj(i -> Svg.horizontal(0, i * STACKED_ROW, Svg.NARROW)));
+    axes.base();
+    axes.labels(scale, Ratios::text);
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      double top = i * STACKED_ROW;
+      svg.label(0, top + 15, TextWidth.cut(row.label(), Svg.NARROW, Svg.FONT));
+      svg.textAt(0, top + 31).ink(Ink.MUTED).text(row.figures() + ", " + row.verdict()).end();
+      svg.path(Svg.vertical(scale.at(1), top + 36, top + STACKED_ROW))
+          .ink(Ink.AXIS)
+          .stroked(1.5)
+          .end();
+      plot(svg, row, top + 47, scale);
+    }
+    return Optional.of(svg.finish());
+  }
+
   private double widest(Function<Row, String> text) {
     return TextWidth.widest(rows.stream().map(text).toList(), Svg.FONT);
   }
@@ -144,6 +173,13 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
 
   private void draw(Svg svg, Row row, double y, Frame frame, Scale scale, double words) {
     RowLabel.draw(svg, row.label(), y, frame.left() - 16);
+    plot(svg, row, y, scale);
+    svg.label(frame.right() + GAP, y + 4, row.figures());
+    row.call().drawSign(svg, words + SIGN / 2, y);
+    svg.label(words + SIGN, y + 4, row.verdict());
+  }
+
+  private static void plot(Svg svg, Row row, double y, Scale scale) {
     if (!Double.isNaN(row.ratio())) {
       svg.group().ink(row.call().ink());
       Interval interval = row.interval();
@@ -156,9 +192,6 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
       }
       svg.end();
     }
-    svg.label(frame.right() + GAP, y + 4, row.figures());
-    row.call().drawSign(svg, words + SIGN / 2, y);
-    svg.label(words + SIGN, y + 4, row.verdict());
   }
 
   /** Draws an error bar, with an arrow at any end that exceeds the axis. */

@@ -13,6 +13,9 @@ final class Svg {
   /** The width of a full-page chart. */
   static final double WIDE = 1080;
 
+  /** The width of a chart on a phone. */
+  static final double NARROW = 360;
+
   static final double FONT = 12;
   static final double SMALL_FONT = 11;
 

@@ -10,7 +10,8 @@ final class TargetLine {
     String down = x < frame.right() ? "V" + Svg.number(frame.bottom()) : "";
     svg.group().ink(Ink.LABEL);
     svg.path(line + down).stroked(1.25).dashed("6 4").end();
-    svg.label(frame.left() + 6, y - 5, label);
+    // above the top line is the title of the axis
+    svg.label(frame.left() + 6, y < frame.top() + Svg.FONT ? y + Svg.FONT + 3 : y - 5, label);
     svg.end();
   }
 }

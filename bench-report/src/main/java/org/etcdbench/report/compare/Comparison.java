@@ -12,6 +12,8 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.compare.internal.QuotaBoundary;
+import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 
 /**
@@ -62,12 +64,18 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
    * @param source the zero-based index of the result that contains the scenario
    * @param startSpreads the standard deviation between invocations by metric name, where 0.06 is
    *     6%. For other metrics, it is assumed
+   * @param separateQuota whether the members had a CPU quota that lighter loads of the group
+   *     lacked. Rows that differ in this have no ratio
    */
   public record Row(
-      String value, ScenarioResult result, int source, Map<String, Double> startSpreads) {
+      String value,
+      ScenarioResult result,
+      int source,
+      Map<String, Double> startSpreads,
+      boolean separateQuota) {
     /** Creates a row whose variation between invocations is assumed. */
     public Row(String value, ScenarioResult result, int source) {
-      this(value, result, source, Map.of());
+      this(value, result, source, Map.of(), false);
     }
 
     public Row {
@@ -78,6 +86,14 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
 
     /** Estimates how a metric differs from the baseline row, across runs. */
     public Difference differenceTo(Row base, Metric metric) {
+      if (separateQuota != base.separateQuota) {
+        return new Difference(
+            metric,
+            metric.ifSupported(Measured.of(base.result)),
+            metric.ifSupported(Measured.of(result)),
+            null,
+            QuotaBoundary.WHY_NOT);
+      }
       double logError = InvocationSpread.logError(base, this, metric);
       return logError > 0
           ? Difference.withError(metric, base.result, result, logError)

@@ -14,6 +14,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
 import org.etcdbench.report.compare.internal.ComparedKeys;
+import org.etcdbench.report.compare.internal.QuotaBoundary;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.Results;
 
@@ -61,9 +62,9 @@ final class ComparisonBuilder {
     for (int source = 0; source < results.size(); source++) {
       for (ScenarioResult row : results.get(source).scenarios()) {
         if (hasKey(row)) {
-          all.add(new Row(value(row, source, names), row, source, Map.of()));
+          all.add(new Row(value(row, source, names), row, source, Map.of(), false));
         } else if (unvaried.contains(row)) {
-          all.add(new Row(NO_VARIANT, row, source, Map.of()));
+          all.add(new Row(NO_VARIANT, row, source, Map.of(), false));
         }
       }
     }
@@ -93,7 +94,7 @@ final class ComparisonBuilder {
       String label =
           Stream.concat(Stream.of(labels.of(first)), keys.otherParameters(first).stream())
               .collect(Collectors.joining(" "));
-      Group group = new Group(label, order.sort(alike, Row::value));
+      Group group = new Group(label, order.sort(QuotaBoundary.mark(alike, results), Row::value));
       rejectDuplicates(group);
       groups.add(group);
     }

@@ -53,8 +53,8 @@ public final class CapacityJUnit {
   private static JUnitXml.Outcome outcome(CapacityAnswer answer) {
     CapacityResult first = answer.searches().get(0);
     String said = answer.sentence();
-    if (first.asked().isPresent() && first.askedVerdict() != TrialVerdict.UNDECIDED) {
-      return first.askedVerdict() == TrialVerdict.HOLDS
+    if (first.asked().isPresent() && answer.askedVerdict() != TrialVerdict.UNDECIDED) {
+      return answer.askedVerdict() == TrialVerdict.HOLDS
           ? new JUnitXml.Outcome.Passed()
           : new JUnitXml.Outcome.Failed("CAPACITY", said, String.join("\n", answer.remarks()));
     }

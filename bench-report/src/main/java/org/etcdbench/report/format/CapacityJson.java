@@ -43,7 +43,7 @@ public final class CapacityJson {
     node.put("fails_per_sec", answer.fails().orElse(null));
     CapacityResult first = answer.searches().get(0);
     node.put("asked_per_sec", first.asked().orElse(null));
-    node.put("asked_verdict", first.asked().map(rate -> lower(first.askedVerdict())).orElse(null));
+    node.put("asked_verdict", first.asked().map(rate -> lower(answer.askedVerdict())).orElse(null));
     node.put("held_seconds", answer.heldSeconds());
     node.put("bottleneck", answer.bottleneck().isEmpty() ? null : answer.bottleneck());
     node.put(RowFigures.THROTTLED, answer.throttled());

@@ -39,4 +39,11 @@ public final class Results {
   public static boolean verdictHas(BenchResult result, Finding.Code code) {
     return result.scenarios().stream().anyMatch(row -> has(row.verdict().findings(), code));
   }
+
+  /** Whether etcd-bench started the members on its own machine. */
+  public static boolean isLocal(BenchResult result) {
+    return !result.imported()
+        && !result.environment().existingCluster()
+        && result.environment().hosts() == null;
+  }
 }

@@ -23,6 +23,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.LeaderLink;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 

@@ -24,6 +24,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.metric.Measured;
 
 /**
  * The capacity of one test at one cluster size, from one or more searches.
@@ -127,6 +128,11 @@ public record CapacityAnswer(
   }
 
   private static Optional<Cause> cause(BenchResult result, CapacityResult search, double perSec) {
+    return rowAt(result, search, perSec).flatMap(ScenarioResult::foundCause);
+  }
+
+  /** The row whose runs are the trials of the search's test at this rate. */
+  static Optional<ScenarioResult> rowAt(BenchResult result, CapacityResult search, double perSec) {
     List<String> test = keys(row(search));
     return result.scenarios().stream()
         .filter(
@@ -134,8 +140,7 @@ public record CapacityAnswer(
                 row.scenario().load() instanceof OpenLoad load
                     && load.rate().equals(new Rate.Constant(perSec)))
         .filter(row -> keys(row).equals(test))
-        .findFirst()
-        .flatMap(ScenarioResult::foundCause);
+        .findFirst();
   }
 
   /** The median of the searches' highest passing rates; empty if no rate passed. */
@@ -203,6 +208,11 @@ public record CapacityAnswer(
         : Optional.of(List.of(all.get(0), all.get(all.size() - 1)));
   }
 
+  /** The verdict for a requested rate, which must pass in every search; undecided without one. */
+  public TrialVerdict askedVerdict() {
+    return TrialVerdict.all(searches.stream().map(CapacityResult::askedVerdict).toList());
+  }
+
   public Standing standing() {
     List<End> ends = searches.stream().map(CapacityResult::end).toList();
     if (ends.contains(End.INTERRUPTED)
@@ -214,7 +224,7 @@ public record CapacityAnswer(
       return Standing.GENERATOR;
     }
     if (searches.get(0).asked().isPresent()) {
-      return switch (searches.get(0).askedVerdict()) {
+      return switch (askedVerdict()) {
         case HOLDS -> Standing.RESULT;
         case FAILS -> Standing.NONE;
         case UNDECIDED -> Standing.UNDECIDED;
@@ -254,6 +264,39 @@ public record CapacityAnswer(
 
   public List<String> remarks() {
     return new CapacitySentences(this).remarks();
+  }
+
+  /** The requests of all trials that count for a requested rate; empty if there are none. */
+  public Optional<Measured> atAskedRate(BenchResult result) {
+    CapacityResult first = searches.get(0);
+    List<Integer> counted = askedTrials().stream().map(CapacityTrial::run).toList();
+    return first
+        .asked()
+        .flatMap(perSec -> rowAt(result, first, perSec))
+        .map(
+            row ->
+                new ScenarioResult(
+                    row.scenario(),
+                    row.runs().stream().filter(run -> counted.contains(run.run())).toList(),
+                    new Verdict(List.of()),
+                    null,
+                    null,
+                    null))
+        .filter(ScenarioResult::measuredAnything)
+        .map(Measured::of);
+  }
+
+  /** The trials at a requested rate, except ignored ones. */
+  public List<CapacityTrial> askedTrials() {
+    return searches.stream()
+        .flatMap(search -> search.asked().map(search::trialsAt).orElse(List.of()).stream())
+        .filter(trial -> trial.exclusion().isEmpty())
+        .toList();
+  }
+
+  /** The targets in words, such as {@code p99 < 50 ms}. */
+  public String targetsText() {
+    return new CapacitySentences(this).targets();
   }
 
   /** The targets that a rate must meet to pass. */

@@ -37,7 +37,7 @@ record CapacitySentences(CapacityAnswer answer) {
   String headline() {
     CapacityResult first = answer.searches().get(0);
     if (first.asked().isPresent()) {
-      return asked(first, first.asked().get());
+      return asked(first.asked().get());
     }
     return nodes().orElse("")
         + capacity()
@@ -137,10 +137,10 @@ record CapacitySentences(CapacityAnswer answer) {
     return Units.number(perSec) + " " + RowWords.perSecond(answer.test());
   }
 
-  private String asked(CapacityResult search, double perSec) {
+  private String asked(double perSec) {
     String subject = Units.count(answer.members(), "member");
     String what = rate(perSec) + " with " + targets() + ".";
-    return switch (search.askedVerdict()) {
+    return switch (answer.askedVerdict()) {
       case HOLDS -> subject + " sustained " + what;
       case FAILS -> subject + " did not sustain " + what;
       case UNDECIDED ->
@@ -148,7 +148,7 @@ record CapacitySentences(CapacityAnswer answer) {
     };
   }
 
-  private String targets() {
+  String targets() {
     boolean several = answer.searches().get(0).scenario().operations().size() > 1;
     return answer.searches().get(0).targets().stream()
         .map(

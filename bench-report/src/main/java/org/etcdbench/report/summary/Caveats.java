@@ -1,7 +1,6 @@
 package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -13,9 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.FileSystemTypes;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
@@ -25,46 +22,30 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StoredTexts;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.internal.run.DiskTimes;
-import org.etcdbench.report.summary.internal.status.EarlyStop;
-import org.etcdbench.report.summary.internal.status.RequestErrors;
 
-/** Describes the limitations of a result, including the resources that each member had. */
+/** Describes the conditions of a result, including the resources that each member had. */
 final class Caveats {
   private static final String NO_CAPACITY = ", so these results do not measure capacity";
 
-  /**
-   * CPU use by other processes above this level is reported. It includes kernel work for the
-   * members and the generator, which reaches 7% on an otherwise idle machine.
-   */
-  private static final double OTHERS_LIMIT_PCT = 15;
-
   private static final String SEPARATE_MACHINES = "; for that, see docs/guides/ssh.md.";
 
-  private static final String WATCHER_ADVICE =
-      "Find the client that watches from an old revision, and have it list the keys and watch from the current one.";
   private static final int FEW_TESTS = 2;
 
   /** Notes that change what a figure means, and so belong in the summary. */
-  private static final Set<Finding.Code> WARNINGS =
+  private static final Set<Finding.Code> NOTES =
       EnumSet.of(
           Finding.Code.LEASES_STAGGERED,
           Finding.Code.LEASE_TTL_RAISED,
           Finding.Code.LEARNER_LEFT_OUT,
-          Finding.Code.MEMBERS_LEFT_OUT,
-          Finding.Code.SHARED_TLS_PORT,
-          Finding.Code.TLS_FALLBACK,
-          Finding.Code.HOSTS_DIFFER,
-          Finding.Code.DB_SIZE_DIFFERS,
-          Finding.Code.COMPACTION_BUG);
+          Finding.Code.HOSTS_DIFFER);
 
   private final List<BenchResult> results;
   private final Set<Finding.Code> codes = EnumSet.noneOf(Finding.Code.class);
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> notes = new LinkedHashSet<>();
   private String shared = "";
 
   private Caveats(List<BenchResult> results) {
@@ -73,23 +54,12 @@ final class Caveats {
   }
 
   private void add(Finding finding) {
-    if (codes.add(finding.code()) && WARNINGS.contains(finding.code()) && !misleads(finding)) {
-      warnings.add(finding.message());
+    if (codes.add(finding.code()) && NOTES.contains(finding.code())) {
+      notes.add(finding.message());
     }
     if (finding.code() == Finding.Code.SHARED_HOST) {
       shared = finding.message();
     }
-  }
-
-  /** Another TLS port adds no throughput while the leader's link is full. */
-  private boolean misleads(Finding finding) {
-    return finding.code() == Finding.Code.SHARED_TLS_PORT && hasCause(Cause.Kind.LEADER_LINK);
-  }
-
-  private boolean hasCause(Cause.Kind kind) {
-    return Results.rows(results)
-        .flatMap(row -> row.foundCause().stream())
-        .anyMatch(cause -> cause.kind() == kind || cause.also().contains(kind));
   }
 
   private static boolean managed(BenchResult result) {
@@ -107,15 +77,7 @@ final class Caveats {
   }
 
   private List<String> all(Comparison comparison, Optional<String> estimate) {
-    List<String> caveats = new ArrayList<>(laggingWatcher());
-    // a complete result shows errors in its status, and a lost host already explains them
-    if (results.stream()
-        .anyMatch(
-            result ->
-                result.status() != BenchResult.Status.COMPLETE
-                    && new EarlyStop(result).lostHosts().isEmpty())) {
-      caveats.addAll(RequestErrors.of(results).sentences());
-    }
+    List<String> caveats = new ArrayList<>();
     if (codes.contains(Finding.Code.NO_MEMBERS)) {
       caveats.add("No request reached a member: these results measure only the load generator.");
     }
@@ -131,15 +93,13 @@ final class Caveats {
       caveats.add("The machine was nearly saturated, so the clusters may have slowed each other.");
     }
     withheld().ifPresent(caveats::add);
-    firstWith(Finding.Code.GENERATOR_OVERHEAD).ifPresent(caveats::add);
-    firstWith(Finding.Code.GENERATOR_COMPILING).ifPresent(caveats::add);
+
     idleClients(comparison).ifPresent(caveats::add);
     idleEndpoints().ifPresent(caveats::add);
-    otherPrograms().ifPresent(caveats::add);
-    InvocationSpread.stealWarning(results).ifPresent(caveats::add);
+
     replaced().ifPresent(caveats::add);
     caveats.addAll(workers());
-    warnings.forEach(warning -> caveats.add(RowWords.sentence(warning)));
+    notes.forEach(note -> caveats.add(RowWords.sentence(note)));
     if (codes.contains(Finding.Code.DATA_IN_MEMORY)) {
       caveats.add("Data was stored in memory; writes to a disk would be slower.");
     }
@@ -181,19 +141,6 @@ final class Caveats {
                     + " endpoints received requests, because each connection uses one member.");
   }
 
-  /** The advice on a lagging watcher, which is first named unless the bottleneck does that. */
-  private List<String> laggingWatcher() {
-    if (hasCause(Cause.Kind.LAGGING_WATCHER)) {
-      return List.of(WATCHER_ADVICE);
-    }
-    return Results.rows(results)
-        .flatMap(Results::findings)
-        .filter(finding -> finding.code() == Finding.Code.LAGGING_WATCHER)
-        .findFirst()
-        .map(finding -> List.of(RowWords.sentence(finding.message()), WATCHER_ADVICE))
-        .orElse(List.of());
-  }
-
   private Optional<String> replaced() {
     List<ReplacedRun> runs =
         Results.rows(results)
@@ -212,23 +159,6 @@ final class Caveats {
     return runs.isEmpty()
         ? Optional.empty()
         : Optional.of("Replaced " + Units.count(runs.size(), "run") + " in which " + reasons + ".");
-  }
-
-  /** The first affected test stands for all of them. */
-  private Optional<String> firstWith(Finding.Code code) {
-    List<ScenarioResult> tests =
-        Results.rows(results).filter(row -> !row.scenario().partOfAnother()).toList();
-    RowWords words = RowWords.of(tests, Set.of());
-    List<String> affected = new ArrayList<>();
-    for (ScenarioResult row : tests) {
-      String name = tests.size() == 1 ? "" : words.of(row) + ": ";
-      row.verdict().findings().stream()
-          .filter(finding -> finding.code() == code)
-          .forEach(finding -> affected.add(RowWords.sentence(name + finding.message())));
-    }
-    String others =
-        affected.size() > 1 ? " The same applies to " + (affected.size() - 1) + " more." : "";
-    return affected.stream().findFirst().map(first -> first + others);
   }
 
   private Optional<String> withheld() {
@@ -297,23 +227,6 @@ final class Caveats {
                           (rows.size() == 1 ? "" : words.of(row) + ": ") + note.message() + ".")));
     }
     return sentences;
-  }
-
-  /** Warns about CPU use by other processes; empty if it was negligible. */
-  private Optional<String> otherPrograms() {
-    return results.stream()
-        // strace, which simulates slow disks, would count as another process
-        .filter(result -> result.environment().whatIf() == null)
-        .flatMap(result -> result.scenarios().stream())
-        .flatMap(row -> row.foundCause().stream())
-        .flatMap(cause -> Stream.ofNullable(cause.indicators().get(Indicator.OTHERS_BUSY_PCT)))
-        .max(Comparator.naturalOrder())
-        .filter(pct -> pct > OTHERS_LIMIT_PCT)
-        .map(
-            pct ->
-                "Other processes used up to "
-                    + Math.round(pct)
-                    + "% of the CPU; run again when the machine is idle.");
   }
 
   /** Describes the resources that members shared, and how that limits the results. */

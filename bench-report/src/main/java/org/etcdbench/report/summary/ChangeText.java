@@ -8,7 +8,17 @@ final class ChangeText {
   /** At or above this ratio, a factor is easier to read than a percentage. */
   static final double MANY_TIMES = 2;
 
+  /** An interval that spans more than this factor is of no use for planning. */
+  private static final double MAX_USEFUL_SPAN = 2;
+
   private ChangeText() {}
+
+  /** Whether the interval leaves the direction open, and is too wide for its bound to matter. */
+  static boolean boundsNothing(Change change) {
+    return change.kind() == Change.Kind.UNCLEAR
+        && !change.unconfirmed()
+        && change.high() > MAX_USEFUL_SPAN * change.low();
+  }
 
   /**
    * Returns text such as {@code 15% lower throughput (11% to 19%)}.
@@ -23,7 +33,11 @@ final class ChangeText {
       case UNCLEAR ->
           change.unconfirmed()
               ? "maybe " + withDirection(change, what)
-              : Units.change(change.ratio()) + ", may be noise; " + bound(change, metric);
+              : Units.change(change.ratio())
+                  + ", may be noise"
+                  + (boundsNothing(change)
+                      ? " (" + change.interval() + ")"
+                      : "; " + bound(change, metric));
       case PRELIMINARY, UNKNOWN ->
           what + " " + Units.change(change.ratio()) + " (one run; may be noise)";
     };

@@ -26,6 +26,7 @@ import org.etcdbench.report.summary.internal.status.ProblemWords;
  * @param servedPerSec {@code perSec}; in older results, plus requests that were due too late to end
  *     in the window
  * @param invalidatedBy the codes of the findings that {@code problem} describes
+ * @param throttled whether a CPU quota slowed the members
  */
 public record Figures(
     String value,
@@ -43,7 +44,8 @@ public record Figures(
     List<Figures> phases,
     double meanMs,
     double servedPerSec,
-    List<Finding.Code> invalidatedBy) {
+    List<Finding.Code> invalidatedBy,
+    boolean throttled) {
 
   /**
    * The share of the offered rate that a valid test must reach to count as keeping up. Only failed
@@ -59,6 +61,44 @@ public record Figures(
     bottlenecks = List.copyOf(bottlenecks);
     phases = List.copyOf(phases);
     invalidatedBy = List.copyOf(invalidatedBy);
+  }
+
+  /** Creates figures that were measured without a CPU quota. */
+  public Figures(
+      String value,
+      int runs,
+      double perSec,
+      double perSecErrorPct,
+      double offeredPerSec,
+      double medianMs,
+      double longestMs,
+      double latencyMs,
+      Change throughput,
+      Change latency,
+      String problem,
+      List<Cause.Kind> bottlenecks,
+      List<Figures> phases,
+      double meanMs,
+      double servedPerSec,
+      List<Finding.Code> invalidatedBy) {
+    this(
+        value,
+        runs,
+        perSec,
+        perSecErrorPct,
+        offeredPerSec,
+        medianMs,
+        longestMs,
+        latencyMs,
+        throughput,
+        latency,
+        problem,
+        bottlenecks,
+        phases,
+        meanMs,
+        servedPerSec,
+        invalidatedBy,
+        false);
   }
 
   /** Creates figures whose finding codes are those that {@code problem} lists by description. */

@@ -16,14 +16,16 @@ import org.etcdbench.report.internal.Texts;
  * @param changes the values behind the lines, including those for which the lines had no room
  * @param conclusion the answer in plain words, which reports show instead of the heading; empty if
  *     the lines are the whole answer
+ * @param conditions sentences on when the answer holds for other machines
  */
 public record Headline(
     String heading,
     List<Line> lines,
     List<String> remarks,
     List<HeadlineChange> changes,
-    String conclusion) {
-  static final Headline NONE = new Headline("", List.of(), List.of(), List.of(), "");
+    String conclusion,
+    List<String> conditions) {
+  static final Headline NONE = new Headline("", List.of(), List.of(), List.of(), "", List.of());
 
   public Headline {
     Objects.requireNonNull(heading, "heading is null");
@@ -31,6 +33,17 @@ public record Headline(
     lines = List.copyOf(lines);
     remarks = List.copyOf(remarks);
     changes = List.copyOf(changes);
+    conditions = List.copyOf(conditions);
+  }
+
+  /** Creates a headline without conditions. */
+  public Headline(
+      String heading,
+      List<Line> lines,
+      List<String> remarks,
+      List<HeadlineChange> changes,
+      String conclusion) {
+    this(heading, lines, remarks, changes, conclusion, List.of());
   }
 
   /** Creates a headline without a conclusion. */
@@ -69,7 +82,7 @@ public record Headline(
   }
 
   Headline withConclusion(String other) {
-    return new Headline(heading, lines, remarks, changes, other);
+    return new Headline(heading, lines, remarks, changes, other, conditions);
   }
 
   /** The whole headline as one paragraph. */
@@ -77,7 +90,8 @@ public record Headline(
     return Stream.of(
             Stream.of(Texts.join(" ", conclusion, heading + ".")),
             lines.stream().map(line -> line.label() + ": " + line.text() + "."),
-            remarks.stream())
+            remarks.stream(),
+            conditions.stream())
         .flatMap(Function.identity())
         .collect(Collectors.joining(" "));
   }

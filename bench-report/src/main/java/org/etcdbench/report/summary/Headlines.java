@@ -93,7 +93,13 @@ final class Headlines {
       remarks.add(FaultTolerance.change(voters()));
     }
     remarks.removeIf(String::isEmpty);
-    return new Headline(heading(), shown, remarks, changes, conclusion.orElse(""));
+    return new Headline(
+        heading(),
+        shown,
+        remarks,
+        changes,
+        conclusion.orElse(""),
+        new SizeConditions(comparison, effects, figures).sentences());
   }
 
   /** Empty if a size has no usable figure for its writes, because the rest would flatter it. */
@@ -109,10 +115,19 @@ final class Headlines {
     if (!effects.comparesSizes() || lacksWrites) {
       return Optional.empty();
     }
-    List<HeadlineChange> changes = figures.stream().map(this::valueForSentence).toList();
-    return new SizeConclusion(changes, !cpus().isEmpty(), conditions())
+    return sizeConclusion()
         .sentence()
         .map(sentence -> Texts.join(" ", sentence, findings, FaultTolerance.conclusion(voters())));
+  }
+
+  private SizeConclusion sizeConclusion() {
+    return new SizeConclusion(
+        figures.stream().map(this::valueForSentence).toList(), !cpus().isEmpty(), conditions());
+  }
+
+  /** Whether the runs are too few to tell a size from the baseline. */
+  boolean needsMoreRuns() {
+    return effects.comparesSizes() && !sizeConclusion().undecided().isEmpty();
   }
 
   List<String> voters() {
@@ -266,9 +281,12 @@ final class Headlines {
       return allModeled() ? "" : "(estimate)";
     }
     // throughput tests are throttled on purpose, so their throughput needs no mark
-    boolean saturates = scenario(figure).saturates();
+    boolean saturates =
+        scenario(figure).saturates()
+            && Stream.ofNullable(figure.source().base())
+                .allMatch(base -> base.result().scenario().saturates());
     return Mark.symbols(
-        tests.apply(figure).marks().stream()
+        effects.marks(figure.source()).stream()
             .filter(mark -> mark != Mark.THROTTLED || !(throughput && saturates))
             .collect(Collectors.toSet()));
   }

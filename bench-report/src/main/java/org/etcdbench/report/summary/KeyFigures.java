@@ -189,7 +189,7 @@ final class KeyFigures {
    * is intended or {@link SizeEstimates} applies.
    */
   private boolean distorted(KeyFigure figure) {
-    return !test(figure).saturates() && !effects.marks(figure.source().group()).isEmpty();
+    return !test(figure).saturates() && !effects.marks(figure.source()).isEmpty();
   }
 
   private Stream<KeyFigure> candidates(Comparison.Group group) {
@@ -201,7 +201,10 @@ final class KeyFigures {
     if (!usable(base) || comparison.base().filter(base.value()::equals).isEmpty()) {
       return Stream.empty();
     }
-    return usable.skip(1).flatMap(row -> ratio(group, base, row).stream());
+    return usable
+        .skip(1)
+        .filter(row -> row.separateQuota() == base.separateQuota())
+        .flatMap(row -> ratio(group, base, row).stream());
   }
 
   private static boolean usable(Comparison.Row row) {

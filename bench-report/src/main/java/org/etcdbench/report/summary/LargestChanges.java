@@ -73,7 +73,12 @@ record LargestChanges(
       lines.add(line(change, found));
     }
     return new Headline(
-        headline.heading(), lines, headline.remarks(), changes, headline.conclusion());
+        headline.heading(),
+        lines,
+        headline.remarks(),
+        changes,
+        headline.conclusion(),
+        headline.conditions());
   }
 
   /** The change in the throughput of each whole test, or in its latency if its rate is fixed. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
@@ -34,9 +35,23 @@ final class MachineEffects {
         && comparison.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
   }
 
+  static boolean throttled(Comparison.Row row) {
+    return row.result().throttled() || row.separateQuota();
+  }
+
+  /** The marks of a key figure, which a quota in other rows of its group does not affect. */
+  Set<Mark> marks(KeyFigure.Source figure) {
+    Set<Mark> marks = marks(figure.group());
+    if (!throttled(figure.row())
+        && Stream.ofNullable(figure.base()).noneMatch(MachineEffects::throttled)) {
+      marks.remove(Mark.THROTTLED);
+    }
+    return marks;
+  }
+
   Set<Mark> marks(Comparison.Group group) {
     Set<Mark> marks = EnumSet.noneOf(Mark.class);
-    if (group.rows().stream().anyMatch(row -> row.result().throttled())) {
+    if (group.rows().stream().anyMatch(MachineEffects::throttled)) {
       marks.add(Mark.THROTTLED);
     }
     if (comparesSizes()
@@ -64,11 +79,13 @@ final class MachineEffects {
     return test.writes() && !test.saturates() && OtherLimits.bySlowMembers(row.result());
   }
 
-  /** Such as {@code 0.12 CPU per member}; empty unless etcd-bench set a quota for these rows. */
+  /** Such as {@code 0.12 CPU per member}; empty unless etcd-bench set a quota for all rows. */
   String quota(Comparison.Group group) {
+    if (!group.rows().stream().allMatch(this::hadShare)) {
+      return "";
+    }
     String cpus =
         group.rows().stream()
-            .filter(this::hadShare)
             .flatMap(row -> environment(row).sharesOfMembers().stream())
             .filter(MemberCpus::throttles)
             .map(MemberCpus::label)
@@ -88,6 +105,11 @@ final class MachineEffects {
   /** Whether the row's members ran on hosts or were made unequal, which CPU time does not show. */
   boolean isPlaced(Comparison.Row row) {
     return environment(row).hosts() != null || environment(row).whatIf() != null;
+  }
+
+  /** Whether etcd-bench started the row's members on its own machine. */
+  boolean isLocal(Comparison.Row row) {
+    return Results.isLocal(results.get(row.source()));
   }
 
   /** Whether a delay between the row's members was simulated. */

@@ -23,8 +23,6 @@ final class NextRun {
   /** Settings that give each repetition its own process. */
   private static final Pattern FORKED = Pattern.compile("(?m)^(forks\\s*[:=]|driver=.*,)");
 
-  private static final String ENOUGH = String.valueOf(ReliableResult.MIN_RUNS);
-
   private NextRun() {}
 
   /** Returns a command that resumes the result if possible, and otherwise repeats it. */
@@ -44,12 +42,17 @@ final class NextRun {
 
   /** Returns a command with enough runs for a reliable result. */
   static Optional<ResultCommand> forReliableResult(BenchResult result) {
+    return withRuns(result, ReliableResult.MIN_RUNS);
+  }
+
+  /** Returns a command that gives each test at least this many runs. */
+  static Optional<ResultCommand> withRuns(BenchResult result, int runs) {
     if (result.kind() != ResultKind.RUN) {
       return Optional.empty();
     }
     return repeat(result)
-        .map(command -> withEnoughRuns(command.without("--precision", "--max-time"), result))
-        .or(() -> resume(result).map(command -> command.with("--runs", ENOUGH)));
+        .map(command -> withEnoughRuns(command.without("--precision", "--max-time"), result, runs))
+        .or(() -> resume(result).map(command -> command.with("--runs", Integer.toString(runs))));
   }
 
   /** Returns a command that runs the profile's full load instead of the gentle load. */
@@ -66,7 +69,7 @@ final class NextRun {
         || Results.runs(result).anyMatch(run -> run.byWorker().isPresent());
   }
 
-  private static ResultCommand withEnoughRuns(ResultCommand command, BenchResult result) {
+  private static ResultCommand withEnoughRuns(ResultCommand command, BenchResult result, int runs) {
     BenchResult.ProfileSource profile = result.profile();
     boolean alone = result.variant().isEmpty();
     boolean edited =
@@ -74,6 +77,7 @@ final class NextRun {
             && !BuiltInProfiles.text(QUICK_PROFILE).equals(Optional.of(profile.text()));
     if (alone
         && !edited
+        && runs <= ReliableResult.MIN_RUNS
         && profile.name().equals(QUICK_PROFILE)
         && profile.overrides().isEmpty()
         && result
@@ -91,7 +95,7 @@ final class NextRun {
     return command
         .without("--runs", "--forks")
         .withoutOverrides("runs", "forks")
-        .with(forked ? "--forks" : "--runs", ENOUGH);
+        .with(forked ? "--forks" : "--runs", Integer.toString(runs));
   }
 
   /** Repeating a custom profile needs the recorded command line, which has its path. */

@@ -35,7 +35,12 @@ final class OtherClients {
       one.difference().map(Change::of).ifPresent(change -> lines.add(line(one, change)));
     }
     return new Headline(
-        headline.heading(), lines, headline.remarks(), headline.changes(), headline.conclusion());
+        headline.heading(),
+        lines,
+        headline.remarks(),
+        headline.changes(),
+        headline.conclusion(),
+        headline.conditions());
   }
 
   private Headline.Line line(ProbeReads one, Change change) {

@@ -33,7 +33,15 @@ public final class ResultCommand {
 
   /** Options that a result stores as overrides of its profile. */
   private static final String[] OVERRIDING = {
-    "-p", "--runs", "--forks", "--slo", "--driver", "--no-metrics", "--stop-if", "--metrics-urls"
+    "-p",
+    "--members",
+    "--runs",
+    "--forks",
+    "--slo",
+    "--driver",
+    "--no-metrics",
+    "--stop-if",
+    "--metrics-urls"
   };
 
   private final String command;
@@ -174,6 +182,15 @@ public final class ResultCommand {
             "-p".equals(argument.option())
                 && Stream.of(keys)
                     .anyMatch(key -> String.valueOf(argument.value()).startsWith(key + "=")));
+  }
+
+  /** Returns a copy for other cluster sizes, however the present ones were given. */
+  public ResultCommand withSizes(List<Integer> sizes) {
+    return value("--cluster")
+        .map(cluster -> with("--cluster", cluster.split(":", 2)[0]))
+        .orElse(this)
+        .withoutOverrides("members")
+        .with("--members", sizes.stream().map(String::valueOf).collect(Collectors.joining(",")));
   }
 
   /** Returns a copy with another profile, or other files to import. */

@@ -86,8 +86,7 @@ final class RunSentences {
     figures.stream()
         .filter(Figures::keptUp)
         .max(Comparator.comparingDouble(Figures::offeredPerSec))
-        .ifPresent(
-            most -> kept.add(Units.number(most.offeredPerSec()) + what + latency(test, most)));
+        .ifPresent(most -> kept.add(Units.number(most.offeredPerSec()) + what + latency(most)));
     figures.stream()
         .filter(Figures::fellBehind)
         .min(Comparator.comparingDouble(Figures::offeredPerSec))
@@ -125,8 +124,7 @@ final class RunSentences {
     if (!plain || tests.size() <= MAX_LISTED) {
       return Optional.empty();
     }
-    String label =
-        tests.stream().map(RunSentences::throttled).max(Comparator.naturalOrder()).orElse("");
+    String label = throttled(all);
     String worst =
         all.stream().mapToDouble(Figures::latencyMs).max().stream()
             .filter(Double::isFinite)
@@ -155,14 +153,19 @@ final class RunSentences {
     return subject + " kept up with " + Words.list(kept) + (not.isEmpty() ? "" : ", " + not) + ".";
   }
 
-  private String latency(TestRow test, Figures figures) {
+  private String latency(Figures figures) {
     return Double.isFinite(figures.latencyMs())
-        ? " (" + latencyName + " " + Units.time(figures.latencyMs()) + throttled(test) + ")"
+        ? " ("
+            + latencyName
+            + " "
+            + Units.time(figures.latencyMs())
+            + throttled(List.of(figures))
+            + ")"
         : "";
   }
 
-  private static String throttled(TestRow test) {
-    return test.marks().contains(Mark.THROTTLED) ? ", throttled" : "";
+  private static String throttled(List<Figures> figures) {
+    return figures.stream().anyMatch(Figures::throttled) ? ", throttled" : "";
   }
 
   /** Describes tests that are not compared, with separate sentences for each value. */
@@ -241,7 +244,7 @@ final class RunSentences {
                 Units.number(rate.figures().perSec())
                     + " "
                     + RowWords.perSecond(RowWords.uncapitalized(rate.test().operation()))
-                    + latency(rate.test(), rate.figures()))
+                    + latency(rate.figures()))
         .toList();
   }
 

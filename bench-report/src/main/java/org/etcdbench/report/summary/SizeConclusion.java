@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Metrics;
 
 /**
@@ -31,14 +33,62 @@ record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String co
 
   /** Empty if the main change mostly shows that members queued for this machine's CPUs. */
   Optional<String> sentence() {
-    Collection<List<HeadlineChange>> sizes =
-        Groups.by(changes, one -> one.other().value()).values();
-    List<List<HeadlineChange>> chosen =
-        sizes.stream().map(ofSize -> choose(ofSize, sizes.size() == 1)).toList();
-    List<HeadlineChange> named = chosen.stream().flatMap(List::stream).toList();
-    if (named.stream().anyMatch(one -> one.decision() == Change.Kind.UNKNOWN)) {
+    if (chosen().stream()
+        .flatMap(List::stream)
+        .anyMatch(one -> one.decision() == Change.Kind.UNKNOWN)) {
       return Optional.empty();
     }
+    List<HeadlineChange> undecided = undecided();
+    // a gain is no answer while its cost is unknown
+    List<List<HeadlineChange>> known =
+        chosen().stream()
+            .map(
+                ofSize ->
+                    undecided.contains(ofSize.get(0))
+                        ? ofSize.stream().skip(1).filter(SizeConclusion::isLoss).toList()
+                        : ofSize)
+            .filter(ofSize -> !ofSize.isEmpty())
+            .toList();
+    return Optional.of(
+        Texts.join(
+            " ",
+            known.isEmpty() ? "" : expectation(known),
+            undecided.isEmpty() ? "" : cannotTell(undecided)));
+  }
+
+  /** The main change of each size for which the runs give neither a ratio nor a useful bound. */
+  List<HeadlineChange> undecided() {
+    return chosen().stream()
+        .map(ofSize -> ofSize.get(0))
+        .filter(main -> ChangeText.boundsNothing(main.change()))
+        .toList();
+  }
+
+  /** For each size, its main change and any other that the sentence names. */
+  private List<List<HeadlineChange>> chosen() {
+    Collection<List<HeadlineChange>> sizes =
+        Groups.by(changes, one -> one.other().value()).values();
+    return sizes.stream().map(ofSize -> choose(ofSize, sizes.size() == 1)).toList();
+  }
+
+  private static String cannotTell(List<HeadlineChange> undecided) {
+    HeadlineChange first = undecided.get(0);
+    List<String> sizes =
+        Stream.concat(
+                Stream.of(first.base().value()), undecided.stream().map(one -> one.other().value()))
+            .toList();
+    return "For "
+        + name(first)
+        + (first.load().isEmpty() ? "" : " (" + first.load() + ")")
+        + ", "
+        + Units.count(first.runs(), "run")
+        + " cannot tell "
+        + Words.list(sizes)
+        + " members apart.";
+  }
+
+  private String expectation(List<List<HeadlineChange>> chosen) {
+    List<HeadlineChange> named = chosen.stream().flatMap(List::stream).toList();
     boolean allEstimated = named.stream().allMatch(SizeConclusion::isEstimate);
     StringBuilder text = new StringBuilder();
     boolean oneFigure =
@@ -58,7 +108,7 @@ record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String co
     } else if (!conditions.isEmpty() && named.stream().noneMatch(SizeConclusion::isEstimate)) {
       text.append(" (").append(conditions).append(')');
     }
-    return Optional.of(text + ".");
+    return text + ".";
   }
 
   private static List<HeadlineChange> choose(List<HeadlineChange> ofSize, boolean withOthers) {

@@ -14,6 +14,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.run.Plan;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.Standing.Badge;
@@ -119,6 +120,18 @@ final class Standings {
             runs + "; a reliable result needs at least " + ReliableResult.MIN_RUNS + "." + workers,
             common(results, NextRun::forReliableResult))
         : Standing.of(Badge.RESULT, runs + ".");
+  }
+
+  /** Suggests more runs for a result that has the usual number, but still no answer. */
+  static Standing withMoreRuns(Standing standing, BenchResult result, int runs) {
+    if (standing.badge() != Badge.RESULT || runs >= Plan.MAX_RUNS) {
+      return standing;
+    }
+    // four times the runs halve an interval
+    return Standing.of(
+        standing.badge(),
+        standing.reason(),
+        NextRun.withRuns(result, Math.min(Plan.MAX_RUNS, 4 * runs)));
   }
 
   /** A generator whose virtual machine is paused sends late, however light its load is. */

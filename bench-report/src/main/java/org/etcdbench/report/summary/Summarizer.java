@@ -28,6 +28,8 @@ import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.compare.internal.QuotaBoundary;
+import org.etcdbench.report.compare.internal.SweptSetting;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.Texts;
@@ -102,9 +104,7 @@ final class Summarizer {
     Headline key =
         headlines.headline(
             List.of(onlyMeasured, sufficient, uncompared(headlineTests)), findings());
-    // parts repeat the problems of their test, but can also have their own
-    boolean onlyPartsInvalid = usable(wholes) && !rows().allMatch(row -> row.verdict().valid());
-    Standing standing = Standings.of(results, onlyPartsInvalid ? tests : wholes, headlineRuns());
+    Standing standing = standing(tests, wholes, headlines);
     Headline headline = results.size() > 1 ? acrossResults(key, test, standing, headlines) : key;
     RunSentences answer =
         new RunSentences(
@@ -120,10 +120,9 @@ final class Summarizer {
     if (headline.isEmpty() && !remarks.isEmpty()) {
       text = Texts.join(" ", remarks.remove(0), text);
     }
-    SlowWatchers.sentence(results).ifPresent(remarks::add);
-    remarks.addAll(FailedCalls.sentences(results));
-    otherClients.sentence().ifPresent(remarks::add);
-    remarks.addAll(members.sentences());
+    remarks.addAll(explanation());
+
+    List<String> warnings = new Warnings(results, answerRows(headline)).all();
     return new Summary(
         Title.of(results, comparison),
         standing,
@@ -136,10 +135,52 @@ final class Summarizer {
         slos.stream().map(slo -> Objectives.of(slo, results, comparison, words)).toList(),
         FaultTolerance.of(rows().toList()),
         effects.limitedByOwnQuota() ? "" : bottleneck(wholes),
-        Caveats.of(results, comparison, SeparateMachines.withheld(keyFigures, figures)),
+        caveats(warnings),
         notes(),
         headline,
-        remarks);
+        remarks,
+        warnings);
+  }
+
+  private List<String> explanation() {
+    List<String> sentences = new ArrayList<>();
+    QuotaBoundary.explanation(comparison).ifPresent(sentences::add);
+    SlowWatchers.sentence(results).ifPresent(sentences::add);
+    sentences.addAll(FailedCalls.sentences(results));
+    otherClients.sentence().ifPresent(sentences::add);
+    sentences.addAll(members.sentences());
+    return sentences;
+  }
+
+  private List<String> caveats(List<String> warnings) {
+    List<String> conditions =
+        Caveats.of(results, comparison, SeparateMachines.withheld(keyFigures, figures));
+    return Stream.concat(conditions.stream(), warnings.stream()).toList();
+  }
+
+  /**
+   * Targets, curves, invalid tests and comparisons of results make every row part of the answer.
+   */
+  private AnswerRows answerRows(Headline headline) {
+    boolean onlyHeadline =
+        results.size() == 1
+            && results.get(0).valid()
+            && !headline.conclusion().isEmpty()
+            && slos.isEmpty()
+            && SweptSetting.of(comparison).isEmpty();
+    return onlyHeadline
+        ? AnswerRows.ofHeadline(figures.stream().map(keyFigures::orEstimate).toList())
+        : AnswerRows.ofAll(results);
+  }
+
+  private Standing standing(List<TestRow> tests, List<TestRow> wholes, Headlines headlines) {
+    // parts repeat the problems of their test, but can also have their own
+    boolean onlyPartsInvalid = usable(wholes) && !rows().allMatch(row -> row.verdict().valid());
+    Standing standing = Standings.of(results, onlyPartsInvalid ? tests : wholes, headlineRuns());
+    if (results.size() == 1 && headlines.needsMoreRuns()) {
+      return Standings.withMoreRuns(standing, results.get(0), headlineRuns().orElseThrow());
+    }
+    return standing;
   }
 
   /** The cause and the effect on reads, for the conclusion of a scale-out. */
@@ -263,7 +304,8 @@ final class Summarizer {
         phases(result),
         ms(Metrics.LATENCY_MEAN, measured),
         servedPerSec(result, measured),
-        codes);
+        codes,
+        MachineEffects.throttled(row));
   }
 
   /**
@@ -341,7 +383,8 @@ final class Summarizer {
               List.of(),
               ms(Metrics.LATENCY_MEAN, measured),
               servedPerSec(row, measured),
-              codes));
+              codes,
+              row.throttled()));
     }
     return phases;
   }

@@ -31,11 +31,12 @@ import org.etcdbench.report.metric.Metric;
  * @param faultTolerance a sentence on how many members may fail; empty if unknown
  * @param bottleneck such as {@code CPU}, {@code CPU (10 of 14)} or {@code none found}; empty if not
  *     analyzed
- * @param caveats sentences on the limitations of the figures, the most important first
+ * @param caveats sentences on the limitations of the figures: their conditions, then the warnings
  * @param notes the number of notes in the full report
  * @param headline the answer of a comparison, line by line; empty for other results
  * @param explanation which members slow writes down, or would after a failure, and the verdicts of
  *     imported checks that the answer lacks
+ * @param warnings the caveats that call for action
  */
 public record Summary(
     String title,
@@ -52,7 +53,44 @@ public record Summary(
     List<String> caveats,
     int notes,
     Headline headline,
-    List<String> explanation) {
+    List<String> explanation,
+    List<String> warnings) {
+  /** Creates a summary without warnings. */
+  public Summary(
+      String title,
+      Standing standing,
+      String answer,
+      String certainty,
+      ComparedKey key,
+      List<String> values,
+      Metric latency,
+      List<TestRow> tests,
+      List<Objective> objectives,
+      String faultTolerance,
+      String bottleneck,
+      List<String> caveats,
+      int notes,
+      Headline headline,
+      List<String> explanation) {
+    this(
+        title,
+        standing,
+        answer,
+        certainty,
+        key,
+        values,
+        latency,
+        tests,
+        objectives,
+        faultTolerance,
+        bottleneck,
+        caveats,
+        notes,
+        headline,
+        explanation,
+        List.of());
+  }
+
   /** Creates a summary without an explanation. */
   public Summary(
       String title,
@@ -101,6 +139,7 @@ public record Summary(
     Objects.requireNonNull(bottleneck, "bottleneck is null");
     caveats = List.copyOf(caveats);
     explanation = List.copyOf(explanation);
+    warnings = List.copyOf(warnings);
     Objects.requireNonNull(headline, "headline is null");
   }
 
@@ -194,7 +233,13 @@ public record Summary(
         caveats,
         notes,
         headline,
-        explanation);
+        explanation,
+        warnings);
+  }
+
+  /** The caveats that describe how the figures were measured, and call for no action. */
+  public List<String> conditions() {
+    return caveats.stream().filter(caveat -> !warnings.contains(caveat)).toList();
   }
 
   /** Whether any test has figures for more than one value. */

@@ -118,4 +118,9 @@ public record TestRow(
   public Change telling(Figures of) {
     return open ? of.latency() : of.throughput();
   }
+
+  /** Whether only some of the figures had a CPU quota, so that its mark belongs to those. */
+  public boolean partlyThrottled() {
+    return quota.isEmpty() && figures.stream().map(Figures::throttled).distinct().count() > 1;
+  }
 }

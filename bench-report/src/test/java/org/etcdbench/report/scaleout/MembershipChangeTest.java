@@ -14,6 +14,7 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.format.SavedPredictions;
+import org.etcdbench.report.internal.LeaderLink;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.summary.Objective;

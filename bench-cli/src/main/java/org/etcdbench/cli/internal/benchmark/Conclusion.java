@@ -63,6 +63,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
           .ifPresent(command -> lines.add("Try: " + command.text(program)));
     }
     lines.addAll(warnings(summary));
+    summary.warnings().forEach(warning -> lines.add("WARNING: " + warning));
     if (result.environment().existingCluster()) {
       lines.addAll(summary.explanation());
     }
@@ -70,7 +71,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
     if (!summary.bottleneck().isEmpty()) {
       explanation.add("Bottleneck: " + summary.bottleneck() + ".");
     }
-    explanation.addAll(summary.caveats());
+    explanation.addAll(summary.conditions());
     if (!explanation.isEmpty()) {
       lines.add(String.join(" ", explanation));
     }

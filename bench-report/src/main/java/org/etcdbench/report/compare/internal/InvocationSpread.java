@@ -57,7 +57,9 @@ public final class InvocationSpread {
     usual.ifPresent(share -> Metrics.all().forEach(metric -> spreads.put(metric.name(), share)));
     spreads.putAll(byMetric);
     UnaryOperator<Comparison.Row> withSpreads =
-        row -> new Comparison.Row(row.value(), row.result(), row.source(), spreads);
+        row ->
+            new Comparison.Row(
+                row.value(), row.result(), row.source(), spreads, row.separateQuota());
     return new Comparison(
         comparison.key(),
         comparison.values(),

@@ -24,6 +24,7 @@ public sealed interface Block
   /**
    * A status word and the answer that it qualifies. All other parts may be empty.
    *
+   * @param conditions when the answer holds; these sentences follow it directly
    * @param evidence a table or chart that belongs to the answer, and precedes its remarks
    * @param reason why this status applies; a terminal keeps its line breaks
    * @param command what to run next
@@ -32,6 +33,7 @@ public sealed interface Block
       Tone tone,
       String word,
       String text,
+      List<String> conditions,
       List<KeyLine> figures,
       List<Block> evidence,
       List<String> remarks,
@@ -46,6 +48,7 @@ public sealed interface Block
           sentences.get(0),
           List.of(),
           List.of(),
+          List.of(),
           sentences.subList(1, sentences.size()),
           reason,
           "");
@@ -56,6 +59,7 @@ public sealed interface Block
           tone,
           word,
           text,
+          conditions,
           figures,
           evidence,
           Stream.concat(remarks.stream(), more.stream()).toList(),
@@ -64,7 +68,15 @@ public sealed interface Block
     }
 
     public Answer withoutCommand() {
-      return new Answer(tone, word, text, figures, evidence, remarks, reason, "");
+      return new Answer(tone, word, text, conditions, figures, evidence, remarks, reason, "");
+    }
+
+    /** Puts a block directly below the answer. The key figures become a list that follows it. */
+    Answer leadingWith(Block first) {
+      Block list =
+          new Facts(figures.stream().map(line -> new Fact(line.label(), line.text())).toList());
+      List<Block> all = Stream.concat(Stream.of(first, list), evidence.stream()).toList();
+      return new Answer(tone, word, text, conditions, List.of(), all, remarks, reason, command);
     }
   }
 

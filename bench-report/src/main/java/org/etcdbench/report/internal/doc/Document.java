@@ -39,6 +39,11 @@ public record Document(
     return withAnswer(answer -> answer.withRemarks(more));
   }
 
+  /** Makes a block the first evidence of the answer. */
+  public Document leadingWith(Block evidence) {
+    return withAnswer(answer -> answer.leadingWith(evidence));
+  }
+
   private Document withAnswer(UnaryOperator<Block.Answer> change) {
     List<Block> blocks =
         summary.stream()

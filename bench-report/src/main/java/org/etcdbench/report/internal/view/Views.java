@@ -13,6 +13,7 @@ import org.etcdbench.report.internal.view.run.ReportContext;
 import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.view.run.RunView;
 import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.internal.view.summary.SweepCurves;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.StorageAnswer;
@@ -41,7 +42,13 @@ public final class Views {
       List<SeriesEntry> series,
       Set<String> files) {
     return specialized(result)
-        .orElseGet(() -> SummaryView.of(context.summary(), result))
+        .orElseGet(
+            () ->
+                SweepCurves.lead(
+                    SummaryView.of(context.summary(), result),
+                    context.comparison(),
+                    List.of(result),
+                    context.summary()))
         .withContext(SummaryView.context(result))
         .plus(() -> RunView.forPage(result, context, notes, series, files));
   }

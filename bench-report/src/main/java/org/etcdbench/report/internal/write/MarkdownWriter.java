@@ -75,6 +75,7 @@ public final class MarkdownWriter {
     return join(
         List.of(
             labelled(answer.word() + ".", answer.text()),
+            line(String.join(" ", answer.conditions())),
             list(answer.figures(), figure -> labelled(figure.label() + ":", figure.text())),
             blocks(answer.evidence()),
             line(String.join(" ", answer.remarks()) + " " + answer.reason()),

@@ -86,7 +86,7 @@ public record TerminalWriter(int width, boolean colors) {
     for (Block block : blocks.stream().flatMap(TerminalWriter::asText).toList()) {
       List<String> next = block(block, brief);
       if ((previous instanceof Block.Answer && block instanceof Block.Notes)
-          || (brief && isProse(previous) && isProse(block))) {
+          || (brief && (isProse(previous) || isCompact(previous)) && isProse(block))) {
         lines.addAll(next);
       } else {
         append(lines, next);
@@ -94,6 +94,12 @@ public record TerminalWriter(int width, boolean colors) {
       previous = next.isEmpty() ? previous : block;
     }
     return lines;
+  }
+
+  /** In a summary, a table with two lines of headings has no room for blank lines around it. */
+  private static boolean isCompact(@Nullable Block block) {
+    return block instanceof Table table
+        && table.heads().stream().anyMatch(head -> !head.group().isEmpty());
   }
 
   private static boolean isProse(@Nullable Block block) {
@@ -141,8 +147,7 @@ public record TerminalWriter(int width, boolean colors) {
     List<String> grid = new ArrayList<>();
     new TerminalTable(table, width, colors).parts(brief).forEach(part -> append(grid, part));
     List<String> lines = heading(table.caption());
-    // in a summary, the line of shared headings is enough to set the caption apart
-    if (brief && table.heads().stream().anyMatch(head -> !head.group().isEmpty())) {
+    if (brief && isCompact(table)) {
       lines.addAll(grid);
     } else {
       append(lines, grid);
@@ -155,6 +160,7 @@ public record TerminalWriter(int width, boolean colors) {
     List<String> lines =
         new ArrayList<>(
             status(answer.tone(), answer.word(), answered ? answer.text() : answer.reason()));
+    answer.conditions().forEach(text -> lines.addAll(paragraph("", STATUS_WIDTH, text)));
     int labelWidth =
         answer.figures().stream().mapToInt(line -> line.label().length()).max().orElse(0);
     int indent = STATUS_WIDTH + labelWidth + 2;

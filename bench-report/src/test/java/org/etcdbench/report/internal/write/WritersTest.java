@@ -32,6 +32,7 @@ class WritersTest {
                 Tone.BAD,
                 text,
                 text,
+                List.of(text),
                 List.of(new Block.KeyLine(text, text, Tone.GOOD)),
                 List.of(),
                 List.of(text),

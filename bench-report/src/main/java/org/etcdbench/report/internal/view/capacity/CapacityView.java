@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
+import org.etcdbench.report.summary.ResultCommand;
+import org.etcdbench.report.summary.internal.sizing.DecidingCheck;
+import org.etcdbench.report.summary.internal.sizing.SizeChoice;
 import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.table.CapacityCells;
 
@@ -64,9 +68,40 @@ public final class CapacityView {
   }
 
   public static Document of(BenchResult result) {
+    return of(result, ResultCommand::text);
+  }
+
+  /**
+   * The report with a terminal's form of any suggested command.
+   *
+   * @param commands returns an empty text for a command that cannot be run
+   */
+  public static Document of(BenchResult result, Function<ResultCommand, String> commands) {
     CapacityView view = new CapacityView(result);
-    return Document.of(CapacityCells.title(result), List.of(view.summary()))
-        .plus(() -> List.of(view.allTrials()));
+    Optional<SizeChoice> choice = SizeChoice.of(result);
+    List<Block> blocks =
+        new ArrayList<>(choice.map(view::summary).orElseGet(() -> List.of(view.summary())));
+    DecidingCheck.of(result, choice.map(SizeChoice::ofUndecidedSizes).orElse(view.answers))
+        .map(next -> new Block.Verbatim(next.purpose(), commands.apply(next.command())))
+        .filter(next -> !next.text().isEmpty())
+        .ifPresent(blocks::add);
+    return Document.of(CapacityCells.title(result), blocks)
+        .plus(() -> choice.isPresent() ? List.of(view.details()) : List.of())
+        .plus(() -> List.of(view.allTrials(choice.isEmpty())));
+  }
+
+  private Section details() {
+    return new Section(
+        "each-size",
+        "Each size",
+        "The outcome of each check, and its bottleneck.",
+        List.of(new Block.Facts(answers.stream().map(this::fact).toList())));
+  }
+
+  private List<Block> summary(SizeChoice choice) {
+    return Stream.concat(
+            new SizeChoiceView(choice).blocks().stream(), mistakes.stream().map(Block.Prose::new))
+        .toList();
   }
 
   /**
@@ -184,7 +219,7 @@ public final class CapacityView {
         String.join(" ", changes.isEmpty() ? answer.remarks() : CapacityCells.sentences(answer)));
   }
 
-  private static Tone tone(Standing standing) {
+  static Tone tone(Standing standing) {
     return switch (standing) {
       case RESULT -> Tone.GOOD;
       case NONE -> Tone.BAD;
@@ -206,7 +241,7 @@ public final class CapacityView {
     };
   }
 
-  private Section allTrials() {
+  private Section allTrials(boolean open) {
     List<Integer> columns = IntStream.range(0, CapacityCells.HEADERS.size()).boxed().toList();
     List<Figure> charts = new ArrayList<>();
     List<Block> blocks = new ArrayList<>();
@@ -230,7 +265,7 @@ public final class CapacityView {
         "capacity",
         "Response time by rate",
         "Each point is a trial at one request rate. Trials in which the cluster could not keep up are drawn at the top.",
-        true,
+        open,
         blocks);
   }
 

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.compare.internal.QuotaBoundary;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.summary.Change;
@@ -31,6 +32,7 @@ final class ComparisonNotes {
         context.pairs().filter(Pair::valid).flatMap(ComparisonNotes::shown).toList(),
         QUOTIENT,
         notes);
+    QuotaBoundary.explanation(context.comparison()).ifPresent(notes::add);
     InvocationSpread.allowance(context.comparison())
         .ifPresent(text -> notes.add("The intervals " + text + "."));
     context

@@ -76,13 +76,17 @@ final class ComparisonSection {
     table.texts(Head.text("bottleneck").asOptional(), ComparisonSection::bottleneck);
     table.column(
         Head.text("verdict"),
-        ComparisonSection::verdict,
-        pair -> Cell.of(pair.valid() ? "" : "(not compared)"));
+        row -> (row.valid() && context.hasOwnQuota(row)) ? Cell.of("throttled") : verdict(row),
+        pair -> Cell.of(isCompared(pair) ? "" : "(not compared)"));
     List<String> values = context.comparison().values();
     String baseline = (values.size() == 1 ? "only " : "baseline: ") + values.get(0);
     return table.build(
         "By " + context.comparison().key().label() + " (" + baseline + ")",
         ComparisonNotes.of(context));
+  }
+
+  private static boolean isCompared(Pair pair) {
+    return pair.valid() && pair.differences().stream().anyMatch(one -> one.estimate().isPresent());
   }
 
   private static String marginOfError(Row row) {

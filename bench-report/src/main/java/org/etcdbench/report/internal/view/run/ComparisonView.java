@@ -16,6 +16,7 @@ import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.view.summary.AnswerView;
 import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.internal.view.summary.SweepCurves;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.table.Row;
@@ -71,7 +72,7 @@ public final class ComparisonView {
             .flatMap(result -> SummaryView.context(result).stream())
             .distinct()
             .toList();
-    return Document.of(summary.title(), blocks)
+    return SweepCurves.lead(Document.of(summary.title(), blocks), shown, results, summary)
         .withContext(context)
         .plus(() -> checks.isEmpty() ? List.of() : List.of(PredictionCheckView.section(checks)))
         .plus(() -> sections(ReportContext.of(shown, summary), results));

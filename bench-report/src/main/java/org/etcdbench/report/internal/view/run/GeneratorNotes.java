@@ -16,6 +16,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ServerCount;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.summary.internal.run.OtherProcesses;
 
 /**
  * Summarizes the load generator's pauses, and whether its request counts match the members'. Only
@@ -31,6 +32,7 @@ final class GeneratorNotes {
   static List<String> sentences(List<ScenarioResult> rows) {
     List<String> sentences = new ArrayList<>();
     pauses(rows, sentences);
+    OtherProcesses.clause(rows.stream()).ifPresent(text -> sentences.add(text + "."));
     counts(rows, sentences);
     return sentences;
   }

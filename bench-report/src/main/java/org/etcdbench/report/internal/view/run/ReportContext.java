@@ -2,12 +2,14 @@ package org.etcdbench.report.internal.view.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.view.summary.ValueLabels;
+import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
@@ -50,19 +52,40 @@ public record ReportContext(Comparison comparison, Summary summary, List<Group> 
 
   /** Every table and chart below the first screen uses this name, so it spells out the marks. */
   private static String name(TestRow test) {
+    boolean throttled = test.marks().contains(Mark.THROTTLED) && !test.partlyThrottled();
     return test.label()
-        + (test.marks().contains(Mark.THROTTLED) ? " (latency throttled)" : "")
+        + (throttled ? " (latency throttled)" : "")
         + (test.marks().contains(Mark.SHARED_CPUS) ? " (shared CPUs)" : "");
   }
 
   /** Names a row by its test and its value of the compared key. */
   String name(Group group, Row row) {
-    return group.name() + ": " + value(row) + (row.unusable() ? " (invalid)" : "");
+    return group.name()
+        + ": "
+        + value(row)
+        + (hasOwnQuota(row) ? " (throttled)" : "")
+        + (row.unusable() ? " (invalid)" : "");
   }
 
   /** The row's value of the compared key, such as {@code 3 members}. */
   String value(Row row) {
     return ValueLabels.value(comparison.key(), row.value());
+  }
+
+  /** The summary's test for a row of this report. */
+  @SuppressWarnings("ReferenceEquality") // equals() would compare all runs
+  TestRow test(Row row) {
+    return IntStream.range(0, groups.size())
+        .filter(i -> groups.get(i).rows().stream().anyMatch(one -> one == row))
+        .mapToObj(summary.tests()::get)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Whether a CPU quota slowed this row, but not all rows of its test. */
+  boolean hasOwnQuota(Row row) {
+    TestRow test = test(row);
+    return test.partlyThrottled() && test.of(row.value()).filter(Figures::throttled).isPresent();
   }
 
   Stream<Row> rows() {

@@ -216,6 +216,8 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
           area.spots().stream()
               .map(Spot::row)
               .filter(row -> !row.scenario().id().equals(base.scenario().id()))
+              // a ratio to a test with another CPU quota would show that quota
+              .filter(row -> context.test(row).quota().equals(context.test(base).quota()))
               .toList();
       List<Spot> spots =
           Stream.concat(

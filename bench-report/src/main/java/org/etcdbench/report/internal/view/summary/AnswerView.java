@@ -50,6 +50,7 @@ public final class AnswerView {
         tone(summary.standing()),
         summary.standing().badge().name(),
         opening,
+        headline.conditions(),
         lines,
         evidence,
         Stream.of(

@@ -49,7 +49,7 @@ record SummaryBars(Summary summary) {
     notes.add(
         SummaryLabels.uncertainLegend(
             summary, shown.stream().flatMap(test -> test.figures().stream().map(test::telling))));
-    summary.marks().forEach(mark -> notes.add(mark.footnote()));
+    summary.marks().forEach(mark -> notes.add(SummaryLabels.footnote(summary, mark)));
     return List.of(
         new Block.Bars(
             SummaryLabels.measuredTitle(summary),
@@ -101,7 +101,9 @@ record SummaryBars(Summary summary) {
 
   private String withQuota(String title, TestRow test) {
     boolean onlyOthersHaveOne =
-        test.quota().isEmpty() && distinct(summary.tests(), TestRow::quota) > 1;
+        test.quota().isEmpty()
+            && !test.partlyThrottled()
+            && distinct(summary.tests(), TestRow::quota) > 1;
     return Texts.join(", ", title, onlyOthersHaveOne ? "no CPU quota" : test.quota());
   }
 
@@ -167,7 +169,7 @@ record SummaryBars(Summary summary) {
     double value = timed ? figures.latencyMs() : figures.perSec();
     String ms =
         timed ? SummaryLabels.latencyText(summary, test, figures) : test.latencyText(figures);
-    boolean throttled = !ms.isEmpty() && test.marks().contains(Mark.THROTTLED);
+    boolean throttled = !ms.isEmpty() && figures.throttled();
     String latency =
         (ms.equals(Units.ms(figures.latencyMs())) ? Units.time(figures.latencyMs()) : ms + " ms")
             + (throttled ? " " + Mark.THROTTLED.symbol() : "");
@@ -179,7 +181,9 @@ record SummaryBars(Summary summary) {
                 Math.max(0, summary.values().indexOf(figures.value())),
                 LONGEST_BAR * value / greatest)
             : "",
-        timed ? latency : SummaryLabels.rateText(summary, test, figures),
+        timed
+            ? latency
+            : SummaryLabels.marked(test, figures, SummaryLabels.rateText(summary, test, figures)),
         change(test, figures, timed ? figures.latency() : figures.throughput()),
         timed ? rate(figures) : latency);
   }

@@ -84,13 +84,28 @@ public final class SummaryLabels {
     return Cell.of(text.isEmpty() ? "-" : text);
   }
 
+  /** Adds the quota's mark to a figure, if others of its test had no quota. */
+  static String marked(TestRow test, Figures of, String figure) {
+    boolean apart = test.partlyThrottled() && of.throttled() && !figure.isEmpty();
+    return apart ? figure + " " + Mark.THROTTLED.symbol() : figure;
+  }
+
+  /** Explains a mark, which on single figures also concerns their throughput. */
+  static String footnote(Summary summary, Mark mark) {
+    boolean onFigures =
+        mark == Mark.THROTTLED && summary.tests().stream().anyMatch(TestRow::partlyThrottled);
+    return onFigures
+        ? mark.symbol() + " Slowed by a CPU quota, unlike the unmarked figures."
+        : mark.footnote();
+  }
+
   /** A figure for one compared value, or the reason why it cannot be used. */
   static Cell validFigure(TestRow test, String value, Function<Figures, String> text) {
     return test.of(value)
         .map(
             one ->
                 one.usable()
-                    ? figure(text.apply(one))
+                    ? figure(marked(test, one, text.apply(one)))
                     : new Cell(one.runs() == 0 ? "no data" : "invalid", "", Tone.BAD))
         .orElse(figure(""));
   }
@@ -168,7 +183,7 @@ public final class SummaryLabels {
     return figure(
         test.of(value)
             .filter(Figures::usable)
-            .map(one -> latencyText(summary, test, one))
+            .map(one -> marked(test, one, latencyText(summary, test, one)))
             .orElse(""));
   }
 

@@ -53,7 +53,7 @@ final class SummaryTable {
     } else {
       addFigures();
     }
-    add(Head.text(""), row -> Cell.of(Mark.symbols(marks(row.test()))));
+    add(Head.text(""), row -> Cell.of(Mark.symbols(marks(row))));
 
     notes.add(SummaryLabels.uncertainLegend(summary, changes.stream()));
     int omitted = rows.all().size() - shown.size();
@@ -83,7 +83,7 @@ final class SummaryTable {
     blocks.add(new Block.Prose(String.join(" ", notes)));
     summary.marks().stream()
         .filter(mark -> any(test -> marks(test).contains(mark)))
-        .forEach(mark -> blocks.add(new Block.Prose(mark.footnote())));
+        .forEach(mark -> blocks.add(new Block.Prose(SummaryLabels.footnote(summary, mark))));
     return blocks;
   }
 
@@ -264,7 +264,9 @@ final class SummaryTable {
 
   /** Rates with and without a quota are not comparable, so each kind has its own heading. */
   private boolean groupsByQuota() {
-    return any(test -> test.quota().isEmpty()) && any(test -> !test.quota().isEmpty());
+    return !any(TestRow::partlyThrottled)
+        && any(test -> test.quota().isEmpty())
+        && any(test -> !test.quota().isEmpty());
   }
 
   /** Headings for a few common loads leave more room for the compared values than a column. */
@@ -276,6 +278,13 @@ final class SummaryTable {
         && loads > 1
         && loads * MIN_SHARING_ROWS <= shown.size()
         && !any(test -> test.part() || test.load().isEmpty());
+  }
+
+  /** The marks at the end of a row, which apply to all of its figures. */
+  private Set<Mark> marks(Row row) {
+    boolean notAll =
+        row.test().partlyThrottled() && (rows.sideBySide() || !row.figures().throttled());
+    return Sets.difference(marks(row.test()), notAll ? Set.of(Mark.THROTTLED) : Set.of());
   }
 
   /** The marks that the heading of the test's group does not already explain. */

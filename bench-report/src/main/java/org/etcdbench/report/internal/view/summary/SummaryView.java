@@ -13,6 +13,7 @@ import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.ProbeReads;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Tone;
@@ -44,10 +45,7 @@ public final class SummaryView {
 
   /** Adds the context and the next step, which only the HTML page shows. */
   public static Document of(Summary summary, BenchResult result) {
-    boolean local =
-        !result.imported()
-            && !result.environment().existingCluster()
-            && result.environment().hosts() == null;
+    boolean local = Results.isLocal(result);
     return new SummaryView(summary)
         .document(figures(summary), local && summary.standing().badge() == Standing.Badge.RESULT)
         .withContext(context(result));
@@ -147,10 +145,13 @@ public final class SummaryView {
             + (outcome.skipped() > 0
                 ? ", " + Units.count(outcome.skipped(), "test") + " skipped"
                 : "");
+    // after the count, a bare name would read as that of a skipped test
+    boolean ambiguous = outcome.skipped() > 0 && !Double.isNaN(outcome.worst());
+    String test = (ambiguous ? "worst checked: " : "") + outcome.test();
     return switch (outcome.verdict()) {
-      case MET -> new Block.Note(Tone.GOOD, "PASS", "", text, outcome.test());
-      case MISSED -> new Block.Note(Tone.BAD, "FAIL", "", text, outcome.test());
-      case UNKNOWN -> new Block.Note(Tone.WARN, "UNKNOWN", "", text, outcome.test());
+      case MET -> new Block.Note(Tone.GOOD, "PASS", "", text, test);
+      case MISSED -> new Block.Note(Tone.BAD, "FAIL", "", text, test);
+      case UNKNOWN -> new Block.Note(Tone.WARN, "UNKNOWN", "", text, test);
     };
   }
 
@@ -172,7 +173,8 @@ public final class SummaryView {
     List<Block.Fact> facts = new ArrayList<>();
     facts.add(new Block.Fact("Fault tolerance", summary.separateFaultTolerance()));
     facts.add(new Block.Fact("Bottleneck", summary.bottleneck()));
-    facts.add(new Block.Fact("Machine", String.join(" ", summary.caveats())));
+    facts.add(new Block.Fact("Machine", String.join(" ", summary.conditions())));
+    facts.addAll(warnings(summary));
     facts.removeIf(fact -> fact.value().isBlank());
     if (suggestNextStep) {
       facts.add(NEXT_STEP);
@@ -185,6 +187,11 @@ public final class SummaryView {
         summary.bottleneck().isEmpty() ? "" : "Bottleneck: " + summary.bottleneck() + ". ";
     return List.of(
         new Block.Prose(summary.separateFaultTolerance()),
-        new Block.Prose(bottleneck + String.join(" ", summary.caveats())));
+        new Block.Prose(bottleneck + String.join(" ", summary.conditions())),
+        new Block.Facts(warnings(summary)));
+  }
+
+  static List<Block.Fact> warnings(Summary summary) {
+    return summary.warnings().stream().map(text -> new Block.Fact("Warning", text)).toList();
   }
 }

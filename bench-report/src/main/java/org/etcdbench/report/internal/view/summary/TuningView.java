@@ -61,7 +61,8 @@ public record TuningView(
                   .mapToObj(i -> new Block.Fact(label(i), assignments(i)))
                   .toList()));
     }
-    blocks.add(new Block.Prose(String.join(" ", summary.caveats())));
+    blocks.add(new Block.Prose(String.join(" ", summary.conditions())));
+    blocks.add(new Block.Facts(SummaryView.warnings(summary)));
     return Document.of(
         subject + ": values of " + String.join(", ", settings.get(0).keySet()), blocks);
   }
@@ -105,6 +106,7 @@ public record TuningView(
         AnswerView.tone(standing),
         standing.badge().name(),
         "Compared with " + (numbered() ? label(0) : assignments(0)) + ", " + outcome(kinds),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),

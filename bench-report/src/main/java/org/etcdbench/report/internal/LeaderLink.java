@@ -1,22 +1,22 @@
-package org.etcdbench.report.scaleout;
+package org.etcdbench.report.internal;
 
 /** The leader's network link, which carries each write once for every follower. */
-final class LeaderLink {
+public final class LeaderLink {
 
   /** Framing takes 6% of an Ethernet link. */
-  static final double USABLE_SHARE = 0.94;
+  public static final double USABLE_SHARE = 0.94;
 
   /** The size of a raft entry and its message, excluding the key and value. */
   private static final int ENTRY_OVERHEAD_BYTES = 60;
 
   private LeaderLink() {}
 
-  static double bytesPerWrite(int members, double keyAndValueBytes) {
+  public static double bytesPerWrite(int members, double keyAndValueBytes) {
     return (members - 1.0) * (keyAndValueBytes + ENTRY_OVERHEAD_BYTES);
   }
 
   /** The write rate that fills a link of this nominal speed. */
-  static double writesPerSec(double linkBytesPerSec, int members, double keyAndValueBytes) {
+  public static double writesPerSec(double linkBytesPerSec, int members, double keyAndValueBytes) {
     return USABLE_SHARE * linkBytesPerSec / bytesPerWrite(members, keyAndValueBytes);
   }
 }

@@ -1,0 +1,47 @@
+package org.etcdbench.report.summary;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.summary.internal.sizing.LinkCeiling;
+
+/**
+ * States when a comparison of sizes on one machine holds for a real cluster.
+ *
+ * @param figures the ratios of the headline
+ */
+record SizeConditions(Comparison comparison, MachineEffects effects, List<KeyFigure> figures) {
+  /** Empty unless sizes were compared on local members. */
+  List<String> sentences() {
+    if (!effects.comparesSizes() || !Results.rows(comparison).allMatch(effects::isLocal)) {
+      return List.of();
+    }
+    Optional<String> link =
+        LinkCeiling.sentence(
+            figures.stream().map(one -> one.source().row().result().scenario()).toList(),
+            comparison.values().stream().map(Integer::valueOf).toList());
+    return Stream.concat(assumption().stream(), link.stream()).toList();
+  }
+
+  /** Only estimates, and throughputs with equal CPU shares, are offered for other machines. */
+  private Optional<String> assumption() {
+    List<KeyFigure.Source> offered =
+        figures.stream()
+            .map(KeyFigure::source)
+            .filter(one -> one.metric().equals(Metrics.QPS) && !effects.isPlaced(one.row()))
+            .filter(one -> one.modeled() || effects.hadShare(one.row()))
+            .toList();
+    if (offered.isEmpty()) {
+      return Optional.empty();
+    }
+    // with dedicated cores, this machine's disk may be the limit instead
+    boolean cpuBound =
+        offered.stream().allMatch(one -> one.modeled() || one.row().result().throttled());
+    return Optional.of(
+        (cpuBound ? "Assumes equal, CPU-bound members" : "Assumes equal members like these")
+            + "; check your own with 'predict'.");
+  }
+}

@@ -1,0 +1,127 @@
+package org.etcdbench.report.summary;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Cause;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.summary.internal.run.OtherProcesses;
+import org.etcdbench.report.summary.internal.status.EarlyStop;
+import org.etcdbench.report.summary.internal.status.RequestErrors;
+
+/**
+ * The caveats that call for action, if they can have changed the answer. The full report has the
+ * others.
+ */
+record Warnings(List<BenchResult> results, AnswerRows answer) {
+  private static final String WATCHER_ADVICE =
+      "Find the client that watches from an old revision, and have it list the keys and watch from the current one.";
+
+  /** Members with a shared TLS port serve thousands of requests per second. */
+  private static final double LIGHT_PER_SEC = 200;
+
+  /** The most important first. */
+  List<String> all() {
+    List<String> warnings = new ArrayList<>();
+    laggingWatcher().ifPresent(warnings::add);
+    errors().ifPresent(warnings::add);
+    firstWith(Finding.Code.GENERATOR_OVERHEAD, Results.rows(results).toList())
+        .ifPresent(warnings::add);
+    firstWith(Finding.Code.GENERATOR_COMPILING, answer.timed()).ifPresent(warnings::add);
+    otherProcesses().ifPresent(warnings::add);
+    InvocationSpread.stealWarning(results).ifPresent(warnings::add);
+    sentence(Finding.Code.SHARED_TLS_PORT).filter(any -> portMatters()).ifPresent(warnings::add);
+    Stream.of(
+            Finding.Code.MEMBERS_LEFT_OUT,
+            Finding.Code.TLS_FALLBACK,
+            Finding.Code.DB_SIZE_DIFFERS,
+            Finding.Code.COMPACTION_BUG)
+        .forEach(code -> sentence(code).ifPresent(warnings::add));
+    return warnings;
+  }
+
+  private Optional<String> sentence(Finding.Code code) {
+    return Results.rows(results)
+        .flatMap(Results::findings)
+        .filter(finding -> finding.code() == code)
+        .findFirst()
+        .map(finding -> RowWords.sentence(finding.message()));
+  }
+
+  /** The advice on a lagging watcher, which is first named unless the bottleneck does that. */
+  private Optional<String> laggingWatcher() {
+    return hasCause(Cause.Kind.LAGGING_WATCHER)
+        ? Optional.of(WATCHER_ADVICE)
+        : sentence(Finding.Code.LAGGING_WATCHER).map(text -> text + " " + WATCHER_ADVICE);
+  }
+
+  /** A complete result shows errors in its status, and a lost host already explains them. */
+  private Optional<String> errors() {
+    boolean unexplained =
+        results.stream()
+            .anyMatch(
+                result ->
+                    result.status() != BenchResult.Status.COMPLETE
+                        && new EarlyStop(result).lostHosts().isEmpty());
+    return Optional.of(String.join(" ", RequestErrors.of(results).sentences()))
+        .filter(text -> unexplained && !text.isEmpty());
+  }
+
+  /** Another TLS port adds no throughput under a light load, or while the leader's link is full. */
+  private boolean portMatters() {
+    return !hasCause(Cause.Kind.LEADER_LINK) && !Results.rows(results).allMatch(Warnings::isLight);
+  }
+
+  /** Lists are heavy at any rate. */
+  private static boolean isLight(ScenarioResult row) {
+    Scenario test = row.scenario();
+    return test.load() instanceof OpenLoad open
+        && test.phases().isEmpty()
+        && open.warmupPerSec() <= LIGHT_PER_SEC
+        && test.listed().isEmpty()
+        && test.data().existingKeys().isEmpty()
+        && !Results.has(row.verdict().findings(), Finding.Code.OVERLOADED);
+  }
+
+  private boolean hasCause(Cause.Kind kind) {
+    return Results.rows(results)
+        .flatMap(row -> row.foundCause().stream())
+        .anyMatch(cause -> cause.kind() == kind || cause.also().contains(kind));
+  }
+
+  /** The first affected test stands for all of them. */
+  private Optional<String> firstWith(Finding.Code code, List<ScenarioResult> among) {
+    List<ScenarioResult> tests =
+        Results.rows(results).filter(row -> !row.scenario().partOfAnother()).toList();
+    RowWords words = RowWords.of(tests, Set.of());
+    List<String> affected = new ArrayList<>();
+    for (ScenarioResult row : tests.stream().filter(among::contains).toList()) {
+      String name = tests.size() == 1 ? "" : words.of(row) + ": ";
+      row.verdict().findings().stream()
+          .filter(finding -> finding.code() == code)
+          .forEach(finding -> affected.add(RowWords.sentence(name + finding.message())));
+    }
+    String others =
+        affected.size() > 1 ? " The same applies to " + (affected.size() - 1) + " more." : "";
+    return affected.stream().findFirst().map(first -> first + others);
+  }
+
+  private Optional<String> otherProcesses() {
+    // strace, which simulates slow disks, would count as another process
+    Stream<ScenarioResult> rows =
+        results.stream()
+            .filter(result -> result.environment().whatIf() == null)
+            .flatMap(result -> result.scenarios().stream());
+    return OtherProcesses.clause(rows.filter(answer.all()::contains))
+        .map(text -> text + "; run again when the machine is idle.");
+  }
+}

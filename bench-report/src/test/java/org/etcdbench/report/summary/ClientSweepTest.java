@@ -1,0 +1,130 @@
+package org.etcdbench.report.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.chart.CurveChart;
+import org.etcdbench.report.chart.Unit;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.compare.internal.QuotaBoundary;
+import org.etcdbench.report.compare.internal.SweptSetting;
+import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.run.ReportContext;
+import org.etcdbench.report.internal.view.run.RunNotes;
+import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.internal.write.TerminalWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClientSweepTest {
+  private final BenchResult limited = SweepSamples.of(SizeSamples.QUOTA);
+  private final Comparison byClients = Comparison.by(ScenarioKey.CLIENTS, limited);
+
+  @ParameterizedTest
+  @CsvSource({"1, 16", "64, 128"})
+  void hasRatiosOnlyOnTheBaselinesSideOfTheQuota(String base, String other) {
+    Comparison comparison = byClients.withBase(base);
+
+    assertThat(valuesWithRatio(comparison)).containsOnly(other);
+    assertThat(Summary.of(comparison, List.of(limited)).headline().changes())
+        .extracting(change -> change.other().value())
+        .containsOnly(other);
+  }
+
+  @Test
+  void hasAllRatiosIfTheBoundaryIsIgnored() {
+    assertThat(valuesWithRatio(QuotaBoundary.ignore(byClients))).containsOnly("16", "64", "128");
+  }
+
+  @Test
+  void hasAllRatiosIfOneLimitAppliesToAllTests() {
+    for (MemberCpus cpus :
+        List.of(
+            SizeSamples.UNAVAILABLE, new MemberCpus(0.5, "", MemberCpus.Method.REQUESTED_QUOTA))) {
+      assertThat(valuesWithRatio(Comparison.by(ScenarioKey.CLIENTS, SweepSamples.of(cpus))))
+          .containsOnly("16", "64", "128");
+    }
+  }
+
+  @Test
+  void hasAllRatiosIfTheLimitItselfIsCompared() {
+    Comparison comparison =
+        Comparison.by(
+            ComparedKey.parse("member_cpus"),
+            List.of(limited, SweepSamples.of(MemberCpus.SHARED_ON_REQUEST)));
+
+    assertThat(valuesWithRatio(comparison)).hasSize(8);
+  }
+
+  @Test
+  void marksOnlyTheFiguresUnderTheQuota() throws IOException {
+    Summary summary = Summary.of(byClients, List.of(limited));
+    StringBuilder text = new StringBuilder();
+    TerminalWriter.PLAIN.writeSummary(SummaryView.of(summary), text);
+
+    assertThat(summary.tests().get(0).figures())
+        .extracting(Figures::throttled)
+        .containsExactly(false, false, true, true);
+    assertThat(text).containsPattern(" 2\\.\\d+ +3\\d[.\\d]* +1\\d\\d \\(q\\) +2\\d\\d \\(q\\)\n");
+  }
+
+  @Test
+  void beginsItsPageWithCurvesThatEndAtTheQuota() {
+    List<CurveChart> charts = curves(limited);
+
+    assertThat(charts).extracting(CurveChart::unit).containsExactly(Unit.PER_SEC, Unit.MS);
+    assertThat(charts.get(1).lines())
+        .hasSize(2)
+        .allSatisfy(
+            line -> {
+              assertThat(line.segments()).map(List::size).containsExactly(2, 2);
+              assertThat(line.values())
+                  .allSatisfy(
+                      point ->
+                          assertThat(point.figure() / point.setting()).isCloseTo(2, within(0.2)));
+            });
+  }
+
+  @Test
+  void drawsWholeCurvesWithoutAQuota() {
+    assertThat(curves(SweepSamples.of(SizeSamples.UNAVAILABLE)).get(0).lines().get(0).segments())
+        .map(List::size)
+        .containsExactly(4);
+  }
+
+  @Test
+  void isNotFoundInTheUsualPairOfLoads() {
+    assertThat(
+            SweptSetting.of(
+                Comparison.by(ScenarioKey.MEMBERS, SizeSamples.of(SizeSamples.QUOTA, 1))))
+        .isEmpty();
+  }
+
+  private static List<CurveChart> curves(BenchResult result) {
+    Document page =
+        Views.page(result, ReportContext.of(result), RunNotes.of(result), List.of(), Set.of());
+    Block.Graphic first = (Block.Graphic) ((Block.Answer) page.summary().get(0)).evidence().get(0);
+    return ((Block.Plots) first.page().get().get(0))
+        .figures().stream().map(figure -> (CurveChart) figure.chart()).toList();
+  }
+
+  private static List<String> valuesWithRatio(Comparison comparison) {
+    Differences differences = Differences.of(comparison);
+    return Results.rows(comparison)
+        .filter(row -> differences.of(row).stream().anyMatch(one -> one.estimate().isPresent()))
+        .map(Comparison.Row::value)
+        .toList();
+  }
+}
