@@ -32,7 +32,7 @@ public class Sample1Blocking {
             test -> new State(
                 test.clientBuilder().build(), ByteSequence.from(test.keyPrefix() + "key", UTF_8)),
             (state, i) -> state.client().getKVClient().put(state.key(), VALUE).get())
-        .clients(10).warmup(ofSeconds(2)).time(ofSeconds(2))
+        .clients(10).warmup(ofSeconds(10)).time(ofSeconds(5))
         .run();
 
     System.out.println(result);

@@ -25,7 +25,7 @@ public class Sample3Parameters {
         .measureBlocking("increment",
             test -> new State(test.prefixedClient(), test.intParam("counters")),
             (state, i) -> increment(state.client(), "counter-" + i % state.counters()))
-        .clients(4).warmup(ofSeconds(2)).time(ofSeconds(2))
+        .clients(4).warmup(ofSeconds(5)).time(ofSeconds(5))
         .run();
 
     System.out.println(result);

@@ -19,7 +19,7 @@ public class Sample4FixedRate {
         .measure("lookup",
             test -> test.prefixedClient(),
             (client, i) -> client.getKVClient().get(KEY))
-        .rate(100).set("slo", "lookup.p99<100ms").warmup(ofSeconds(2)).time(ofSeconds(3))
+        .rate(100).set("slo", "lookup.p99<100ms").warmup(ofSeconds(30)).time(ofSeconds(10))
         .run();
 
     System.out.println(result);

@@ -27,7 +27,7 @@ public class Sample6ExistingCluster {
         .measureBlocking("increment",
             test -> test.prefixedClient(),
             (client, i) -> increment(client, "counter-" + i % 1000))
-        .gentle().warmup(ofSeconds(1)).time(ofSeconds(3))
+        .gentle().warmup(ofSeconds(30)).time(ofSeconds(10))
         .run();
 
     System.out.println(result);

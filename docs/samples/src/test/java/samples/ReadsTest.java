@@ -13,7 +13,7 @@ class ReadsTest {
   @Test
   void areFasterThanWrites(Bench bench) {
     Result result =
-        bench.measure("put", "range").warmup(ofSeconds(1)).time(ofSeconds(1)).runs(4).run();
+        bench.measure("put", "range").warmup(ofSeconds(5)).time(ofSeconds(5)).runs(4).run();
 
     result.row("range").against(result.row("put")).p50().assertBelow(1);
   }

@@ -46,7 +46,9 @@ final class LogListener implements RunnerListener, RunListener {
             scenario.name(),
             ParameterText.format(scenario.parameters()),
             Units.count(scenario.members(), "member"),
-            "load " + scenario.load().label());
+            scenario.clients().isPresent()
+                ? Units.count(scenario.clients().getAsInt(), "client")
+                : scenario.load().label());
     log.info("Measuring {} of {}: {}, run {}", position, total, test, run);
   }
 

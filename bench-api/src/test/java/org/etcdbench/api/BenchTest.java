@@ -41,6 +41,13 @@ class BenchTest {
   }
 
   @Test
+  void printsARowAndItsRatiosWithTheirFigures() {
+    assertThat(puts(3).toString()).contains("218 requests/s", "4.6 ms", "quota");
+    assertThat(puts(7).against(puts(3)).toString())
+        .startsWith(puts(7).against(puts(3)).throughput().toString());
+  }
+
+  @Test
   void theHeadlineHasTheRatioOfTheRowsThatItMeasured() {
     Map<String, Object> writes = Map.of("clients", 100, "target", "leader");
     Row three = REFERENCE.row("put", Bench.with(writes, "members", 3));

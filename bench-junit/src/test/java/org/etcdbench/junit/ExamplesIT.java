@@ -54,8 +54,8 @@ class ExamplesIT {
         EtcdBench.local(1, 3)
             .measure("put")
             .clients(10)
-            .warmup(ofMillis(200))
-            .time(ofMillis(500))
+            .warmup(ofSeconds(5))
+            .time(ofSeconds(5))
             .runs(1)
             .run();
 
@@ -104,6 +104,8 @@ class ExamplesIT {
         sources.append(Files.readString(sample));
       }
     }
+    sources.append(
+        Files.readString(Path.of("../docs/samples/src/test/java/samples/ReadsTest.java")));
     String source = sources.toString();
 
     assertThat(

@@ -53,7 +53,8 @@ final class Ticks {
   /** Returns ticks around 1: powers of two, or linear steps if the range is narrow. */
   static List<Double> ratio(double low, double high, int maxTicks) {
     double widest = Math.max(high, 1 / low);
-    if (widest < 1.6) {
+    // below this, 1 is the only power of two
+    if (widest < 2) {
       return linear(low, high, maxTicks);
     }
     int every = 1;

@@ -38,7 +38,7 @@ public record TerminalWriter(int width, boolean colors) {
 
   /** A line must not break between a number and its unit. */
   private static final Pattern BEFORE_UNIT =
-      Pattern.compile("(?<=\\d) (?=(m?s|[KMG]iB|[kMG]B)\\b)");
+      Pattern.compile("(?<=\\d) (?=(m?s|[KMG]iB|[kMG]?B)\\b)");
 
   private static final String NO_BREAK = "\u00a0";
 
