@@ -84,11 +84,13 @@ class HtmlReportIT {
   /** Returns the titles of charts that render with zero area. */
   private static String emptyCharts() throws Exception {
     openAll();
-    assertThat(browser.evaluate("document.querySelectorAll('.chart').length").asInt()).isPositive();
+    assertThat(
+            browser.evaluate("document.querySelectorAll('.chart:not([hidden] *)').length").asInt())
+        .isPositive();
     return browser
         .evaluate(
             """
-            Array.from(document.querySelectorAll('.chart'))
+            Array.from(document.querySelectorAll('.chart:not([hidden] *)'))
               .filter(svg => {
                 const box = svg.getBoundingClientRect();
                 const drawn = svg.querySelector('path').getBoundingClientRect();

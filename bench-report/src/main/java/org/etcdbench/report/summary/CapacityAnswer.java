@@ -132,7 +132,8 @@ public record CapacityAnswer(
   }
 
   /** The row whose runs are the trials of the search's test at this rate. */
-  static Optional<ScenarioResult> rowAt(BenchResult result, CapacityResult search, double perSec) {
+  private static Optional<ScenarioResult> rowAt(
+      BenchResult result, CapacityResult search, double perSec) {
     List<String> test = keys(row(search));
     return result.scenarios().stream()
         .filter(
