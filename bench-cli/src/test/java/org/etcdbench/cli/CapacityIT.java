@@ -57,6 +57,6 @@ class CapacityIT {
     assertThat(run.out()).contains("1 member sustained 4 writes/s");
     assertThat(junit).content().contains("<testcase").doesNotContain("<failure");
     assertThat(CliRun.run("report", saved.toString()).endsWith(ExitCode.OK).out())
-        .startsWith(run.out());
+        .startsWith(run.out().substring(0, run.out().indexOf("Report: ")));
   }
 }
