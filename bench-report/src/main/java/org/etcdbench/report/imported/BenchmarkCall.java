@@ -41,6 +41,12 @@ record BenchmarkCall(Subcommand subcommand, List<String> arguments, Map<String, 
   private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
+  /** The markup and punctuation that prose puts before a flag, and after a number or a switch. */
+  private static final Pattern AROUND_FLAGS =
+      Pattern.compile(
+          "</?(?:code|pre)>|(?<!\\S)[(\\[`*]++(?=--[a-z])"
+              + "|(?=[)\\]`*.,:])(?<=[= ]\\d{1,9}|--[a-z-]{1,30}|=[ls])[)\\]`*.,:]++(?!\\S)");
+
   BenchmarkCall {
     arguments = List.copyOf(arguments);
     flags = Map.copyOf(flags);
@@ -59,7 +65,7 @@ record BenchmarkCall(Subcommand subcommand, List<String> arguments, Map<String, 
                     .filter(call -> !call.flags().isEmpty() || code.group().equals(line.strip()))
                     .stream())
         .reduce((earlier, later) -> later)
-        .or(() -> among(line));
+        .or(() -> among(AROUND_FLAGS.matcher(line).replaceAll("")));
   }
 
   private static Optional<BenchmarkCall> among(String line) {
@@ -69,21 +75,30 @@ record BenchmarkCall(Subcommand subcommand, List<String> arguments, Map<String, 
             .results()
             .map(word -> word.group().replaceAll("[\"']", ""))
             .toList();
+    // notes often omit the program's name
+    if (!words.isEmpty() && isKnownFlag(words.get(0))) {
+      return of(words).filter(BenchmarkCall::identifiesTool);
+    }
     for (int i = 0; i + 1 < words.size() && i <= MAX_WORDS_BEFORE; i++) {
       Optional<BenchmarkCall> call = of(words.subList(i + 1, words.size()));
       boolean named = TOOL.matcher(words.get(i)).matches();
-      boolean alike =
-          call.isPresent()
-              && call.get().flags().keySet().stream().anyMatch(IDENTIFYING_FLAGS::contains);
+      boolean alike = call.filter(BenchmarkCall::identifiesTool).isPresent();
       // an unknown first flag belongs to a wrapper, as in docker run --rm
       String next = words.get(i + 1);
-      boolean wrapper =
-          FLAG.matcher(next).matches() && !BenchmarkFlags.isKnown(next.replaceAll("^-+|=.*", ""));
+      boolean wrapper = FLAG.matcher(next).matches() && !isKnownFlag(next);
       if (named || (alike && !wrapper && !FLAG.matcher(words.get(i)).matches())) {
         return call;
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean isKnownFlag(String word) {
+    return FLAG.matcher(word).matches() && BenchmarkFlags.isKnown(word.replaceAll("^-+|=.*", ""));
+  }
+
+  private boolean identifiesTool() {
+    return flags.keySet().stream().anyMatch(IDENTIFYING_FLAGS::contains);
   }
 
   private static Optional<BenchmarkCall> of(List<String> words) {

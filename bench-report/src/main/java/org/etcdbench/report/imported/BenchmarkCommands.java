@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Pairs each output of etcd's {@code benchmark} with the command that printed it. */
@@ -17,6 +18,7 @@ final class BenchmarkCommands {
   private final String file;
   private final Notes notes;
   private final OutputTitles titles;
+  private final MentionedFlags mentioned = new MentionedFlags();
 
   /** The commands since the last output, the latest first. */
   private final Deque<Command> pending = new ArrayDeque<>();
@@ -33,7 +35,13 @@ final class BenchmarkCommands {
     this.notes = notes;
   }
 
+  /** Takes any line that is not part of a summary, before {@link #add} takes its command. */
+  void read(String text, int line) {
+    mentioned.read(text, line);
+  }
+
   void add(BenchmarkCall call, int line) {
+    mentioned.statedBy(call);
     ambiguous = false;
     pending.addFirst(new Command(call, line));
     if (pending.size() > MAX_PENDING) {
@@ -50,7 +58,10 @@ final class BenchmarkCommands {
           "several commands are followed by several summaries; put each command directly before its output");
     }
     Command earlier = last;
-    if (pending.isEmpty() && earlier != null && output.mayRepeat(earlier.call())) {
+    if (pending.isEmpty()
+        && earlier != null
+        && output.mayRepeat(earlier.call())
+        && contradiction(output, earlier).isEmpty()) {
       notes.warn(
           file
               + ", line "
@@ -60,25 +71,52 @@ final class BenchmarkCommands {
       return;
     }
     List<Command> fitting =
-        pending.stream().filter(one -> output.contradiction(one.call()).isEmpty()).toList();
+        pending.stream().filter(one -> contradiction(output, one).isEmpty()).toList();
     if (fitting.isEmpty()) {
       last = null;
       output.applyWithoutCommand();
-      output.parts().forEach(part -> titles.describe(part.row(), Map.of(), false));
+      output.parts().forEach(part -> titles.describeWithoutSettings(part.row()));
       Command nearest = pending.peekFirst();
       if (nearest != null) {
         first.mismatch(
             "the settings of the command on line "
                 + nearest.line()
                 + " are not used, because "
-                + output.contradiction(nearest.call()).orElseThrow(),
+                + contradiction(output, nearest).orElseThrow(),
             notes);
+      } else {
+        warnOfFlagsWithoutCommand(first);
       }
     } else {
       apply(output, fitting.get(0));
     }
     ambiguous = fitting.stream().map(Command::call).distinct().count() > 1;
     pending.clear();
+  }
+
+  private void warnOfFlagsWithoutCommand(RowDraft row) {
+    List<MentionedFlags.Mention> unused = mentioned.missingFrom(row.titles());
+    if (!unused.isEmpty()) {
+      notes.warn(
+          "%s, line %d: ignored %s outside a command; put the whole command on its own line, without quotes around it"
+              .formatted(
+                  file,
+                  unused.get(0).line(),
+                  unused.stream()
+                      .map(MentionedFlags.Mention::text)
+                      .collect(Collectors.joining(" "))));
+    }
+  }
+
+  private Optional<String> contradiction(BenchmarkOutput output, Command command) {
+    return output
+        .contradiction(command.call())
+        .or(
+            () ->
+                titles
+                    .contradicting(command.call(), command.line())
+                    .map(
+                        title -> "the title on line " + title.line() + " names another operation"));
   }
 
   private void apply(BenchmarkOutput output, Command command) throws ImportException {
@@ -89,10 +127,17 @@ final class BenchmarkCommands {
     }
     last = command;
     Map<String, String> settings = BenchmarkFlags.withoutKey(command.call());
+    List<MentionedFlags.Mention> doubtful = mentioned.missingFrom(command.call());
+    for (MentionedFlags.Mention one : doubtful) {
+      settings.put(one.flag().label(), one.value());
+      notes.warn(
+          "%s: %s is unknown, because line %d has %s but this command does not; add the flag to the command"
+              .formatted(place, one.key().label(), one.line(), one.text()));
+    }
     boolean repeatable = BenchmarkFlags.isConstant(command.call());
     output.parts().forEach(part -> titles.describe(part.row(), settings, repeatable));
     try {
-      output.apply(command.call());
+      output.apply(command.call(), doubtful.stream().map(MentionedFlags.Mention::key).toList());
     } catch (IllegalArgumentException e) {
       throw new ImportException(place, String.valueOf(e.getMessage()));
     }

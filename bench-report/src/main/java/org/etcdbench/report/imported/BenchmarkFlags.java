@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
 
@@ -19,6 +20,16 @@ final class BenchmarkFlags {
   /** Flags whose values say where to connect and as whom, and not which load to send. */
   private static final Set<String> CONNECTION =
       Set.of("endpoints", "cert", "key", "cacert", "user");
+
+  /** The flags that have a default, by the key that they set. */
+  static final Map<ScenarioKey, Flag> WITH_DEFAULT =
+      Map.of(
+          ScenarioKey.CONNS, Flag.CONNS,
+          ScenarioKey.CLIENTS, Flag.CLIENTS,
+          ScenarioKey.KEY_SIZE, Flag.KEY_SIZE,
+          ScenarioKey.VALUE_SIZE, Flag.VAL_SIZE,
+          ScenarioKey.KEY_SPACE, Flag.KEY_SPACE_SIZE,
+          ScenarioKey.CONSISTENCY, Flag.CONSISTENCY);
 
   private BenchmarkFlags() {}
 

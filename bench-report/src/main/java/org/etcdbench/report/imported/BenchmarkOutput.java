@@ -126,8 +126,8 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
     return behind ? Math.max(0, total - summary.maxRequests()) : 0;
   }
 
-  /** Applies a command's settings to the rows. */
-  void apply(BenchmarkCall call) {
+  /** Applies a command's settings to the rows, except for the unknown keys. */
+  void apply(BenchmarkCall call, List<ScenarioKey> unknown) {
     long dropped = dropped(call);
     if (dropped > 0) {
       String message = dropped + " of " + call.flag(Flag.TOTAL) + " requests were not sent";
@@ -135,6 +135,7 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
     }
     for (Part part : parts) {
       BenchmarkSettings.apply(call, part.name().equals("Read"), part.row().scenario());
+      unknown.forEach(part.row().scenario()::forget);
       applyConsistency(part);
     }
   }

@@ -40,6 +40,10 @@ final class BenchmarkText {
   private static final Pattern PART =
       Pattern.compile("\\s*(?:Total (?<mixed>Read|Write) Ops: \\d+|(?<other>.*) summary:)\\s*");
 
+  /** A user's title that resembles the heading of a part. */
+  private static final Pattern TITLE =
+      Pattern.compile("(?i)[#\\s]*(?:read|write|range|get)s? summary:\\s*");
+
   /** Matches the start of a summary line, to detect lines that were truncated or edited. */
   private static final Pattern SUMMARY_LINE =
       Pattern.compile(
@@ -213,12 +217,13 @@ final class BenchmarkText {
       endOutput();
       consistency = reads.matches() ? reads.group(1) : null;
       part = "";
-      called.ifPresent(call -> commands.add(call, number));
-    } else if (named.matches()) {
+    } else if (named.matches() && !TITLE.matcher(line).matches()) {
       part = named.group("mixed") == null ? named.group("other").strip() : named.group("mixed");
     } else if (parts.isEmpty() && !line.strip().equals("Details:")) {
       titles.take(line, number);
     }
+    commands.read(line, number);
+    called.ifPresent(call -> commands.add(call, number));
   }
 
   private void close() throws ImportException {

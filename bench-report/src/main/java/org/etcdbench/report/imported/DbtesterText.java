@@ -29,8 +29,12 @@ final class DbtesterText {
       Pattern.compile("(\\d{1,3}(?:,\\d{3}){1,4}|\\d{1,15}(?:\\.\\d{1,9})?) ?(req/sec|ms|)");
   private static final Pattern PERCENTILE = Pattern.compile("LATENCY P(\\d\\d(?:\\.\\d)?)");
 
+  /** The start of a border or a row. Some rows are about the reads and writes of disks. */
+  private static final Pattern ROW = Pattern.compile("[|+,]|\"?[A-Z]++-[A-Z-]++\"?,");
+
   private final String file;
   private final Notes notes;
+  private final OutputTitles titles;
   private final List<RowDraft> rows = new ArrayList<>();
 
   /** The result row for each column of the current table, by column index. */
@@ -41,6 +45,7 @@ final class DbtesterText {
   private DbtesterText(String file, Notes notes) {
     this.file = file;
     this.notes = notes;
+    this.titles = new OutputTitles(file);
   }
 
   static boolean in(String text) {
@@ -50,7 +55,11 @@ final class DbtesterText {
   static List<RowDraft> rows(String file, List<String> lines, Notes notes) throws ImportException {
     DbtesterText text = new DbtesterText(file, notes);
     for (int i = 0; i < lines.size(); i++) {
-      text.take(cells(lines.get(i).strip()), file + ", line " + (i + 1));
+      String line = lines.get(i).strip();
+      if (!ROW.matcher(line).lookingAt()) {
+        text.titles.take(line, i + 1);
+      }
+      text.take(cells(line), file + ", line " + (i + 1));
     }
     return text.checked();
   }
@@ -102,6 +111,7 @@ final class DbtesterText {
 
   private RowDraft row(String database, boolean labeled, String place) throws ImportException {
     RowDraft row = new RowDraft(place);
+    titles.describeWithoutSettings(row);
     Matcher version = VERSION.matcher(database.toLowerCase(Locale.ROOT));
     if (version.matches()) {
       row.etcdVersion(version.group(1));

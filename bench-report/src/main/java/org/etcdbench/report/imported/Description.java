@@ -104,7 +104,11 @@ record Description(Map<ScenarioKey, String> keys, String rest) {
   }
 
   static Description ofTitle(String text) {
-    return of(text, OPERATIONS_IN_TITLES::contains);
+    return of(text, Description::isOperationInTitles);
+  }
+
+  static boolean isOperationInTitles(String label) {
+    return OPERATIONS_IN_TITLES.contains(label);
   }
 
   private static Description of(String text, Predicate<String> operations) {

@@ -82,6 +82,12 @@ final class FiguresDraft {
     return Optional.ofNullable(okPerSec).map(Quantity::value);
   }
 
+  /** The time of one run, if its requests and throughput are known. */
+  Optional<Double> seconds() {
+    return Optional.ofNullable(requestsPerRun)
+        .flatMap(count -> perSec().filter(rate -> rate > 0).map(rate -> count / rate));
+  }
+
   /** The requests of each run, if they look like a setting and not like a measured count. */
   Optional<Long> plannedRequests() {
     return Optional.ofNullable(requestsPerRun)

@@ -142,7 +142,8 @@ public final class Importer {
         rows.add(Repetitions.combined(runs));
       }
     }
-    boolean outputs = file.drafts().get(0).origin().isPresent();
+    boolean outputs =
+        file.drafts().get(0).origin().isPresent() && file.format() != ImportFormat.DBTESTER;
     DistinctRows.check(rows, outputs ? AS_RUNS : notes.unread());
     checkVersion(notes);
     return new ImportedFile(
@@ -177,6 +178,7 @@ public final class Importer {
     ImportFormat format =
         forced == null ? new FormatDetector(text, lines, tables).format() : forced;
     List<RowDraft> drafts = drafts(format, text, lines, tables);
+    new ContextKeys(name, given, notes).complete(drafts);
     for (RowDraft draft : drafts) {
       draft.complete(given, notes);
     }

@@ -71,7 +71,7 @@ final class LabelColumns {
       return new Labels(List.of(), OptionalInt.empty());
     }
     if (columns.contains(Column.Plain.RUN)) {
-      return new Labels(besidesRuns(unread()), OptionalInt.empty());
+      return new Labels(besidesRuns(columns.indexOf(Column.Plain.RUN)), OptionalInt.empty());
     }
     Optional<Integer> run =
         unread()
@@ -79,12 +79,13 @@ final class LabelColumns {
             .boxed()
             .min(Comparator.comparing(this::isIndex).thenComparingLong(column -> -changes(column)));
     if (run.isPresent()) {
-      List<Integer> variants = besidesRuns(unread().filter(column -> column != run.get()));
+      List<Integer> variants = besidesRuns(run.get());
       // a column that only numbers the rows repeats no test
       boolean repeats = tests(variants, RowDraft::identity) < rows.size();
       return new Labels(variants, repeats ? OptionalInt.of(run.get()) : OptionalInt.empty());
     }
-    List<Integer> candidates = unread().filter(this::isLabel).boxed().toList();
+    List<Integer> candidates =
+        unread().filter(column -> isLabel(column) && !scatters(column, false)).boxed().toList();
     List<Integer> variants =
         IDENTITIES.stream()
             .flatMap(identity -> fewest(candidates, identity, rows.size()).stream())
@@ -109,16 +110,25 @@ final class LabelColumns {
   }
 
   /** Rows are runs of one test only if they agree in every label other than their time. */
-  private List<Integer> besidesRuns(IntStream unread) {
-    List<Integer> candidates =
-        unread
+  private List<Integer> besidesRuns(int run) {
+    List<Integer> labels =
+        unread()
             .filter(
                 column ->
-                    isLabel(column)
+                    column != run
+                        && isLabel(column)
                         && !isIndex(column)
                         && !cells(column).stream().allMatch(OutputTitles::isTimestamp))
             .boxed()
             .toList();
+    List<Integer> steady = labels.stream().filter(column -> !scatters(column, true)).toList();
+    // a number of a run that repeats shows that one of the other columns is a setting after all
+    boolean suffice =
+        tests(
+                Stream.concat(steady.stream(), Stream.of(run)).toList(),
+                Iterables.getLast(IDENTITIES))
+            == rows.size();
+    List<Integer> candidates = suffice ? steady : labels;
     return fewest(candidates, RowDraft::identity, tests(candidates, RowDraft::identity))
         .orElseThrow();
   }
@@ -158,11 +168,23 @@ final class LabelColumns {
 
   /** Numeric columns after the first measurement are not labels but other data, such as CPU use. */
   private boolean isLabel(int column) {
-    List<String> cells = cells(column);
-    return column < firstFigure
-        ? !MeasuredNumbers.in(
-            headings.get(column), cells.stream().filter(cell -> !CellText.isEmpty(cell)).toList())
-        : cells.stream().allMatch(cell -> Numeral.of(cell).isEmpty());
+    String heading = headings.get(column);
+    if (column > firstFigure) {
+      return cells(column).stream().allMatch(cell -> Numeral.of(cell).isEmpty());
+    }
+    return !MeasuredNumbers.in(heading, values(column))
+        && !rows.stream()
+            .allMatch(
+                one ->
+                    MeasuredNumbers.isDuration(heading, text(one, column), one.draft().figures()));
+  }
+
+  private boolean scatters(int column, boolean ofRuns) {
+    return MeasuredNumbers.scatter(headings.get(column), values(column), ofRuns);
+  }
+
+  private List<String> values(int column) {
+    return cells(column).stream().filter(cell -> !CellText.isEmpty(cell)).toList();
   }
 
   private long tests(List<Integer> labels, Function<RowDraft, Object> identity) {

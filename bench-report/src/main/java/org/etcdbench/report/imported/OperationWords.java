@@ -29,6 +29,15 @@ final class OperationWords {
   /** Most cells are numbers with at most a unit, which need not be searched for a phrase. */
   private static final Pattern LETTERS = Pattern.compile("\\p{L}{3}|\\p{IsHan}");
 
+  /**
+   * The parts of a title in which such a word describes the circumstances, or no request at all.
+   */
+  private static final Pattern NOT_MEASURED =
+      Pattern.compile(
+          "(?i)\\b(?:(?:with|without|while|during|under|after|before|beside|background)\\b(?:(?! [-\u2013\u2014] )[^,:;()])*+"
+              + "|(?:read|write)[ -](?:ahead|back|through|barrier|buffer|cache|index|replica|heavy|up\\b)"
+              + "|(?:key|value|size|client|member|node)s? (?:range|list)|(?:list|range) of|(?:i|we|you|to|please) (?:get|put|read|list))");
+
   private OperationWords() {}
 
   /** The operation of a cell that is a known phrase, such as {@code put, 8 clients}. */
@@ -47,6 +56,16 @@ final class OperationWords {
         .flatMap(word -> Synonyms.operationOf(word).stream())
         .filter(COMMON::contains)
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Operation.class)));
+  }
+
+  /** The operations that a title names as measured: writes in {@code Writes during a list}. */
+  static Set<Operation> measured(String title) {
+    return mentioned(NOT_MEASURED.matcher(title).replaceAll(" "));
+  }
+
+  /** Whether none of these names fits the actual operation. */
+  static boolean exclude(Set<Operation> names, Operation actual) {
+    return names.stream().noneMatch(name -> mayCall(actual, name));
   }
 
   /** The stated operation of a cell, or else the mentioned ones. */

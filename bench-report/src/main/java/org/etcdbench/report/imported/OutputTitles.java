@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -15,7 +16,6 @@ import java.util.regex.Pattern;
  * between tests. Not thread-safe.
  */
 final class OutputTitles {
-  private static final int MAX_CHARS = 80;
   private static final CharMatcher DECORATION = CharMatcher.anyOf("#=-*_>:：,/()[] \t");
 
   /** A heading, a comment, a decorated line, or a few words that name a state or a version. */
@@ -23,6 +23,9 @@ final class OutputTitles {
       Pattern.compile(
           "(?i)(?:#(?!!)|//|==|--\\s|---|\\*\\*).*|[\\p{L}\\p{N} .,'()-]+[:：]"
               + "|(?:before|after|old|new|with|without|baseline|etcd v?\\d|v\\d)[\\p{L}\\p{N} .,'()-]*");
+
+  /** Unlike a log line or a command, prose has at most one colon, and no prompt or quotes. */
+  private static final Pattern PROSE = Pattern.compile("[^:@$\"{|]*+[:：]?+[^:@$\"{|/]*+");
 
   private static final String DATE =
       "\\d{4}-?\\d\\d-?\\d\\d(?:[T _-]?\\d\\d[:-]?\\d\\d(?:[:-]?\\d\\d)?Z?)?";
@@ -49,6 +52,11 @@ final class OutputTitles {
 
   private final Map<Integer, String> byLevel = new HashMap<>();
   private final Titles sizes = new Titles();
+  private final SectionTitles sections = new SectionTitles();
+  private int nextLine;
+
+  /** The titles before this line belong to earlier outputs. */
+  private int firstNewLine;
 
   OutputTitles(String file) {
     byLevel.putAll(ofPath(file));
@@ -83,12 +91,21 @@ final class OutputTitles {
   }
 
   static boolean isTitle(String line) {
-    return line.length() <= MAX_CHARS && TITLE.matcher(line.strip()).matches();
+    return line.length() <= SectionTitles.MAX_CHARS && TITLE.matcher(line.strip()).matches();
   }
 
   /** Takes a line that is neither a command nor a known part of the tool's output. */
   void take(String line, int number) {
     String text = line.strip();
+    if (isSectionTitle(text)) {
+      // each plain title replaces one, so that a series of subtitles keeps the title above it
+      sections.endPlainTitleBefore(firstNewLine);
+      sections.take(new TextTable.Line(number, text));
+      nextLine = number + 1;
+    } else if (!text.contains("etcdctl ")
+        && PROSE.matcher(TIMESTAMP.matcher(text).replaceAll("")).matches()) {
+      sections.takeRemark(new TextTable.Line(number, text));
+    }
     if (!isTitle(text)) {
       return;
     }
@@ -97,6 +114,21 @@ final class OutputTitles {
       byLevel.put(Titles.level(text), title);
       sizes.take(new TextTable.Line(number, text));
     }
+  }
+
+  private static boolean isSectionTitle(String text) {
+    if (text.contains("etcdctl ")) {
+      return false;
+    }
+    return (isTitle(text) || text.startsWith("#"))
+        ? !withoutRepetition(text).isEmpty()
+        : PROSE.matcher(text).matches()
+            && (SectionTitles.hasFlag(text) || !OperationWords.measured(text).isEmpty());
+  }
+
+  /** See {@link SectionTitles#contradicting}. */
+  Optional<SectionTitle> contradicting(BenchmarkCall call, int line) {
+    return sections.contradicting(call, line);
   }
 
   /** A title without its decoration, and without a number of a repetition or a timestamp. */
@@ -111,5 +143,12 @@ final class OutputTitles {
   void describe(RowDraft row, Map<String, String> settings, boolean repeatable) {
     row.origin(new Origin(settings, byLevel, repeatable));
     sizes.current().ifPresent(row::titledSize);
+    firstNewLine = nextLine;
+  }
+
+  /** Describes an output whose settings are unknown, so that its titles supply them. */
+  void describeWithoutSettings(RowDraft row) {
+    describe(row, Map.of(), false);
+    row.titles(sections.nearestFirst());
   }
 }

@@ -42,6 +42,7 @@ final class RowDraft {
   private @Nullable String run;
   private final List<UnreadOperation> unreadOperations = new ArrayList<>();
   private Titles.@Nullable StatedSize titledSize;
+  private List<SectionTitle> titles = List.of();
 
   /** A blank cell that may have been merged with the value above it. */
   private record Blank(String place, String above) {}
@@ -175,6 +176,19 @@ final class RowDraft {
 
   void add(UnreadOperation cell) {
     unreadOperations.add(cell);
+  }
+
+  boolean hasUnreadOperation() {
+    return !unreadOperations.isEmpty();
+  }
+
+  /** Records the titles that may supply missing keys; see {@link ContextKeys}. */
+  void titles(List<SectionTitle> nearestFirst) {
+    titles = nearestFirst;
+  }
+
+  List<SectionTitle> titles() {
+    return titles;
   }
 
   /** Returns a value that only the runs of the same test share. */

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
 
 /**
@@ -15,16 +14,6 @@ import org.etcdbench.report.internal.benchmark.Subcommand;
  * @param keys the settings that the command states
  */
 record TableCommand(int line, BenchmarkCall call, Map<ScenarioKey, String> keys) {
-  /** The flags that have a default, by the key that they set. */
-  private static final Map<ScenarioKey, Flag> FLAGS =
-      Map.of(
-          ScenarioKey.CONNS, Flag.CONNS,
-          ScenarioKey.CLIENTS, Flag.CLIENTS,
-          ScenarioKey.KEY_SIZE, Flag.KEY_SIZE,
-          ScenarioKey.VALUE_SIZE, Flag.VAL_SIZE,
-          ScenarioKey.KEY_SPACE, Flag.KEY_SPACE_SIZE,
-          ScenarioKey.CONSISTENCY, Flag.CONSISTENCY);
-
   /** Subcommands whose output is one summary, and so one row. */
   private static final Set<Subcommand> OF_ONE_TEST =
       Set.of(Subcommand.PUT, Subcommand.RANGE, Subcommand.TXN_PUT, Subcommand.LEASE_KEEPALIVE);
@@ -49,7 +38,7 @@ record TableCommand(int line, BenchmarkCall call, Map<ScenarioKey, String> keys)
     }
     ScenarioDraft scenario = new ScenarioDraft();
     BenchmarkSettings.apply(call, false, scenario);
-    FLAGS.entrySet().stream()
+    BenchmarkFlags.WITH_DEFAULT.entrySet().stream()
         .filter(flag -> !call.has(flag.getValue()))
         .forEach(flag -> scenario.forget(flag.getKey()));
     return new TableCommand(line, call, scenario.known());

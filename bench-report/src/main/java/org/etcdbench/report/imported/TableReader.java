@@ -225,9 +225,10 @@ final class TableReader {
     return draft;
   }
 
-  /** Records the operations in an unread cell, which the user's operation must not contradict. */
+  /** Records the operations in an unread cell, which no assumed operation may contradict. */
   private void noteOperations(String cell, Place place, RowDraft draft) {
-    if (given.operation().isEmpty() || Synonyms.consistencyOf(cell).isPresent()) {
+    if ((given.operation().isEmpty() && columns.contains(Column.OPERATION))
+        || Synonyms.consistencyOf(cell).isPresent()) {
       return;
     }
     Set<Operation> named = operationsByCell.computeIfAbsent(cell, OperationWords::named);

@@ -227,7 +227,7 @@ final class Headlines {
     TestRow test = tests.apply(figure);
     String requests =
         scenario(figure).target().equals(Target.LEADER) ? test.name() : requests(figure);
-    return values.of(figure, Texts.join(", ", requests, test.details()), test.load());
+    return values.of(figure, requests + RunSentences.inParentheses(test.details()), test.load());
   }
 
   private String requests(KeyFigure figure) {

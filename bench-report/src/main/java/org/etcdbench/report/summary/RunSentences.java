@@ -86,11 +86,13 @@ final class RunSentences {
     figures.stream()
         .filter(Figures::keptUp)
         .max(Comparator.comparingDouble(Figures::offeredPerSec))
-        .ifPresent(most -> kept.add(Units.number(most.offeredPerSec()) + what + latency(most)));
+        .ifPresent(
+            most -> kept.add(Units.number(most.offeredPerSec()) + what + remarks(test, most)));
     figures.stream()
         .filter(Figures::fellBehind)
         .min(Comparator.comparingDouble(Figures::offeredPerSec))
-        .ifPresent(least -> notSustained.add(excessiveRate(least) + what));
+        .ifPresent(
+            least -> notSustained.add(excessiveRate(least) + what + inParentheses(variant(test))));
   }
 
   /** A cluster that falls behind a ramp may well sustain its mean rate. */
@@ -153,15 +155,24 @@ final class RunSentences {
     return subject + " kept up with " + Words.list(kept) + (not.isEmpty() ? "" : ", " + not) + ".";
   }
 
-  private String latency(Figures figures) {
-    return Double.isFinite(figures.latencyMs())
-        ? " ("
-            + latencyName
-            + " "
-            + Units.time(figures.latencyMs())
-            + throttled(List.of(figures))
-            + ")"
-        : "";
+  /** The variant and the latency of a figure, such as {@code (tuned, p99 4 ms)}; may be empty. */
+  private String remarks(TestRow test, Figures figures) {
+    String latency =
+        Double.isFinite(figures.latencyMs())
+            ? latencyName + " " + Units.time(figures.latencyMs()) + throttled(List.of(figures))
+            : "";
+    return inParentheses(Texts.join(", ", variant(test), latency));
+  }
+
+  /** The settings that tell a test from the others, such as its variant; may be empty. */
+  private String variant(TestRow test) {
+    return tests.stream().allMatch(other -> other.details().equals(test.details()))
+        ? ""
+        : test.details();
+  }
+
+  static String inParentheses(String text) {
+    return text.isEmpty() ? "" : " (" + text + ")";
   }
 
   private static String throttled(List<Figures> figures) {
@@ -244,7 +255,7 @@ final class RunSentences {
                 Units.number(rate.figures().perSec())
                     + " "
                     + RowWords.perSecond(RowWords.uncapitalized(rate.test().operation()))
-                    + latency(rate.figures()))
+                    + remarks(rate.test(), rate.figures()))
         .toList();
   }
 

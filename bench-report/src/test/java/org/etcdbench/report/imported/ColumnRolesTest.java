@@ -139,12 +139,12 @@ class ColumnRolesTest {
 
   @Test
   void warnsIfATitleOnlyMentionsAnotherOperationThanTheGivenOne() throws ImportException {
-    String table = "## Random reads of hot keys ~ | QPS | ~ | 70 |";
+    String table = "## With reads of hot keys ~ | QPS | ~ | 70 |";
 
     assertThat(SampleTables.read(table, "-p operation=put").warnings())
         .singleElement()
         .asString()
-        .startsWith("t, line 1:");
+        .contains("With reads of hot keys");
     assertThat(SampleTables.read(table, "-p operation=list").warnings()).isEmpty();
   }
 
