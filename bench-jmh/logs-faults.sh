@@ -198,6 +198,20 @@ fault_membership.learner() {
   member 1 --initial-cluster "m0=$(peer 0),m1=$(peer 1)" --initial-cluster-state existing
   sleep 7 && ! add_learner 2
 }
+add_voter() { post 0 cluster/member/add "{\"peerURLs\":[\"$(peer "$1")\"]}" | jq -e .member.ID >"$case/id"; }
+fault_membership.unstarted-voter() { members && await 60 'the addition' add_voter 3 && sleep 45; }
+fault_membership.lost-quorum() { member 0 --initial-cluster "m0=$(peer 0)" && await 60 'the addition' add_voter 1 && sleep 45; }
+fault_membership.refused-addition() { members && sleep 6 && stop 2 && sleep 3 && ! add_voter 3 && sleep 5 && ! add_voter 3; }
+# before 3.6, a leader logs only the refusals that a follower has forwarded to it
+fault_membership.refused-promotion() {
+  members && await 60 'the addition' add_learner 3
+  for _ in 1 2 3; do sleep 2 && post "$(follower)" cluster/member/promote "{\"ID\":$(cat "$case/id")}" >/dev/null; done
+}
+fault_none.withdrawn-voter() {
+  members && await 60 'the addition' add_voter 3 && sleep 8
+  post 0 cluster/member/remove "{\"ID\":$(cat "$case/id")}" >/dev/null
+  stop 1 && member 1 && await 60 m1 healthy 1 && load 2
+}
 fault_restarts() {
   members
   for _ in 1 2 3 4; do stop 2 && member 2 && await 60 m2 healthy 2; done

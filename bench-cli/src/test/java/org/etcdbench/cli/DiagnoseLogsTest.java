@@ -57,6 +57,12 @@ class DiagnoseLogsTest {
           incidents/slow-logins.txt         | warning  | authentication    | 2,500
           incidents/write-trace.log         | warning  | member-stalled    | 2.9 s
           incidents/client-error.log        | warning  | member-down       | firewall
+          incidents/add-refused.log         | warning  | membership        | endpoint health
+          incidents/promotion-refused.txt   | warning  | membership        | member promote
+          incidents/add-then-timeout.txt    | warning  | membership        | a1b2c3d4e5f60002
+          incidents/quota-error-dropped.txt | critical | quota             | alarm disarm
+          incidents/compaction-begun.log    | warning  | compaction        | 1.9 s
+          incidents/trace-alone.log         | warning  | large-lists       | 100,000
           recorded/3.6.14/killed.log        | warning  | killed            | 22:52:09
           recorded/3.7.1/killed.log         | warning  | killed            | 22:41:21
           recorded/3.7.1/quota-disarmed.log | critical | quota             | alarm list
@@ -143,8 +149,9 @@ class DiagnoseLogsTest {
     String full = "Error: etcdserver: mvcc: database space exceeded\n";
     String slow = "Error: etcdserver: request timed out\n";
 
-    assertThat(DiagnoseCommandTest.json(file(full + text(STATUS))).path("unrecognized")).isEmpty();
-    assertThat(DiagnoseCommandTest.json(file(text(STATUS) + full)).path("unrecognized")).hasSize(1);
+    assertThat(DiagnoseCommandTest.json(file(full + text(STATUS))).path("problems")).isEmpty();
+    assertThat(DiagnoseCommandTest.json(file(text(STATUS) + full)).path("status").asText())
+        .isEqualTo("critical");
     assertThat(DiagnoseCommandTest.json(file(slow + text(STATUS))).path("unrecognized")).hasSize(1);
   }
 
@@ -158,5 +165,40 @@ class DiagnoseLogsTest {
     assertThat(DiagnoseCommandTest.json(file(metrics), path(log)).path("problems")).isEmpty();
     assertThat(DiagnoseCommandTest.json(file(text(STATUS) + text(log))).findValuesAsText("code"))
         .containsExactly("near-quota");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"one-slow-request, unexplained, 104 ms", "long-compaction, compaction, 41.7 s"})
+  void aRareDelayOrALongCompactionIsANote(String name, String code, String figure)
+      throws IOException {
+    String log = path("incidents/" + name + ".log");
+    JsonNode first = DiagnoseCommandTest.json(log, "--fail-on", "warning").at("/problems/0");
+
+    assertThat(first.path("code").asText()).isEqualTo(code);
+    assertThat(first.toString()).contains(figure);
+    assertThat(logs(log).path("likelyCause").isNull()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, 299ms, note", "13, 104ms, warning", "1, 300ms, warning"})
+  void delaysInTwelveHoursAreAWarningIfTheyAreFrequentOrLong(
+      int count, String took, String severity) throws IOException {
+    String log =
+        text("incidents/one-slow-request.log")
+            .replaceFirst(".*took too long.*\n", "$0".repeat(count))
+            .replace("104.3ms", took);
+
+    assertThat(DiagnoseCommandTest.json(file(log)).at("/problems/0/severity").asText())
+        .isEqualTo(severity);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 2", "0, 2"})
+  void aLargeListIsAWarningHoweverRareItIs(int from, int to) throws IOException {
+    String log =
+        file(String.join("\n", text("incidents/two-lists.log").lines().toList().subList(from, to)));
+
+    assertThat(logs(log).path("likelyCause").asText()).isEqualTo("large-lists");
+    assertThat(DiagnoseCommandTest.json(log).path("status").asText()).isEqualTo("warning");
   }
 }

@@ -67,7 +67,9 @@ public record LogAnswer(
     if (logs.members().isEmpty()) {
       return "No line of the etcd server; pass the logs of the members";
     }
-    return "No known fault or slow request in "
+    return (logs.requests().count() == 0
+            ? "No known fault or slow request in "
+            : "No known fault and only rare, brief delays in ")
         + CauseText.count(logs.lines() - logs.unknownLines(), "etcd line")
         + (logs.unusualWarnings().isEmpty() ? "" : ", but other warnings");
   }

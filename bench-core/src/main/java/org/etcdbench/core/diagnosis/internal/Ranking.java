@@ -19,6 +19,18 @@ import org.etcdbench.core.result.log.LogAnalysis;
  * slow requests have no fixed order, and rank by the delay that they caused.
  */
 public final class Ranking {
+  /** The rank of a failed addition: after the faults that keep a member from starting. */
+  public static final Fault FAILED_ADDITION = Fault.CRASH;
+
+  /**
+   * The rank of an unstarted member in a list: just before the other problems of the membership.
+   */
+  public static final Fault UNSTARTED_MEMBER = Fault.CLOCK_DRIFT;
+
+  /** The faults that follow if a new voter costs the quorum. */
+  private static final Set<Fault> SIGNS_OF_NEW_VOTER =
+      Set.of(Fault.QUORUM_LOST, Fault.NO_LEADER, Fault.PEERS);
+
   /** The symptoms of slow syncs that stay below the 1 s from which etcd logs them. */
   private static final Set<Fault> SIGNS_OF_SLOW_DISK =
       Set.of(Fault.LATE_HEARTBEATS, Fault.MEMBER_STALLED, Fault.UNEXPLAINED);
@@ -32,7 +44,12 @@ public final class Ranking {
 
   /** The faults that it disproves only if it covers every listed member. */
   private static final Set<Fault> OF_PROCESS =
-      Set.of(Fault.CRASH, Fault.OUT_OF_MEMORY, Fault.DAMAGED_DATA, Fault.DATA_LOCKED);
+      Set.of(
+          Fault.CRASH,
+          Fault.OUT_OF_MEMORY,
+          Fault.DAMAGED_DATA,
+          Fault.DATA_LOCKED,
+          Fault.MEMBERSHIP);
 
   private Ranking() {}
 
@@ -42,6 +59,17 @@ public final class Ranking {
     problems.stream()
         .sorted(Comparator.comparing(Problem::severity).thenComparing(Problem::rank))
         .forEach(one -> byFault.merge(one.fault(), one, Ranking::merged));
+    Problem addition = byFault.get(Fault.MEMBERSHIP);
+    if (addition != null
+        && addition.severity() == Severity.CRITICAL
+        && addition.rank() == FAILED_ADDITION) {
+      byFault.replaceAll(
+          (fault, problem) ->
+              SIGNS_OF_NEW_VOTER.contains(fault)
+                  ? problem.advising(
+                      "The new voter can cause this. Start it, and then check again.")
+                  : problem);
+    }
     return List.copyOf(byFault.values());
   }
 

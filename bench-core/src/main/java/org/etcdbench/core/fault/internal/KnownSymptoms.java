@@ -172,10 +172,7 @@ public final class KnownSymptoms {
               Fault.CLOCK_DRIFT,
               FROM_3_4.print("high clock drift"),
               UNTIL_3_4.print("clock difference against peer")),
-          Symptom.of(Fault.MEMBERSHIP, FROM_3_4.print("too many learner members"))
-              .titled("a learner that was not promoted blocks further members")
-              .advising(
-                  "Find the learner with etcdctl member list. If it has caught up, run etcdctl member promote ID, and then add the next member. Otherwise read its log."));
+          RefusedChange.LEARNER_LIMIT.symptom());
 
   /** In the order of the faults, and for each fault with the specific advice first. */
   private static final List<Symptom> OF_FATAL_LINES =

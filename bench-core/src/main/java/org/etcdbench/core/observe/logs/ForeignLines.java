@@ -1,5 +1,6 @@
 package org.etcdbench.core.observe.logs;
 
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -7,14 +8,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.KnownSymptoms;
+import org.etcdbench.core.fault.internal.MembershipChange;
 import org.etcdbench.core.fault.internal.Phrases;
 import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.observe.logs.internal.LogSigns;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what other programs log about etcd: one that embeds it, such as k3s, its clients, and
- * systemd. Only warnings, errors, and the line with which etcd becomes usable are kept.
+ * Reads what other programs log about etcd: one that embeds it, such as k3s, its clients, kubeadm
+ * and systemd. Only warnings, errors, changes of membership, and the line with which etcd becomes
+ * usable are kept.
  */
 final class ForeignLines {
   private static final Phrases SIGNS = Phrases.external(LogSigns.ABOUT_ETCD.toArray(String[]::new));
@@ -33,11 +36,32 @@ final class ForeignLines {
           "Connection to etcd is ready",
           "ETCD server is now running",
           "k3s is up and running",
-          "rke2 is up and running");
+          "rke2 is up and running",
+          "A new etcd member was added to the local/stacked etcd cluster");
 
-  /** k3s logs its failed attempts to reach etcd at the info level. */
+  /** The confirmations of etcdctl, kubeadm and k3s. kubeadm waits for a member once it votes. */
+  private static final Map<MembershipChange, Phrases> CHANGES =
+      Map.of(
+          MembershipChange.ADDED,
+              Phrases.external(
+                  " added to cluster ",
+                  " added as learner to cluster ",
+                  "[etcd] Announced new etcd member"),
+          MembershipChange.PROMOTED,
+              Phrases.external(
+                  " promoted in cluster ",
+                  "[etcd] Waiting for the new etcd member",
+                  "[etcd] The learner was promoted",
+                  "Promoted learner "),
+          MembershipChange.REMOVED, Phrases.external(" removed from cluster "));
+
+  /** k3s and kubeadm log their failed attempts at the info level. */
   private static final Phrases WAITING =
-      Phrases.external("Failed to test ", "Waiting for other members to finish joining");
+      Phrases.external(
+          "Failed to test ",
+          "Waiting to retrieve etcd cluster member list",
+          "Waiting for other members to finish joining",
+          "[etcd] Promoting the learner ");
 
   private static final Pattern LOGRUS =
       Pattern.compile("time=\"([^\"]{1,40})\" level=(\\w{1,9}) msg=");
@@ -45,12 +69,16 @@ final class ForeignLines {
   /** The header of klog, or of logrus on a terminal. Neither has a complete time. */
   private static final Pattern HEADER =
       Pattern.compile(
-          "(INFO|WARN|ERRO|FATA|[WEF])(?:\\[[^\\]]{1,40}|\\d{4} [\\d:.]{8,18} +\\d{1,9} [^\\s\\]]{1,100})\\] ");
+          "(INFO|WARN|ERRO|FATA|[IWEF])(?:\\[[^\\]]{1,40}|\\d{4} [\\d:.]{8,18} +\\d{1,9} [^\\s\\]]{1,100})\\] ");
 
-  /** The errors of etcdctl and systemd, which have no level. */
+  /** The errors of systemd, which have no level. */
   private static final Pattern ERROR =
       Pattern.compile(
-          "Error: |Failed to start |etcd\\.service: .{0,40}(?:timed out|repeated too quickly|Failed at step)");
+          "Failed to start |etcd\\.service: .{0,40}(?:timed out|repeated too quickly|Failed at step)");
+
+  /** The lines in which etcdctl and kubeadm confirm a step. */
+  private static final Phrases PROGRESS =
+      Phrases.external("Member ", "[etcd] ", "* A new etcd member");
 
   private static final String ETCDCTL_TIMEOUT = "Error: context deadline exceeded";
 
@@ -63,7 +91,7 @@ final class ForeignLines {
               "Check that the address is right and its host is up, and that the firewall allows etcd's client and peer ports (2379 and 2380 by default). Then add the logs of the members.");
 
   /** Other faults, such as a full disk or an expired certificate, may be the program's own. */
-  private static final Set<Fault> OF_ETCD = Set.of(Fault.CORRUPTION, Fault.QUOTA, Fault.MEMBERSHIP);
+  private static final Set<Fault> OF_ETCD = Set.of(Fault.CORRUPTION, Fault.QUOTA);
 
   private ForeignLines() {}
 
@@ -73,13 +101,14 @@ final class ForeignLines {
    * @param parsed the line, if it has one of the server's formats
    */
   static Optional<LogEntry> of(String line, Optional<LogEntry> parsed) {
-    if (!SIGNS.occurIn(line) && !line.equals(ETCDCTL_TIMEOUT)) {
+    if (!SIGNS.occurIn(line) && !line.equals(ETCDCTL_TIMEOUT) && !line.startsWith("Member ")) {
       return Optional.empty();
     }
     return parsed
         .map(entry -> new LogEntry(entry.stamp(), entry.fields(), entry.cut(), true))
         .or(() -> parse(line))
-        .filter(entry -> isReady(entry) || isComplaint(entry));
+        .filter(
+            entry -> isReady(entry) || isComplaint(entry) || change(entry.message()).isPresent());
   }
 
   private static Optional<LogEntry> parse(String line) {
@@ -91,9 +120,10 @@ final class ForeignLines {
     if (header.usePattern(HEADER).lookingAt()) {
       return Optional.of(entry(null, header.group(1), line.substring(header.end())));
     }
-    return header.usePattern(ERROR).lookingAt()
-        ? Optional.of(entry(null, "error", line))
-        : Optional.empty();
+    if (LogSigns.endsCommand(line) || header.usePattern(ERROR).lookingAt()) {
+      return Optional.of(entry(null, "error", line));
+    }
+    return Optional.of(line).filter(PROGRESS::begin).map(text -> entry(null, "info", text));
   }
 
   /** Removes the quotes around a message, and keeps the fields that follow it. */
@@ -122,6 +152,7 @@ final class ForeignLines {
     String text = entry.message() + ": " + entry.error();
     return (Origins.isClient(entry)
             || DATA_STORE.occurIn(text)
+            || text.contains("phase check-etcd")
             || entry.message().equals(ETCDCTL_TIMEOUT)
             || ETCD.matcher(text).find())
         && Routine.of(entry).map(Routine::isTemporary).orElse(true);
@@ -130,6 +161,23 @@ final class ForeignLines {
   /** Whether the program says that it can use etcd. */
   static boolean isReady(LogEntry entry) {
     return entry.foreign() && READY.occurIn(entry.message());
+  }
+
+  /** The change of membership that a message confirms. */
+  static Optional<MembershipChange> change(String message) {
+    return CHANGES.keySet().stream()
+        .filter(change -> CHANGES.get(change).occurIn(message))
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Whether the entry shows the state of the cluster even without a line of a member. */
+  static boolean standsAlone(LogEntry entry) {
+    return isUnreachable(entry)
+        || AdditionLines.refusal(entry).isPresent()
+        || entry.message().startsWith("[etcd] ")
+        || entry.message().contains(LogSigns.KUBEADM_ERROR)
+        || ((LogSigns.endsCommand(entry.message()) || Origins.isClient(entry))
+            && symptom(entry).isPresent());
   }
 
   /** Whether the line has the format in which k3s, RKE2 and k0s log. */

@@ -1,5 +1,6 @@
 package org.etcdbench.core.observe.logs;
 
+import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
@@ -40,6 +40,11 @@ public final class LogAnalyzer {
    */
   private static final int UNEXPLAINED_DISCOUNT = 4;
 
+  /**
+   * With its default pause of 10 ms for each 1,000 revisions, a compaction of a million takes this.
+   */
+  private static final Duration LONG_COMPACTION = Duration.ofSeconds(10);
+
   private final LocalDate latest;
   private final MemberTally.Shared shared =
       new MemberTally.Shared(
@@ -48,7 +53,8 @@ public final class LogAnalyzer {
           new TimelineTally(),
           new FaultTally(),
           new WarningTally(),
-          new SizeTally());
+          new SizeTally(),
+          new AdditionTally());
   private final List<MemberTally> members = new ArrayList<>();
   private final Map<String, MemberTally> byName = new HashMap<>();
 
@@ -209,7 +215,10 @@ public final class LogAnalyzer {
   }
 
   private List<LogFault> faults() {
-    return Stream.concat(shared.faults().finish().stream(), shared.sizes().fault().stream())
+    return Streams.concat(
+            shared.faults().finish().stream(),
+            shared.additions().finish().stream(),
+            shared.sizes().fault().stream())
         .sorted(Comparator.comparing(fault -> Fault.withCode(fault.code()).orElseThrow()))
         .toList();
   }
@@ -248,7 +257,7 @@ public final class LogAnalyzer {
                 cause.waitingRequests(),
                 cause.lateHeartbeats()));
     all.values().removeIf(cause -> !matters(cause));
-    if (all.size() > 1) {
+    if (all.values().stream().filter(cause -> !isIdleMaintenance(cause)).count() > 1) {
       // ReadIndex delays are a symptom of every other cause
       all.computeIfPresent(
           Kind.UNEXPLAINED, (kind, cause) -> cause.waitingRequests() > 0 ? cause : null);
@@ -293,11 +302,17 @@ public final class LogAnalyzer {
         one.lateHeartbeats() + other.lateHeartbeats());
   }
 
-  /** Maintenance is routine unless something waited for it. */
+  /** Maintenance is routine unless something waited for it, or a compaction took very long. */
   private static boolean matters(LogCause cause) {
-    boolean routine = cause.kind() == Kind.COMPACTION || cause.kind() == Kind.DEFRAGMENTATION;
-    return cause.waitingRequests() + cause.lateHeartbeats() > 0
-        || cause.kind() == Kind.ELECTIONS
-        || (!routine && cause.events() > 0);
+    if (isIdleMaintenance(cause)) {
+      return cause.kind() == Kind.COMPACTION && cause.longest().compareTo(LONG_COMPACTION) >= 0;
+    }
+    return cause.waitingRequests() + cause.lateHeartbeats() + cause.events() > 0
+        || cause.kind() == Kind.ELECTIONS;
+  }
+
+  private static boolean isIdleMaintenance(LogCause cause) {
+    return (cause.kind() == Kind.COMPACTION || cause.kind() == Kind.DEFRAGMENTATION)
+        && cause.waitingRequests() + cause.lateHeartbeats() == 0;
   }
 }

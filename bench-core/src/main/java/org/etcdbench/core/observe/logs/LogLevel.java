@@ -12,7 +12,7 @@ enum LogLevel {
   /** Reads the names of zap, logrus and klog. */
   static LogLevel named(String name) {
     return switch (name) {
-      case "info", "debug", "trace", "INFO" -> INFO;
+      case "info", "debug", "trace", "INFO", "I" -> INFO;
       case "warn", "warning", "WARN", "W" -> WARNING;
       case "error", "ERROR", "ERRO", "E" -> ERROR;
       case "dpanic", "panic", "fatal", "FATAL", "FATA", "F" -> FATAL;

@@ -24,7 +24,8 @@ enum LogMessage {
   DATABASE_OPEN(FROM_3_4.print("recovered v3 backend"), FROM_3_5.print("kvstore restored")),
   DATA_LOADED(FROM_3_4.print("starting etcd server"), UNTIL_3_4.print("starting server...")),
   RAFT_STARTS(ALL.print("newRaft ")),
-  READY(ALL.print("ready to serve client requests")),
+  /** The JSON log of 3.4 has only the second. */
+  READY(ALL.print("ready to serve client requests"), FROM_3_4.print("published local member")),
   SIGNAL(
       FROM_3_4.print("received signal"),
       UNTIL_3_4.compose("received terminated signal", "received interrupt signal")),
@@ -52,8 +53,12 @@ enum LogMessage {
   QUOTA_SET(
       FROM_3_4.print("enabled backend quota", "disabled backend quota", "starting an etcd server")),
 
+  /** A member also logs these three when it starts, for the changes that its WAL still has. */
+  MEMBER_ADDED(ALL.print("added member")),
   MEMBER_PROMOTED(FROM_3_4.print("promote member")),
   MEMBER_REMOVED(ALL.print("removed member")),
+  /** Precedes each change of membership, with the decimal IDs of the voters and the learners. */
+  CONFIGURATION(FROM_3_4.print(" switched to configuration ")),
   PEER_ACTIVE(ALL.print("became active")),
   PEER_INACTIVE(ALL.print("became inactive")),
   PEER_REMOVED(FROM_3_4.print("removed remote peer"), UNTIL_3_4.print("removed peer ")),
@@ -61,6 +66,7 @@ enum LogMessage {
       FROM_3_4.print("prober detected unhealthy status"), UNTIL_3_4.print("health check for peer")),
   TRANSFER(ALL.print("starts to transfer leadership", "received MsgTimeoutNow")),
   CAMPAIGN(ALL.print(" is starting a new election at term ")),
+  QUORUM_INACTIVE(ALL.print("since quorum is not active")),
   LEADER_FOUND(ALL.print(" elected leader ", " changed leader from ")),
   LEADER_LOST(ALL.print("lost leader", "changed leader")),
   DEFRAGMENTED(FROM_3_5.print("finished defragmenting directory"), ONLY_3_4.print("defragmented")),
@@ -78,6 +84,7 @@ enum LogMessage {
   SLOW_READ_INDEX(
       ALL.print("timed out waiting for read index response"),
       FROM_3_4.print("waiting for ReadIndex response took too long")),
+  COMPACTION_BEGINS(FROM_3_4.print("compact tree index"), UNTIL_3_4.print("store.index: compact")),
   COMPACTED(ALL.print("finished scheduled compaction"));
 
   @SuppressWarnings("ImmutableEnumChecker") // it never changes its arrays

@@ -302,7 +302,7 @@ final class LogReader {
     if (!ForeignLines.isReady(entry)) {
       sawEmbedding |= Origins.embedsEtcd(envelope);
       sawReport |=
-          ForeignLines.isUnreachable(entry)
+          ForeignLines.standsAlone(entry)
               || (envelope.program().isEmpty() && ForeignLines.isLogrus(line));
     }
     // only the place of a fault matters among the outputs of a transcript

@@ -30,7 +30,7 @@ final class MemberLife {
    * them.
    */
   private static final Set<Fault> TEMPORARY =
-      Set.of(Fault.DATA_LOCKED, Fault.UNRESOLVED_NAME, Fault.MEMBER_DOWN, Fault.MEMBERSHIP);
+      Set.of(Fault.DATA_LOCKED, Fault.UNRESOLVED_NAME, Fault.MEMBER_DOWN);
 
   /** Orders the lines of one crash by how well they name its cause. */
   private static final Comparator<FaultLine> BY_DETAIL =
@@ -199,9 +199,6 @@ final class MemberLife {
     if (LogMessage.DATABASE_OPEN.begins(message)) {
       return Optional.of(Fault.DATA_LOCKED);
     }
-    if (LogMessage.MEMBER_PROMOTED.begins(message) || LogMessage.MEMBER_REMOVED.begins(message)) {
-      return Optional.of(Fault.MEMBERSHIP);
-    }
     return PeerOutages.ends(entry) ? Optional.of(Fault.MEMBER_DOWN) : Optional.empty();
   }
 
@@ -211,8 +208,7 @@ final class MemberLife {
   }
 
   private void passedStart() {
-    // a restart promotes no learner
-    pass(line -> line.fault() != Fault.MEMBERSHIP || line.entry().foreign());
+    pass(line -> true);
     reportStartWithoutStop();
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.result.LogEvents;
@@ -48,7 +49,8 @@ final class MemberTally implements LeaderLines.Receiver {
       TimelineTally timeline,
       FaultTally faults,
       WarningTally warnings,
-      SizeTally sizes) {}
+      SizeTally sizes,
+      AdditionTally additions) {}
 
   private record Delay(long fromNs, long toNs) {}
 
@@ -72,6 +74,9 @@ final class MemberTally implements LeaderLines.Receiver {
   private final MemberLife life;
   private final MemberWarnings warnings;
   private final PeerOutages peers;
+  private final AdditionLines additions;
+  private final LoneTraces traces = new LoneTraces(this::takeTrace);
+  private final MaintenanceLines maintenance = new MaintenanceLines(cause(Kind.COMPACTION));
   private long slowRequests;
   private long slowLogins;
   private long nowNs;
@@ -80,14 +85,13 @@ final class MemberTally implements LeaderLines.Receiver {
   /** The last real timestamp. Leaderless periods must not use synthetic times. */
   private @Nullable Long stampNs;
 
-  private @Nullable Long defragmentingSinceNs;
-
   MemberTally(String name, Shared shared) {
     this.name = name;
     this.shared = shared;
     this.life = new MemberLife(name, shared.faults(), clock);
     this.warnings = new MemberWarnings(shared.warnings());
     this.peers = new PeerOutages(name, shared.faults());
+    this.additions = new AdditionLines(name, shared.additions());
   }
 
   /**
@@ -99,7 +103,11 @@ final class MemberTally implements LeaderLines.Receiver {
     if (clock.advance(entry) && !entry.foreign()) {
       life.rewind();
     }
-    if (!(entry.foreign() ? life.takeForeign(entry) : takeOwn(entry, maxOpen))) {
+    boolean known =
+        entry.foreign()
+            ? (additions.take(entry, clock.now()) || life.takeForeign(entry))
+            : takeOwn(entry, maxOpen);
+    if (!known) {
       warnings.take(entry, clock.now(), life.isStopping());
     }
   }
@@ -116,7 +124,13 @@ final class MemberTally implements LeaderLines.Receiver {
       stampNs = nowNs;
       shared.timeline().cover(nowNs);
     }
+    traces.advance(nowNs);
     settle(maxOpen, MAX_DELAYS);
+    OptionalLong defragmentedNs = maintenance.take(entry, nowNs);
+    defragmentedNs.ifPresent(ns -> event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, ns));
+    if (defragmentedNs.isPresent() || additions.take(entry, clock.now())) {
+      return true;
+    }
     Optional<LogEvents.Kind> kind = LogLine.kindOf(entry.message());
     Optional<Fault> fault = life.take(entry);
     if (fault.isPresent()) {
@@ -155,9 +169,9 @@ final class MemberTally implements LeaderLines.Receiver {
     switch (kind) {
       case SLOW_APPLY -> {
         count(LogCount.SLOW_APPLIES, 0);
-        recent.add(requests.applied(entry, nowNs));
+        warned(requests.applied(entry, nowNs));
       }
-      case SLOW_REQUEST -> requests.stats(entry, nowNs).ifPresent(recent::add);
+      case SLOW_REQUEST -> requests.stats(entry, nowNs).ifPresent(this::warned);
       case SLOW_FDATASYNC -> stall(LogCount.SLOW_SYNCS, Kind.SLOW_DISK, tookNs(entry));
       case LATE_HEARTBEAT -> heartbeat(entry);
       case LEADER_LOST -> leader.take(entry.message(), leaderNs());
@@ -170,20 +184,25 @@ final class MemberTally implements LeaderLines.Receiver {
     }
   }
 
+  private void warned(OpenRequest request) {
+    traces.warned(nowNs);
+    recent.add(request);
+  }
+
+  private void takeTrace(LoneTraces.Trace trace) {
+    if (trace.isReadIndex() && !counts.containsKey(LogCount.SLOW_READ_INDEXES)) {
+      cause(Kind.UNEXPLAINED).event(0);
+    }
+    trace.asWarning().ifPresent(warning -> recent.add(requests.applied(warning, trace.atNs())));
+    requests.traced(trace.entry(), trace.atNs());
+  }
+
   private boolean takeOther(LogEntry entry) {
     String message = entry.message();
     // from 3.7, the trace's ID and operation are fields
     if (message.startsWith("trace[") || message.equals("trace")) {
       requests.traced(entry, nowNs);
-    } else if (LogMessage.DEFRAGMENTED.begins(message)) {
-      event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, tookNs(entry));
-    } else if (LogMessage.DEFRAGMENTATION_BEGINS.begins(message)) {
-      defragmentingSinceNs = timed ? nowNs : null;
-    } else if (LogMessage.DEFRAGMENTATION_ENDS.begins(message)) {
-
-      long sinceNs = Objects.requireNonNullElse(defragmentingSinceNs, nowNs);
-      event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, Math.max(0, nowNs - sinceNs));
-      defragmentingSinceNs = null;
+      traces.take(entry, nowNs);
     } else if (LogMessage.PROBE_FAILED.begins(message)) {
       count(LogCount.PEER_ERRORS, 0);
       peers.probeFailed(entry, Instant.EPOCH.plusNanos(leaderNs()));
@@ -383,6 +402,9 @@ final class MemberTally implements LeaderLines.Receiver {
   LoggedMember finish() {
     leader.end(leaderNs());
     life.end();
+    additions.end();
+    traces.end();
+    maintenance.end();
     warnings.end();
     cause(Kind.PEERS).events(peers.end());
     settle(0, 0);

@@ -39,6 +39,10 @@ final class MemberWarnings {
   private final WarningTally tally;
   private final Map<Routine, Map<Message, Episode>> episodes = new EnumMap<>(Routine.class);
   private final Map<Message, Integer> unexplained = new HashMap<>();
+
+  /** Where each message about a failure was first logged without a harmless explanation. */
+  private final Map<Message, Place> firstFailures = new HashMap<>();
+
   private @Nullable Place ready;
 
   MemberWarnings(WarningTally tally) {
@@ -58,7 +62,7 @@ final class MemberWarnings {
       end(Routine.NOT_READY, Optional.of(place));
       ready = place;
     } else if (entry.level() == LogLevel.FATAL) {
-      tally.count(entry, false).ifPresent(message -> report(message, 1));
+      tally.count(entry, false).ifPresent(message -> report(message, new Episode(place, place, 1)));
     } else if (isWarning(entry)) {
       judge(entry, place, stopping);
     }
@@ -87,7 +91,7 @@ final class MemberWarnings {
       return;
     }
     if (kind == null) {
-      report(message, 1);
+      report(message, new Episode(place, place, 1));
     } else {
       extend(kind, message, place);
     }
@@ -146,12 +150,21 @@ final class MemberWarnings {
         kind == Routine.PEER_AWAY
             && !episode.exceeds(episode.lines() < RETRYING ? PeerOutages.LASTING : BURST);
     if (recovered ? episode.exceeds(PeerOutages.RESTART) : !brief) {
-      report(message, episode.lines());
+      report(message, episode);
     }
   }
 
-  private void report(Message message, int lines) {
-    int total = unexplained.merge(message, lines, (one, other) -> Math.min(REPEATED, one + other));
-    message.markUnexplained(total >= REPEATED);
+  private void report(Message message, Episode episode) {
+    int total =
+        unexplained.merge(
+            message, episode.lines(), (one, other) -> Math.min(REPEATED, one + other));
+    // the two lines of one event follow each other at once
+    boolean failedAgain =
+        message.isFailure()
+            && !episode
+                .last()
+                .isWithin(BURST, firstFailures.computeIfAbsent(message, first -> episode.first()))
+            && total > 1;
+    message.markUnexplained(total >= REPEATED || failedAgain || (total > 1 && message.isForeign()));
   }
 }

@@ -14,7 +14,7 @@ final class OpenRequest {
   /** A member needs about 10 ms to read and encode this much, and holds it in memory twice. */
   private static final long LARGE_BYTES = 1 << 20;
 
-  private static final long MANY_KEYS = 1000;
+  static final long MANY_KEYS = 1000;
 
   /** Walking the index without reading values takes as long for about ten times the keys. */
   private static final long MANY_INDEXED_KEYS = 10_000;

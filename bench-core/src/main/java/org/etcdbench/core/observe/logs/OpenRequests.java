@@ -21,7 +21,7 @@ final class OpenRequests {
   private static final int MAX_CANDIDATES = 256;
 
   /** The default of {@code --warning-unary-request-duration}; debug logs have all requests. */
-  private static final long SLOW_STATS_NS = 300_000_000;
+  static final long SLOW_STATS_NS = 300_000_000;
 
   private static final String RANGE_BEGIN = "{range_begin:";
   private static final String DURATION = "(duration: ";

@@ -79,7 +79,6 @@ enum Routine {
           "became inactive",
           "failed to find local node",
           "failed to reach the peer",
-          "rejecting member add",
           "invalid auth token",
           "message from removed member"),
       FROM_3_4.print(
@@ -116,7 +115,6 @@ enum Routine {
           "raft proposal dropped",
           "isn't a leader",
           "Failed to check current member's leadership"),
-      FROM_3_6.print("learner is not ready"),
       UNTIL_3_4.print("publish error"),
       Phrases.external(
           "context deadline exceeded",
@@ -124,6 +122,7 @@ enum Routine {
           "connect: connection refused",
           "runtime core not ready",
           "Failed to test ",
+          "Waiting to retrieve etcd cluster member list",
           "Failed to get apiserver address from etcd"));
 
   private static final List<Routine> KINDS = List.of(values());

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.etcdbench.core.result.log.LogAnalysis;
 
 /** Counts the warnings and errors that report no known fault, for all members. */
@@ -18,18 +19,35 @@ final class WarningTally {
   /** A routine message with more lines than this is shown, although it is not significant. */
   private static final int MAX_ROUTINE_LINES = 100;
 
+  private static final Pattern FAILURE =
+      Pattern.compile("(?i)\\b(?:fail|error|cannot|unable|reject|timed out)");
+
   /** The lines that differ only in their numbers. */
   static final class Message {
     private final String text;
     private final String example;
+    private final boolean failure;
+    private final boolean foreign;
     private LogLevel level = LogLevel.WARNING;
     private long lines;
     private boolean unexplained;
     private boolean significant;
 
-    private Message(String text, String example) {
+    private Message(String text, LogEntry first) {
       this.text = text;
-      this.example = example;
+      this.example = LogTexts.excerpt(LogTexts.inFull(first));
+      this.failure = !first.error().isEmpty() || FAILURE.matcher(text).find();
+      this.foreign = first.foreign();
+    }
+
+    /** Whether it says that something failed. */
+    boolean isFailure() {
+      return failure;
+    }
+
+    /** Whether another program than etcd logged it. */
+    boolean isForeign() {
+      return foreign;
     }
 
     /**
@@ -62,9 +80,7 @@ final class WarningTally {
     if (!messages.containsKey(text) && messages.size() >= limit(entry.level(), routine)) {
       return Optional.empty();
     }
-    Message message =
-        messages.computeIfAbsent(
-            text, first -> new Message(text, LogTexts.excerpt(LogTexts.inFull(entry))));
+    Message message = messages.computeIfAbsent(text, first -> new Message(text, entry));
     message.lines++;
     message.level = Comparators.max(message.level, entry.level());
     return Optional.of(message);

@@ -131,8 +131,8 @@ class LogDiagnosisTest {
   }
 
   @Test
-  void compactionIsACauseOnlyIfRequestsWereSlowDuringIt() throws Exception {
-    String compaction = Lines.json(20, "finished scheduled compaction", "\"took\":\"15s\"");
+  void anOrdinaryCompactionIsACauseOnlyIfRequestsWereSlowDuringIt() throws Exception {
+    String compaction = Lines.json(14, "finished scheduled compaction", "\"took\":\"9s\"");
 
     assertThat(causes(Lines.analyze(compaction))).isEmpty();
     assertThat(causes(Lines.analyze(Lines.smallRead(8, "200ms"), compaction)))
@@ -368,5 +368,38 @@ class LogDiagnosisTest {
                 .mapToLong(one -> one.count(LogCount.SLOW_APPLIES))
                 .sum())
         .isEqualTo(25_001);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {range_begin:/a/; range_end:/a0; response_count:5000; } | 120ms | [LARGE_LISTS]
+          {range_begin:/a/b; range_end:; response_count:1; }      | 2s    | [UNEXPLAINED]
+          {key:/a/b; req_size:9; }                                | 2s    | [UNEXPLAINED]
+          {read_only:false; response_revision:7; }                | 2s    | [UNEXPLAINED]
+          {readStateIndex:7; appliedIndex:7; }                    | 2s    | [UNEXPLAINED]
+          {read_only:false; response_revision:7; }                | 120ms | []
+          """)
+  void aSlowTraceCountsUnlessAWarningStandsBesideIt(String detail, String took, String expected)
+      throws Exception {
+    String trace =
+        Lines.leveled(
+            "info", 10, "trace", "\"detail\":\"%s\",\"duration\":\"%s\"".formatted(detail, took));
+    String warning = Lines.smallRead(10, took);
+
+    assertThat(causes(Lines.analyze(trace))).hasToString(expected);
+    assertThat(Lines.analyze(trace, warning).requests().count()).isOne();
+    assertThat(Lines.analyze(warning, trace).requests().count()).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, COMPACTION", "200, UNEXPLAINED"})
+  void aCompactionWithoutAnEndExplainsOnlyTheDelaysSoonAfterItsStart(int sec, Kind expected)
+      throws Exception {
+    assertThat(
+            causes(Lines.analyze(Lines.info(0, "compact tree index"), Lines.smallRead(sec, "1s"))))
+        .containsExactly(expected);
   }
 }

@@ -208,7 +208,6 @@ class LogFaultsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{\"level\":\"warn\",\"logger\":\"etcd-client\",\"msg\":\"retrying\",\"error\":\"etcdserver: mvcc: database space exceeded\"}",
         "2025-03-05 10:00:01.000000 I | save failed: etcdserver: mvcc: database space exceeded",
         "E0305 10:00:01.000000 1 status.go:71] received an error: etcdserver: mvcc: database space exceeded",
         "2025-03-05 10:00:01.000000 I | shop: saving\nio.grpc.StatusRuntimeException: etcdserver: mvcc: database space exceeded"

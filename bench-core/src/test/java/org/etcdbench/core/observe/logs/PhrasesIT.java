@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.fault.internal.KnownSymptoms;
 import org.etcdbench.core.fault.internal.Phrases;
+import org.etcdbench.core.fault.internal.RefusedChange;
 import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class PhrasesIT {
     List<String> recorded =
         Streams.concat(
                 KnownSymptoms.all().stream().map(Symptom::phrases),
+                Stream.of(RefusedChange.values()).map(kind -> kind.symptom().phrases()),
                 Stream.of(LogMessage.values()).map(LogMessage::phrases),
                 Stream.of(Routine.values()).map(Routine::phrases))
             .flatMap(phrases -> phrases.all().stream())

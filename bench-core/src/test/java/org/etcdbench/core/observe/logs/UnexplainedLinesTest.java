@@ -184,4 +184,25 @@ class UnexplainedLinesTest {
     assertThat(logs.unusualWarnings()).hasSize(2);
     assertThat(logs.toString()).doesNotContain("hidden");
   }
+
+  @ParameterizedTest
+  @CsvSource({"0.001, 0", "5, 1", "600, 1"})
+  void aFailureIsSignificantFromItsSecondOccasion(double stepSec, int expected) throws Exception {
+    assertThat(significant(warnings("failed to purge a file", stepSec, 2))).hasSize(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Failed to test data store connection, 1, 0",
+    "Failed to test data store connection, 2, 1",
+    "Failed to test data store connection, 200, 1",
+    "Waiting to retrieve etcd cluster member list, 2, 1"
+  })
+  void aRepeatedFailureThatK3sLogsAsInfoIsSignificant(String message, int lines, int expected)
+      throws Exception {
+    String failure = message + ": context deadline exceeded";
+
+    assertThat(significant(Lines.every(15, lines, sec -> Lines.k3s("info", (int) sec, failure))))
+        .hasSize(expected);
+  }
 }

@@ -54,7 +54,7 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
               + "; a healthy disk needs under 10 ms."
               + held;
       case DEFRAGMENTATION, COMPACTION ->
-          count(cause.events(), title(cause)) + longest + "." + held;
+          count(cause.events(), title(cause)) + (longest.isEmpty() ? " ran" : longest) + "." + held;
       case AUTHENTICATION -> count(cause.events(), "login") + longest + "." + held;
       case LEASE_REVOCATIONS -> count(cause.events(), "revocation") + longest + "." + held;
       case MEMBER_STALLED ->

@@ -1,5 +1,6 @@
 package org.etcdbench.report.internal.logs;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -19,12 +20,17 @@ import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogFault;
 import org.etcdbench.core.result.log.LogTimeline;
+import org.etcdbench.core.result.log.SlowRequest.Cost;
+import org.etcdbench.core.result.log.SlowRequests;
 
 /** Turns the faults and the causes of slowness in logs into problems. */
 public final class LogProblems {
   /** The advice for an answer that is {@link #unexplained}. */
   public static final String UNEXPLAINED_ADVICE =
       "Its cause is unknown, and the cluster may be unhealthy. Read the lines before it, and check the members: etcd-bench diagnose --endpoints URLS";
+
+  /** The default of {@code --warning-unary-request-duration}. */
+  private static final Duration BRIEF = Duration.ofMillis(300);
 
   private LogProblems() {}
 
@@ -95,6 +101,9 @@ public final class LogProblems {
     if (fault == Fault.RESTARTS) {
       // a log reports only repeated ones, which cause elections and unreachable peers
       return problem.as(Severity.WARNING).rankedAs(Fault.KILLED);
+    }
+    if (fault == Fault.MEMBERSHIP && !logged.fatal()) {
+      return problem.rankedAs(Ranking.FAILED_ADDITION);
     }
     if (logged.over()) {
       return problem.over(
@@ -167,10 +176,37 @@ public final class LogProblems {
         .as(isOrdinary(cause, logs) ? Severity.NOTE : fault.severity());
   }
 
-  /** One election that delayed no request, and after which no member stayed away. */
+  /**
+   * Whether healthy clusters log as much. An expensive request always counts, because it recurs.
+   */
   private static boolean isOrdinary(LogCause cause, LogAnalysis logs) {
-    return cause.kind() == LogCause.Kind.ELECTIONS
-        && logs.lostLeaders() == 1
+    return switch (cause.kind()) {
+      case ELECTIONS -> isHarmlessElection(cause, logs);
+      case COMPACTION, DEFRAGMENTATION ->
+          cause.lateHeartbeats() == 0 && (cause.waitingRequests() == 0 || hasOnlyRareDelays(logs));
+      case MEMBER_STALLED -> hasOnlyRareDelays(logs);
+      case UNEXPLAINED -> cause.events() == 0 && hasOnlyRareDelays(logs);
+      default -> false;
+    };
+  }
+
+  /** Whether at most one request in each hour waited, on average, and each of them only briefly. */
+  private static boolean hasOnlyRareDelays(LogAnalysis logs) {
+    LogTimeline timeline = logs.timeline();
+    long hours =
+        timeline == null ? 0 : Duration.between(timeline.first(), timeline.last()).toHours();
+    SlowRequests requests = logs.requests();
+    return requests.count() - requests.count(Cost.EXPENSIVE) <= Math.max(1, hours)
+        && requests.worst().stream()
+            .filter(one -> one.cost() != Cost.EXPENSIVE)
+            .allMatch(
+                one ->
+                    one.took() != null && one.took().compareTo(BRIEF) < 0 && one.error() == null);
+  }
+
+  /** One election that delayed no request, and after which no member stayed away. */
+  private static boolean isHarmlessElection(LogCause cause, LogAnalysis logs) {
+    return logs.lostLeaders() == 1
         && cause.waitingRequests() + cause.lateHeartbeats() == 0
         && logs.count(LogCount.SLOW_READ_INDEXES) == 0
         && logs.causes().stream().noneMatch(other -> other.kind() == LogCause.Kind.PEERS);

@@ -13,6 +13,7 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Alarms;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Hash;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Listed;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
+import org.etcdbench.core.fault.internal.MembershipChange;
 import org.etcdbench.core.fault.internal.QuotaUse;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
@@ -21,6 +22,12 @@ import org.etcdbench.core.result.member.MemberEntry;
 record EtcdctlJson(Transcript transcript, ClientErrors errors) {
   /** Adds the rows of one value, and ignores the JSON of other programs. */
   void read(JsonNode value) throws EvidenceException {
+    JsonNode added = value.path("member");
+    if (added.has("ID") && added.has("peerURLs")) {
+      transcript.add(
+          new Observation.Change(
+              id(added.path("ID")), MembershipChange.ADDED, added.path("isLearner").asBoolean()));
+    }
     List<Observation> rows = new ArrayList<>();
     for (JsonNode node : value.isArray() ? value : List.of(value)) {
       rows.addAll(rows(node));

@@ -22,6 +22,7 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Hash;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Request;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.fault.internal.AlarmText;
+import org.etcdbench.core.fault.internal.MembershipChange;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,7 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
       Pattern.compile("Failed to get the (status|hash) of endpoint (\\S{1,300}) \\((.*)\\)");
   private static final Pattern CHANGE_LINE =
       Pattern.compile(
-          "Member +([0-9a-f]{1,16}) (removed from|promoted in) cluster +[0-9a-f]{1,16}");
+          "Member +([0-9a-f]{1,16}) (added (?:as learner )?to|removed from|promoted in) cluster +[0-9a-f]{1,16}");
 
   /** The lines of health checks and hashes are so short that other programs print them too. */
   private static final Pattern ETCD_ADDRESS =
@@ -182,9 +183,15 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
   private boolean changeLine(String line) throws EvidenceException {
     Matcher change = CHANGE_LINE.matcher(line);
     if (change.matches()) {
-      boolean removed = change.group(2).startsWith("removed");
-      transcript.add(
-          new Change(change.group(1), removed ? Change.Kind.REMOVED : Change.Kind.PROMOTED));
+      MembershipChange kind =
+          switch (change.group(2)) {
+            case "removed from" -> MembershipChange.REMOVED;
+            case "promoted in" -> MembershipChange.PROMOTED;
+            default -> MembershipChange.ADDED;
+          };
+      // before 3.6, only the command shows the role
+      boolean learner = line.contains("as learner") || transcript.prompt().has("--learner");
+      transcript.add(new Change(change.group(1), kind, kind == MembershipChange.ADDED && learner));
     }
     return change.matches();
   }

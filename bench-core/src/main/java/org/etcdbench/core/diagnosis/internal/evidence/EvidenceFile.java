@@ -3,11 +3,13 @@ package org.etcdbench.core.diagnosis.internal.evidence;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CharMatcher;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
@@ -15,8 +17,10 @@ import org.etcdbench.core.diagnosis.internal.MetricsDump;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Alarms;
 import org.etcdbench.core.diagnosis.internal.status.Observation.LogLines;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Page;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Timeout;
 import org.etcdbench.core.observe.logs.LogException;
 import org.etcdbench.core.observe.logs.LogInput;
+import org.etcdbench.core.observe.logs.internal.LogSigns;
 import org.etcdbench.core.text.TextFile;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,8 @@ final class EvidenceFile {
 
   private static final CharMatcher INDENT = CharMatcher.anyOf(" \t>\0").precomputed();
 
+  private static final int MAX_AWAITING = 20;
+
   private final String source;
   private final boolean named;
   private final Collected into;
@@ -44,6 +50,9 @@ final class EvidenceFile {
   private Transcript transcript;
   private EtcdctlOutput etcdctl;
   private FileLog log;
+
+  /** The earlier pods and hosts of this transcript that still have errors of commands. */
+  private final List<FileLog> awaiting = new ArrayList<>();
 
   /** The pod or host of the last command, or else the file. It names logs, dumps and disks. */
   private String place;
@@ -71,9 +80,18 @@ final class EvidenceFile {
     this.named = named;
     this.into = into;
     this.place = source;
-    this.transcript = new Transcript(source, into.outputs());
+    this.transcript = openTranscript(source);
     this.etcdctl = new EtcdctlOutput(transcript, errors);
     this.log = openLog(source);
+  }
+
+  private Transcript openTranscript(String name) {
+    return new Transcript(name, into.outputs(), this::dropErrors);
+  }
+
+  private void dropErrors(Predicate<CommandError> replaced) {
+    log.drop(replaced);
+    awaiting.forEach(earlier -> earlier.drop(replaced));
   }
 
   private FileLog openLog(String name) {
@@ -136,18 +154,32 @@ final class EvidenceFile {
     String line = INDENT.trimLeadingFrom(plain).strip();
     hasText |= !line.isEmpty();
     boolean taken = false;
-    int rows = into.outputs().rows();
     try {
       taken = !line.isEmpty() && (isFrame(line, signs) || isOutput(line, signs));
     } catch (IllegalArgumentException e) {
       badRow(e);
     }
-    if (into.outputs().rows() > rows) {
-      log.outputFollows();
-    }
-    if (!taken) {
+    if (taken && line.startsWith("Member ")) {
+      // a change of membership also ends the refusals in a log before it
+      log.input().read(raw);
+    } else if (!taken && !isCommandError(raw, line, signs)) {
       readLog(raw, line, signs);
     }
+  }
+
+  private boolean isCommandError(String raw, String line, int signs)
+      throws EvidenceException, LogException {
+    if (transcript.hasRows() && CommandError.isTimeout(line)) {
+      transcript.mark(new Timeout());
+    }
+    Optional<CommandError> error = CommandError.of(raw, line, signs, transcript.prompt());
+    if (error.isPresent()) {
+      if (error.get().isLasting()) {
+        markLog();
+      }
+      log.withhold(error.get(), LogSigns.endsCommand(line));
+    }
+    return error.isPresent();
   }
 
   private void badRow(IllegalArgumentException cause) {
@@ -175,8 +207,8 @@ final class EvidenceFile {
     if (line.startsWith("==> ")) {
       Matcher header = FILE_HEADER.matcher(line);
       if (header.matches()) {
-        switchTo(new Transcript(header.group(1), into.outputs()));
-        moveTo(transcript.file());
+        switchTo(openTranscript(header.group(1)));
+        moveTo(transcript.file(), false);
         return true;
       }
     }
@@ -192,28 +224,34 @@ final class EvidenceFile {
   private void command(Prompt prompt) throws EvidenceException, LogException {
     endOutput();
     Optional<String> printed = prompt.printedFile();
+    boolean sameTranscript = printed.isEmpty() && interrupted == null;
     if (interrupted != null) {
       switchTo(interrupted);
       interrupted = null;
     }
     if (printed.isPresent()) {
       interrupted = transcript;
-      switchTo(new Transcript(printed.get(), into.outputs()));
+      switchTo(openTranscript(printed.get()));
     }
     transcript.command(prompt);
     awaitsAlarms = prompt.showsAlarms();
-    moveTo(prompt.remote().orElse(transcript.file()));
+    moveTo(prompt.remote().orElse(transcript.file()), sameTranscript);
   }
 
-  private void switchTo(Transcript other) throws EvidenceException {
+  private void switchTo(Transcript other) throws EvidenceException, LogException {
     endTranscript();
     transcript = other;
     etcdctl = new EtcdctlOutput(transcript, errors);
   }
 
-  private void moveTo(String other) throws LogException {
+  private void moveTo(String other, boolean sameTranscript) throws LogException {
     if (!other.equals(place)) {
-      endPlace();
+      into.metrics().endPages();
+      if (sameTranscript && log.awaitsOutput() && awaiting.size() < MAX_AWAITING) {
+        awaiting.add(log);
+      } else {
+        end(log);
+      }
       place = other;
       log = openLog(other);
     }
@@ -278,7 +316,13 @@ final class EvidenceFile {
       unusable = e.problem();
       return;
     }
-    if (own && !withinLog) {
+    if (own) {
+      markLog();
+    }
+  }
+
+  private void markLog() throws EvidenceException {
+    if (!withinLog) {
       withinLog = true;
       transcript.mark(new LogLines());
     }
@@ -300,23 +344,26 @@ final class EvidenceFile {
     withinLog = false;
   }
 
-  private void endTranscript() throws EvidenceException {
+  private void endTranscript() throws EvidenceException, LogException {
     endOutput();
     transcript.endOutput();
     if (transcript.hasRows()) {
       formats.add(EvidenceFormat.ETCDCTL);
     }
+    for (FileLog earlier : awaiting) {
+      end(earlier);
+    }
+    awaiting.clear();
   }
 
-  private void endPlace() throws LogException {
-    into.metrics().endPages();
-
-    log.end().ifPresentOrElse(reason -> whyNoLog = reason, () -> formats.add(EvidenceFormat.LOG));
+  private void end(FileLog ended) throws LogException {
+    ended.end().ifPresentOrElse(reason -> whyNoLog = reason, () -> formats.add(EvidenceFormat.LOG));
   }
 
   /** Ends the file. */
   void end() throws EvidenceException, LogException {
     endTranscript();
-    endPlace();
+    into.metrics().endPages();
+    end(log);
   }
 }

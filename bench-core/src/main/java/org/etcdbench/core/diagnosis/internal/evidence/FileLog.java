@@ -3,10 +3,7 @@ package org.etcdbench.core.diagnosis.internal.evidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.etcdbench.core.diagnosis.internal.MemberState;
-import org.etcdbench.core.fault.internal.Fault;
-import org.etcdbench.core.fault.internal.Phrases;
-import org.etcdbench.core.fault.internal.Versions;
+import java.util.function.Predicate;
 import org.etcdbench.core.observe.logs.LogException;
 import org.etcdbench.core.observe.logs.LogInput;
 
@@ -18,16 +15,13 @@ final class FileLog {
   /** etcdctl tries a request up to 100 times for each endpoint. */
   private static final int MAX_WITHHELD = 1000;
 
-  private static final Phrases OF_STATE =
-      Phrases.of(
-          Versions.ALL.print(MemberState.NO_LEADER, "etcdserver: unhealthy cluster"),
-          Versions.FROM_3_4.print("in sync with leader"),
-          Phrases.external("context deadline exceeded"));
-
   private final LogInput log;
 
   /** Errors that may be etcdctl's own. The rules for its output judge those. */
-  private final List<String> withheld = new ArrayList<>();
+  private final List<CommandError> withheld = new ArrayList<>();
+
+  /** Whether they include the last error of a command, so that they belong to no running log. */
+  private boolean endedCommand;
 
   private long lines;
 
@@ -35,43 +29,49 @@ final class FileLog {
     this.log = log;
   }
 
+  /** Holds an error back until later output replaces it, a log continues or the lines end. */
+  void withhold(CommandError error, boolean last) throws LogException {
+    if (withheld.size() == MAX_WITHHELD) {
+      release();
+    }
+    withheld.add(error);
+    endedCommand |= last;
+  }
+
   /** Reads a line, and returns whether it is an entry of etcd's log. */
   boolean read(String raw, String line, int signs) throws LogException {
-    if (isEtcdctlError(line, signs) && withheld.size() < MAX_WITHHELD) {
-      withheld.add(raw);
-      return false;
-    }
     if ((signs & (Signs.LOG | Signs.ABOUT_ETCD)) == 0 && !log.hasBegun() && lines >= HEAD_LINES) {
       log.skip(line);
       return false;
     }
-    if ((signs & (Signs.LOG | Signs.ABOUT_ETCD)) != 0
-        && (signs & Signs.JSON) == 0
-        && !line.startsWith("Error: ")) {
+    boolean continuesLog =
+        (signs & Signs.LOG) != 0
+            || ((signs & Signs.ABOUT_ETCD) != 0 && (!endedCommand || line.startsWith("[etcd] ")));
+    if (continuesLog && (signs & Signs.JSON) == 0 && !line.startsWith("Error: ")) {
       release();
     }
     lines++;
     return log.read(raw);
   }
 
-  /** A retry, or a final error whose cause a later status would show if it lasted. */
-  private static boolean isEtcdctlError(String line, int signs) {
-    return line.startsWith("Error: ")
-        ? Fault.reportedBy(line).isPresent() || OF_STATE.occurIn(line)
-        : line.startsWith("{") && (signs & Signs.CLIENT_ERROR) != 0;
-  }
-
-  /** Records that output of etcdctl follows, which explains or replaces its errors. */
-  void outputFollows() {
-    withheld.forEach(log::skip);
-    withheld.clear();
+  /** Drops the errors that later output explains or replaces. */
+  void drop(Predicate<CommandError> replaced) {
+    withheld.stream().filter(replaced).forEach(error -> log.skip(error.raw()));
+    withheld.removeIf(replaced);
+    endedCommand &= !withheld.isEmpty();
   }
 
   private void release() throws LogException {
-    for (String line : withheld) {
-      log.read(line);
+    for (CommandError error : withheld) {
+      log.read(error.raw());
     }
     withheld.clear();
+    endedCommand = false;
+  }
+
+  /** Whether it has only errors of commands, which the output of another host can replace too. */
+  boolean awaitsOutput() {
+    return endedCommand && !log.hasBegun();
   }
 
   LogInput input() {

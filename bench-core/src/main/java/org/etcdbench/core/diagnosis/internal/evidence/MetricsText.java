@@ -1,5 +1,6 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.HashMultimap;
@@ -34,7 +35,10 @@ final class MetricsText {
       Pattern.compile(
           "((?:etcd_(?:server|disk|mvcc|network|debugging|cluster)|process|go_memstats|grpc_server_handl(?:ed|ing))_\\w{1,150})(?:\\{(.{0,4000})\\})?\\s+(\\S{1,40})(?:\\s+-?\\d{1,19})?");
 
-  private static final Pattern LABEL = Pattern.compile("(\\w{1,100})=\"([^\"]*)\"");
+  /** A shell or a spreadsheet may have removed the quotes, and a word processor replaces them. */
+  private static final Pattern LABEL = Pattern.compile("(\\w{1,100})=(\"[^\"]*\"|[^,]*)");
+
+  private static final CharMatcher QUOTES = CharMatcher.anyOf("\"'\\\u201c\u201d ");
 
   /** The labels with which federation and agents tell their targets apart. */
   private static final List<String> TARGET_LABELS =
@@ -96,7 +100,7 @@ final class MetricsText {
     LABEL
         .matcher(Strings.nullToEmpty(sample.group(2)))
         .results()
-        .forEach(one -> labels.put(one.group(1), one.group(2)));
+        .forEach(one -> labels.put(one.group(1), QUOTES.trimFrom(one.group(2))));
     MetricsDump.Series series =
         known.intern(new MetricsDump.Series(sample.group(1), Map.copyOf(labels)));
     List<String> target =
@@ -140,7 +144,9 @@ final class MetricsText {
   private static EvidenceException tooMany(String source) {
     return new EvidenceException(
         source,
-        "has more than " + MAX_DUMPS + " pages of metrics; pass the first and last of each member");
+        "has more than "
+            + MAX_DUMPS
+            + " pages of metrics, counting a new one wherever a name and its labels repeat; pass the first and last of each member, with all labels");
   }
 
   /** Ends the current pages, because the next lines come from another file or host. */

@@ -73,11 +73,6 @@ final class Outputs {
     }
   }
 
-  /** The number of rows so far. */
-  int rows() {
-    return rows;
-  }
-
   boolean hasAlarmList() {
     return all.stream()
         .flatMap(output -> output.rows().stream())

@@ -4,6 +4,8 @@ import com.google.common.base.Ascii;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.status.Addresses;
@@ -22,6 +24,7 @@ final class Transcript {
   private static final int MAX_ROWS = 18;
 
   private final Outputs outputs;
+  private final Consumer<Predicate<CommandError>> replaced;
   private final String file;
   private final int number;
   private final List<Observation> rows = new ArrayList<>();
@@ -42,7 +45,9 @@ final class Transcript {
   private boolean disarming;
   private boolean exportedCertificate;
 
-  Transcript(String file, Outputs outputs) {
+  /** Creates a transcript that tells {@code replaced} which earlier errors each output replaces. */
+  Transcript(String file, Outputs outputs, Consumer<Predicate<CommandError>> replaced) {
+    this.replaced = replaced;
     this.outputs = outputs;
     this.file = file;
     this.number = outputs.nextTranscript();
@@ -104,6 +109,7 @@ final class Transcript {
   void endOutput() {
     if (!rows.isEmpty()) {
       outputs.add(context(), rows);
+      replaced.accept(error -> error.isReplacedByWhole(rows));
       rows.clear();
       logged = null;
     }
@@ -127,6 +133,7 @@ final class Transcript {
   void add(Observation row) throws EvidenceException {
     outputs.count(context(), row);
     hasRows = true;
+    replaced.accept(error -> error.isReplacedBy(row));
     disarming &= row instanceof Observation.Disarmed;
     if (!delimited && !rows.isEmpty() && !continues(row)) {
       List<Observation> strays = row instanceof Status status ? strays(status.state()) : List.of();

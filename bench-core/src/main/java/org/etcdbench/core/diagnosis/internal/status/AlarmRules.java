@@ -25,7 +25,7 @@ import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.ActiveAlarm;
 
 /** Decides which alarms are still active. Every member reports all, so each is stated once. */
-final class AlarmRules {
+public final class AlarmRules {
   private static final String CORRUPT = "CORRUPT";
   private static final Map<String, Fault> FAULTS =
       Map.of("NOSPACE", Fault.QUOTA, CORRUPT, Fault.CORRUPTION);
@@ -46,6 +46,19 @@ final class AlarmRules {
 
   static boolean isNamedIn(String error) {
     return NAME.matcher(error).find();
+  }
+
+  public static boolean isAlarm(Fault fault) {
+    return FAULTS.containsValue(fault);
+  }
+
+  /** Whether a row shows that the alarm of this fault is active, or that it is not. */
+  public static boolean decides(Observation row, Fault fault) {
+    List<ActiveAlarm> named =
+        row instanceof Disarmed disarmed ? List.of(disarmed.alarm()) : raised(row);
+    return row instanceof Alarms
+        || statesAlarms(row)
+        || named.stream().anyMatch(alarm -> FAULTS.get(alarm.kind()) == fault);
   }
 
   /** Whether any output states the alarms. A status has done so since etcd 3.4. */

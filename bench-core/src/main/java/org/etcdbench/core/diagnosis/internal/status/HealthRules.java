@@ -73,9 +73,11 @@ record HealthRules(Conclusions found) {
   /** The problem that an error of a member shows. */
   static Problem problem(String member, String error) {
     Fault other = error.contains(MemberState.NO_LEADER) ? Fault.NO_LEADER : Fault.MEMBER_DOWN;
+    // the error of a discovered endpoint names its member
+    String sentence = member + ": " + error.replace("member " + member + ": ", "") + ".";
     return Problem.of(
         Fault.reportedBy(error).orElse(other),
-        Source.STATUS.on(member, Signal.ERRORS, 1, member + ": " + error + "."));
+        Source.STATUS.on(member, Signal.ERRORS, 1, sentence));
   }
 
   private static Problem failure(MemberCondition member, String error, boolean noneServed) {

@@ -16,6 +16,7 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Listed;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Moment;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
+import org.etcdbench.core.fault.internal.MembershipChange;
 import org.etcdbench.core.result.member.MemberEntry;
 
 /** Decides which members belong to the cluster now, and which of them vote. */
@@ -55,10 +56,10 @@ final class Membership {
 
   /** A removed ID never returns, so the order does not matter. */
   private static boolean isRemoved(Member member) {
-    return hasChange(member, Change.Kind.REMOVED);
+    return hasChange(member, MembershipChange.REMOVED);
   }
 
-  private static boolean hasChange(Member member, Change.Kind kind) {
+  private static boolean hasChange(Member member, MembershipChange kind) {
     return member.all(Change.class).stream().anyMatch(one -> one.what().kind() == kind);
   }
 
@@ -86,6 +87,12 @@ final class Membership {
   /** The member's row in the latest list. */
   Optional<MemberEntry> entry(Member member) {
     return Optional.ofNullable(listed.get(member));
+  }
+
+  /** Whether the latest list shows the member as unstarted. Only a running one can be promoted. */
+  boolean isUnstarted(Member member) {
+    return entry(member).filter(row -> !row.started()).isPresent()
+        && !hasChange(member, MembershipChange.PROMOTED);
   }
 
   /** The members of each list that no other follows. Several lists contradict each other. */
@@ -118,8 +125,10 @@ final class Membership {
       return Optional.of(status.state().learner());
     } else if (row instanceof Listed listed) {
       return Optional.of(listed.entry().learner());
-    } else if (row instanceof Change change && change.kind() == Change.Kind.PROMOTED) {
+    } else if (row instanceof Change change && change.kind() == MembershipChange.PROMOTED) {
       return Optional.of(false);
+    } else if (row instanceof Change change && change.learner()) {
+      return Optional.of(true);
     }
     return row instanceof Failure failure && MemberCondition.isLearnersRefusal(failure)
         ? Optional.of(true)

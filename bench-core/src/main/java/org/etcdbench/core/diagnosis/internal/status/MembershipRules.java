@@ -9,13 +9,13 @@ import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.Severity;
-import org.etcdbench.core.result.member.MemberEntry;
 
 /** Judges the member list and the members' versions, and says which members were not asked. */
 record MembershipRules(List<MemberCondition> members, Membership membership, Conclusions found) {
   void check() {
-    members.forEach(
-        member -> membership.entry(member.member()).ifPresent(entry -> checkEntry(member, entry)));
+    members.stream()
+        .filter(member -> membership.entry(member.member()).isPresent())
+        .forEach(this::checkListed);
     long voters = voters();
     if (membership.hasList()
         && voters > 0
@@ -48,15 +48,13 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
                 voters + " voters tolerate no more failures than " + (voters - 1) + ".")));
   }
 
-  private void checkEntry(MemberCondition member, MemberEntry entry) {
+  private void checkListed(MemberCondition member) {
     boolean answered = member.answers().findAny().isPresent();
-    if (!entry.started() && !answered) {
-      String sentence = "Member " + entry.id() + " was added but has never started.";
-      found.add(Problem.of(Fault.MEMBERSHIP, Source.STATUS.on(entry.id(), Signal.UP, 0, sentence)));
+    if (membership.isUnstarted(member.member()) && !answered) {
+      // AdditionRules reports it
       return;
     }
     String name = member.member().listedName().orElse(member.name());
-
     boolean asked = !member.failures().isEmpty() || !member.refusals().isEmpty();
     if (member.statuses().isEmpty() && !asked && hasStatus() && !isLive(member)) {
       found.missing(

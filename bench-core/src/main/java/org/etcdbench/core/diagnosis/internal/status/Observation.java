@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
+import org.etcdbench.core.fault.internal.MembershipChange;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.jspecify.annotations.Nullable;
@@ -66,14 +67,15 @@ public sealed interface Observation {
   /** A row of {@code member list}. */
   record Listed(MemberEntry entry) implements Observation {}
 
-  /** The confirmation of {@code member remove} or {@code member promote}. */
-  record Change(String id, Kind kind) implements Observation {
-    /** The kinds of change. */
-    public enum Kind {
-      REMOVED,
-      PROMOTED
-    }
-  }
+  /**
+   * The confirmation of {@code member add}, {@code promote} or {@code remove}.
+   *
+   * @param learner whether the member is known to have been added as a learner
+   */
+  record Change(String id, MembershipChange kind, boolean learner) implements Observation {}
+
+  /** A command that timed out or found no leader, at an unknown endpoint. */
+  record Timeout() implements Observation {}
 
   /**
    * A row of {@code alarm list}, or all of its JSON.

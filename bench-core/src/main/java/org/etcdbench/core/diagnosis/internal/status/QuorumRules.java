@@ -23,7 +23,6 @@ import org.etcdbench.core.diagnosis.internal.status.Timeline.Moment;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Words;
-import org.etcdbench.core.result.member.MemberEntry;
 
 /** Counts the voters that are up, and says how many further failures the cluster survives. */
 final class QuorumRules {
@@ -123,8 +122,7 @@ final class QuorumRules {
     if (member.answers().anyMatch(this::isRecent)) {
       return byPeers(member, true);
     }
-    boolean started = membership.entry(member.member()).map(MemberEntry::started).orElse(true);
-    return started ? byPeers(member, false) : State.DOWN;
+    return membership.isUnstarted(member.member()) ? State.DOWN : byPeers(member, false);
   }
 
   /** Whether no later overview lacks the member, as one does that was saved without stderr. */

@@ -98,6 +98,7 @@ public final class StatusRules {
       new QuorumRules(timeline, current, members.membership(), found).check();
     }
     new HealthRules(found).check(current);
+    new AdditionRules(timeline, current, members.membership(), found).check();
     departures(found);
     if (timeline.wentBack()) {
       found.missing(

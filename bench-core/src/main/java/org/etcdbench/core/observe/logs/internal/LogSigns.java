@@ -100,9 +100,20 @@ public final class LogSigns {
           "datastore",
           "managed database",
           "retry_interceptor",
+          "Promoted learner",
           "is up and running");
 
+  /** The start of the error with which kubeadm exits. Newer releases put "error: " before it. */
+  public static final String KUBEADM_ERROR = "error execution phase ";
+
   private LogSigns() {}
+
+  /** Whether the line is the error with which etcdctl or kubeadm exits. */
+  public static boolean endsCommand(String line) {
+    return line.startsWith("Error: ")
+        || line.startsWith(KUBEADM_ERROR)
+        || line.startsWith("error: " + KUBEADM_ERROR);
+  }
 
   /** Texts of which the first line of a server's log has at least one. */
   public static List<String> all() {

@@ -373,4 +373,14 @@ class DiagnoserTest {
 
     assertThat(Objects.requireNonNull(diagnosis.logs()).faults()).hasSize(1);
   }
+
+  @Test
+  void aMemberThatItsErrorNamesIsNamedOnce() throws Exception {
+    assertThat(
+            diagnose("Failed to get the status of endpoint m7 (member m7: no answer)")
+                .problems()
+                .get(0)
+                .sentences())
+        .containsExactly("m7: no answer.");
+  }
 }

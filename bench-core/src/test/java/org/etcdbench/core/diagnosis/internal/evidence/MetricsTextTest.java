@@ -2,6 +2,8 @@ package org.etcdbench.core.diagnosis.internal.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,5 +24,20 @@ class MetricsTextTest {
     assertThat(MetricsText.ofPage("m1", "etcd_server_has_leader" + rest))
         .singleElement()
         .matches(MetricsDump::lacksLeader);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "'", "\\\"", "\u201d"})
+  void labelsWithOtherQuotesOrNoneGiveTheSameDump(String quote) throws Exception {
+    String page =
+        IntStream.range(0, 300)
+            .mapToObj(
+                "etcd_network_peer_round_trip_time_seconds_bucket{To=\"a1\",le=\"0.%s\"} 7\n"
+                    ::formatted)
+            .collect(Collectors.joining());
+
+    assertThat(MetricsText.ofPage("m1", page.replace("\"", quote)))
+        .hasSize(1)
+        .isEqualTo(MetricsText.ofPage("m1", page));
   }
 }

@@ -1,0 +1,165 @@
+package org.etcdbench.core.observe.logs;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.MembershipChange;
+import org.etcdbench.core.fault.internal.RefusedChange;
+import org.etcdbench.core.fault.internal.Symptom;
+import org.etcdbench.core.fault.internal.UnstartedMember;
+import org.etcdbench.core.observe.logs.LogClock.Place;
+import org.etcdbench.core.result.log.LogFault;
+
+/** Collects the failed member additions of all logs. A success in one log counts for the others. */
+final class AdditionTally {
+  /** kubeadm retries twice a second for two minutes. Beyond this, the oldest lines are dropped. */
+  private static final int MAX_REFUSALS = 1000;
+
+  private static final int MAX_IDS = 10_000;
+
+  /** The learner's ID, in the text log of 3.4 and in the output of kubeadm. */
+  private static final Pattern LEARNER =
+      Pattern.compile("(?:learner |member | member-id=)([0-9a-f]{8,16})\\b");
+
+  /**
+   * A new member that never connected to the one that logged its addition.
+   *
+   * @param url its first peer URL; empty if the line lacks it
+   */
+  record Unstarted(
+      String loggedBy, String id, String url, UnstartedMember kind, LogEntry entry, Place place) {}
+
+  private record Refusal(String loggedBy, RefusedChange kind, LogEntry entry, Place place) {}
+
+  private final Deque<Refusal> refusals = new ArrayDeque<>();
+  private final List<Unstarted> unstarted = new ArrayList<>();
+  private final Map<MembershipChange, Place> lastChanges = new EnumMap<>(MembershipChange.class);
+
+  /** The members that connected to any other, or were removed. */
+  private final Set<String> settled = new HashSet<>();
+
+  /** Whether any member's log has the level at which a success is logged. */
+  private boolean hasInfo;
+
+  void sawLevel(LogLevel level) {
+    hasInfo |= !level.isAtLeast(LogLevel.WARNING);
+  }
+
+  void refused(String member, RefusedChange kind, LogEntry entry, Place place) {
+    if (lastChanges.entrySet().stream()
+        .anyMatch(last -> kind.isEndedBy(last.getKey()) && last.getValue().isAfter(place))) {
+      return;
+    }
+    if (refusals.size() == MAX_REFUSALS) {
+      refusals.removeFirst();
+    }
+    refusals.add(new Refusal(member, kind, entry, place));
+  }
+
+  void changed(MembershipChange change, Place place) {
+    lastChanges.merge(change, place, (last, next) -> last.isAfter(next) ? last : next);
+    end(one -> one.kind().isEndedBy(change), place);
+  }
+
+  /** Takes a change that a starting member repeats, as it does one kind of refusal. */
+  void replayed(String member, MembershipChange change, Place place) {
+    end(
+        one ->
+            one.loggedBy().equals(member)
+                && one.kind() == RefusedChange.LEARNER_LIMIT
+                && one.kind().isEndedBy(change),
+        place);
+  }
+
+  /** Records that a program such as k3s has got its own member into the cluster. */
+  void joined(String member, Place place) {
+    refusals.removeIf(
+        one ->
+            one.loggedBy().equals(member) && one.entry().foreign() && !one.place().isAfter(place));
+  }
+
+  private void end(Predicate<Refusal> ended, Place place) {
+    refusals.removeIf(ended.and(one -> place.isAfter(one.place())));
+  }
+
+  void settled(String id) {
+    if (settled.size() < MAX_IDS) {
+      settled.add(id);
+    }
+  }
+
+  void unstarted(Unstarted member) {
+    unstarted.add(member);
+  }
+
+  /**
+   * One fault for each unstarted member, and then for each kind of refusal, which it may explain.
+   */
+  List<LogFault> finish() {
+    Map<String, List<Unstarted>> byId =
+        unstarted.stream()
+            .filter(one -> !settled.contains(one.id()))
+            .sorted(Comparator.comparing(Unstarted::kind))
+            .collect(Collectors.groupingBy(Unstarted::id, LinkedHashMap::new, Collectors.toList()));
+    Map<RefusedChange, List<Refusal>> byKind =
+        refusals.stream()
+            .collect(Collectors.groupingBy(Refusal::kind, TreeMap::new, Collectors.toList()));
+    return Stream.concat(
+            byId.values().stream().map(AdditionTally::ofMember),
+            byKind.values().stream().map(this::ofRefusals))
+        .toList();
+  }
+
+  private static LogFault ofMember(List<Unstarted> lines) {
+    Unstarted worst = lines.get(0);
+    String place =
+        worst.url().isEmpty()
+            ? ""
+            : " at " + LogTexts.printable(LogTexts.withoutSecrets(worst.url()));
+    return new LogFault(
+        Fault.MEMBERSHIP.code(),
+        worst.kind().title() + " (" + worst.id() + place + ")",
+        LogTexts.excerpt(LogTexts.inFull(worst.entry())),
+        false,
+        lines.stream()
+            .map(one -> new LogFault.Member(one.loggedBy(), 1, one.place().at(), one.place().at()))
+            .toList(),
+        false,
+        worst.kind() == UnstartedMember.QUORUM_LOST,
+        worst.kind().advice());
+  }
+
+  private LogFault ofRefusals(List<Refusal> lines) {
+    Symptom usual = lines.get(0).kind().symptom();
+    Symptom general =
+        (hasInfo || lines.get(0).entry().foreign())
+            ? usual
+            : usual.advising(
+                usual.advice()
+                    + " This log has no info lines, so it cannot show whether a retry succeeded.");
+    Symptom symptom =
+        lines.stream()
+            .filter(one -> one.kind() == RefusedChange.PROMOTION)
+            .flatMap(one -> LEARNER.matcher(LogTexts.inFull(one.entry())).results())
+            .findFirst()
+            .map(id -> general.titled(general.title() + " (" + id.group(1) + ")"))
+            .orElse(general);
+    FaultTally fault = new FaultTally();
+    lines.forEach(
+        one -> fault.add(one.loggedBy(), new FaultLine(symptom, one.entry(), one.place())));
+    return fault.finish().get(0);
+  }
+}
