@@ -126,7 +126,7 @@ final class LabelColumns {
     boolean suffice =
         tests(
                 Stream.concat(steady.stream(), Stream.of(run)).toList(),
-                Iterables.getLast(IDENTITIES))
+                IDENTITIES.get(IDENTITIES.size() - 1))
             == rows.size();
     List<Integer> candidates = suffice ? steady : labels;
     return fewest(candidates, RowDraft::identity, tests(candidates, RowDraft::identity))

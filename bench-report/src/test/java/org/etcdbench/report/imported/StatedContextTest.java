@@ -175,7 +175,7 @@ class StatedContextTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "We ran `benchmark put`, with `--conns=20`.",
+        "We ran `benchmark put` on one machine of the new data center, each time with `--conns=20`.",
         "ssh a \"benchmark --conns=20 put\""
       })
   void aFlagWithoutACommandIsReported(String line) throws ImportException {

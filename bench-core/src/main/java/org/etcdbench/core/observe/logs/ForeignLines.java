@@ -165,8 +165,9 @@ final class ForeignLines {
 
   /** The change of membership that a message confirms. */
   static Optional<MembershipChange> change(String message) {
-    return CHANGES.keySet().stream()
-        .filter(change -> CHANGES.get(change).occurIn(message))
+    return CHANGES.entrySet().stream()
+        .filter(change -> change.getValue().occurIn(message))
+        .map(Map.Entry::getKey)
         .min(Comparator.naturalOrder());
   }
 
