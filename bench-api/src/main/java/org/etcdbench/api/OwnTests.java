@@ -3,6 +3,7 @@ package org.etcdbench.api;
 import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.etcdbench.api.runner.RunOptions;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.internal.ParameterText;
@@ -47,6 +47,11 @@ record OwnTests(
 
   private static final Pattern VALUE =
       Pattern.compile("[^,\\p{C}\\s]([^,\\p{C}]{0,58}[^,\\p{C}\\s])?");
+
+  /** Existing programs may have given their tests the name of any other operation. */
+  private static final Set<Operation> RESERVED =
+      EnumSet.range(Operation.PUT, Operation.CREATE_LEASED);
+
   private static final int MAX_COMBINATIONS = 1000;
 
   /** A custom operation, as the drivers that call it. */
@@ -55,7 +60,7 @@ record OwnTests(
   OwnTests withOperation(String name, Code code) {
     if (!Call.NAME.matcher(name).matches()
         || operations.containsKey(name)
-        || Stream.of(Operation.values()).map(Operation::label).anyMatch(name::equals)) {
+        || RESERVED.stream().map(Operation::label).anyMatch(name::equals)) {
       throw new IllegalArgumentException(
           "a test name must contain only letters, digits, '-' and '_', and must differ from all other tests and operations, got: '"
               + name
@@ -150,7 +155,8 @@ record OwnTests(
         null,
         null,
         like.database(),
-        chosen.isEmpty() ? null : ParameterText.format(chosen));
+        chosen.isEmpty() ? null : ParameterText.format(chosen),
+        null);
   }
 
   private static Load withinThreadLimit(Load load) {

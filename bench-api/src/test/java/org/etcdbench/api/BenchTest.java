@@ -58,6 +58,20 @@ class BenchTest {
   }
 
   @Test
+  void aCustomTestMayBeNamedStmButNotPut() {
+    OwnTests.Code code =
+        new OwnTests.Code(
+            false,
+            (test, failures) -> {
+              throw new AssertionError("not run");
+            });
+
+    assertThat(OwnTests.NONE.withOperation("stm", code).operations()).containsOnlyKeys("stm");
+    assertThatThrownBy(() -> OwnTests.NONE.withOperation("put", code))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
   void findsARowByItsSize() {
     Result result = new Result(ResultSamples.twoSizes(), Optional.empty());
 

@@ -1,10 +1,12 @@
 package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -14,13 +16,18 @@ import org.etcdbench.cli.measure.BenchmarkCommand;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.SizeRuns;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.KeyWatches;
+import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.internal.benchmark.Flag;
@@ -71,6 +78,62 @@ class BenchmarkCommandTest {
         .returns(id, Scenario::id)
         .returns(length, test -> test.measurement().length().toString())
         .returns(0, test -> test.warmup().count());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          stm                                                               | 1 | 0 | REPEATABLE_READS      | NONE
+          stm --keys=9 --keys-per-txn=3 --isolation=c --stm-locker=lock-rpc | 3 | 1 | READ_COMMITTED        | RPC
+          stm --txn-wr-percent=100 --isolation=s --stm-locker=lock-client   | 1 | 1 | SERIALIZABLE          | CLIENT
+          stm --keys-per-txn=0 --isolation=ss                               | 0 | 0 | SERIALIZABLE_SNAPSHOT | NONE
+          """)
+  void stmRoundsItsWritesDownAndSaysIfThereAreNone(
+      String words, int keys, int writes, Stm.Isolation isolation, Stm.Locker locker)
+      throws ProfileException {
+    assertThat(plan(words).scenarios().get(0).stm())
+        .contains(new Stm(keys, writes, isolation, locker));
+    assertThat(translate(words).err().contains("write nothing")).isEqualTo(writes == 0);
+  }
+
+  /** On 2 CPUs, the guide's command took 27 s, and the default watch took 14 s. */
+  @ParameterizedTest
+  @CsvSource({
+    "--conns=32 --clients=32 txn-mixed --rw-ratio=0.125 --limit=100 --val-size=256, 27",
+    "watch, 14"
+  })
+  void theEstimatedTimeIncludesLargeRangesAndEvents(String words, double seconds)
+      throws ProfileException {
+    Scenario test = plan("--members=1 " + words).scenarios().get(0);
+
+    assertThat(Estimate.ofRun(test).toMillis() / 1e3).isCloseTo(seconds, withinPercentage(20));
+  }
+
+  @Test
+  void watchHasTheMillionEventsOfTheOriginalByDefault() throws ProfileException {
+    Scenario test = plan("watch").scenarios().get(0);
+
+    assertThat(test.keyWatches()).contains(new KeyWatches(1, 10));
+    assertThat(test.eventsPerWrite()).isEqualTo(1000);
+    assertThat(test.measurement().length()).isEqualTo(new IterationLength.Requests(1000, true));
+    assertThat(test.data()).isEqualTo(new Data(32, 24, 1, KeyOrder.UNIFORM, 1));
+  }
+
+  @Test
+  void aComparisonOfSizesLastsForTwoCompactions() throws ProfileException {
+    Scenario test = plan("--members=3,7 put --compact-interval=1m30s").scenarios().get(0);
+
+    assertThat(test.compaction()).isEqualTo(new PeriodicCompaction(Duration.ofSeconds(90), 1000));
+    assertThat(test.measurement().length())
+        .isEqualTo(new IterationLength.Time(Duration.ofMinutes(3)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "0s", "0h0m", "-1s"})
+  void anIntervalOfZeroOrLessTurnsCompactionOff(String interval) throws ProfileException {
+    assertThat(plan("put --compact-interval=" + interval).scenarios().get(0).compaction()).isNull();
   }
 
   @ParameterizedTest
@@ -204,6 +267,8 @@ class BenchmarkCommandTest {
         "txn-mixed",
         "lease-keepalive",
         "watch-latency",
+        "watch",
+        "stm --keys=99 --keys-per-txn=10",
         "table",
         "--members=3,7 --conns=2 --clients=2 put"
       })
@@ -244,9 +309,17 @@ class BenchmarkCommandTest {
       textBlock =
           """
           get                                  | Unknown subcommand
-          stm --isolation s                    | run writes -p operation=txn
+          stm --isolation=x                    | --isolation must be c, r, s or ss
+          stm --stm-locker=none                | --stm-locker must be stm, lock-client or lock-rpc
+          stm --keys-per-txn=2                 | --keys=2
+          stm --txn-wr-percent=101             | --txn-wr-percent must be a whole number from 0 to 100
+          stm --members=1 --keys=99 --keys-per-txn=99 --isolation=ss | --max-txn-ops
+          stm --members=1 --keys=4 --keys-per-txn=4 --val-size=1000000 | --max-request-bytes
           mvcc put                             | benchmark --members=1 put
-          watch --watch-per-stream=3           | benchmark watch-latency
+          watch --streams=1000 --watch-per-stream=101 | at most 100,000 watchers
+          watch --put-total=3000000            | --put-total=2147483 or less
+          watch --watched-key-total=0          | --watched-key-total must be a whole number from 1
+          watch --total=5                      | --total is a flag of
           watch-get                            | run writes -p operation=catch-up
           txn-mixed --rw-ratio=1/8             | --rw-ratio must be 0 or a decimal number
           txn-mixed --rw-ratio=-1              | --rw-ratio must be 0 or a decimal number
@@ -258,7 +331,9 @@ class BenchmarkCommandTest {
           put --clients=-1                     | --clients must be a whole number from 1
           put --val-size=1700000               | --val-size must be a whole number from 0
           put --sequential-keys=yes            | --sequential-keys must be true or false
-          put --compact-interval=5m            | --compact-interval is not supported
+          put --compact-interval=5             | --compact-interval must be 0, or a duration
+          put --compact-interval=1ms           | --compact-interval must be 0, or a duration
+          put --compact-interval=1s --compact-index-delta=-1 | --compact-index-delta must be a whole number from 0
           put --rate=10000 --total=1           | --total divided by the rate
           txn-put --txn-ops=2                  | --key-space-size=2
           range                                | range takes KEY

@@ -283,6 +283,80 @@ class BenchmarkIT {
   }
 
   @Test
+  void putCompactsAnExistingClusterOnlyIfThatIsAllowed() throws Exception {
+    String words =
+        "--clients=10 put --total=60 --rate=30 --compact-interval=100ms --compact-index-delta=5";
+    long revision = raw.revision();
+
+    assertThat(benchmark(words).endsWith(ExitCode.USAGE).err()).contains("--allow-compact");
+    assertThat(raw.revision()).isEqualTo(revision);
+    assertThat(raw.started("Compact")).isZero();
+
+    CliRun run = completes(words + " --allow-compact");
+
+    assertThat(raw.counter("etcd_debugging_mvcc_compact_revision"))
+        .isBetween(revision, raw.revision() - 5);
+    assertThat(Files.readAllLines(results().resolve("latest/timeseries.csv")))
+        .anyMatch(line -> line.contains(",load,") && !line.endsWith(","));
+    assertThat(imported(words, run).scenarios().get(0).scenario().variant())
+        .isEqualTo(latest().scenarios().get(0).scenario().variant());
+  }
+
+  @Test
+  void watchPrintsItsCreationsAndEveryEvent() throws Exception {
+    CliRun run =
+        completes(
+            "watch --streams=3 --watch-per-stream=4 --watched-key-total=2 --key-space-size=2 --sequential-keys --put-total=20 --report-perfdash");
+
+    assertThat(run.out())
+        .startsWith("Watch creation summary:\n\nSummary:\n")
+        .contains("\nWatch events received summary:\n\nSummary:\n");
+    assertThat(latest().scenarios())
+        .extracting(ScenarioResult::requests)
+        .containsExactly(20L, 120L, 20L, 12L);
+    assertThat(raw.counter("etcd_debugging_mvcc_events_total")).isGreaterThanOrEqualTo(120);
+    assertThat(
+            run.err().contains("benchmark_watch-make_")
+                && run.err().contains("benchmark_watch-put_"))
+        .isEqualTo(latest().valid());
+    assertThat(raw.count()).isZero();
+  }
+
+  @Test
+  void stmLeavesOnlyItsKeptKeysAndPrintsItsRetries() throws Exception {
+    String words =
+        "--clients=3 stm --keys=2 --keys-per-txn=2 --txn-wr-percent=100 --total=9 --stm-locker=lock-client --keep";
+    long before = raw.revision();
+
+    CliRun run = completes(words);
+
+    // a transaction takes the lock, commits and releases the lock
+    assertThat(raw.revision() - before).isEqualTo(3 * 9);
+    assertThat(raw.under("/etcd-bench/")).hasSize(2).hasSameSizeAs(raw.all());
+    assertThat(run.err()).contains("9 transactions", " 0 retries");
+    assertThat(raw.leases()).isZero();
+  }
+
+  @Test
+  @QuickSystemTest
+  void locksAndWatchesWorkForAUserWhoIsLimitedToThePrefix() throws Exception {
+    raw.addUser("bench", "secret", "/etcd-bench/");
+    try (GrpcControlPlane control =
+        new GrpcControlPlane(cluster.endpoints(), Access.OPEN, Time.SYSTEM)) {
+      control.enableAuth(new Credentials("root", "secret"));
+    }
+
+    for (String words :
+        List.of(
+            "stm --total=6 --txn-wr-percent=100 --stm-locker=lock-client",
+            "stm --total=6 --txn-wr-percent=100 --stm-locker=lock-rpc",
+            "watch --put-total=6 --watch-per-stream=2")) {
+      completes("--user=bench --clients=2 " + words);
+      assertThat(latest().scenarios().get(0).ok().count()).as(words).isEqualTo(6);
+    }
+  }
+
+  @Test
   void theTableHasTheColumnsOfAHandMadeOne() {
     List<String> lines = completes("table --total=20").out().lines().toList();
 

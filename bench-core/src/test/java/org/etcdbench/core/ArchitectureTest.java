@@ -87,12 +87,14 @@ class ArchitectureTest {
             "driver",
             "driver.coordination",
             "driver.http2",
+            "driver.internal.calls",
             "access..",
             "affinity..",
             "workload..",
             "scenario.."),
         knows("driver.coordination"),
         knows("driver.http2"),
+        knows("driver.internal.calls", "driver.coordination", "scenario.."),
         knows("driver.internal", "driver", "driver.http2", "access.."),
         knows(
             "observe.probe..",
@@ -112,7 +114,7 @@ class ArchitectureTest {
             "driver.internal",
             "result",
             "time.."),
-        knows("watch..", "driver", "scenario..", "time..", "workload.."),
+        knows("watch..", "driver", "driver.internal.calls", "scenario..", "time..", "workload.."),
         knows("kubernetes..", "driver", "result", "scenario..", "time..", "workload.."),
         knows("coordination..", "driver..", "scenario..", "time..", "workload.."));
   }
@@ -525,6 +527,7 @@ class ArchitectureTest {
           ".driver.coordination",
           ".driver.http2",
           ".driver.internal",
+          ".driver.internal.calls",
           ".cluster",
           ".affinity",
           ".cluster.binary",
@@ -575,8 +578,8 @@ class ArchitectureTest {
             "steady.. knows nothing else of core than []",
             "schedule.. knows nothing else of core than [scenario..]",
             "workload.. knows nothing else of core than [scenario..]",
-            "driver knows nothing else of core than [driver.coordination, driver.http2, access..,"
-                + " affinity.., workload.., scenario..]",
+            "driver knows nothing else of core than [driver.coordination, driver.http2,"
+                + " driver.internal.calls, access.., affinity.., workload.., scenario..]",
             "cluster.binary.. knows nothing else of core than [time..]",
             "record.. knows nothing else of core than [result, scenario..]",
             "result knows nothing else of core than [result.member.., scenario..]",

@@ -17,8 +17,8 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.internal.ResponseLimit;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.load.RangeReadTime;
 import org.etcdbench.core.scenario.ExistingKeys;
-import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -31,11 +31,6 @@ import org.etcdbench.core.scenario.Scenario;
 record ExistingRanges(ExistingMembers cluster) {
   /** The limit on the size of a response times the number of concurrent requests. */
   private static final long MAX_IN_FLIGHT_BYTES = 256L << 20;
-
-  /** How fast a member on 2 CPUs loads and sends values, and counts keys. */
-  private static final double BYTES_PER_SEC = 500e6;
-
-  private static final double COUNTED_KEYS_PER_SEC = 50e6;
 
   /** A key that the user may read, if the plan reads only existing keys and so writes nothing. */
   static Optional<String> readOnlyKey(Plan plan) {
@@ -139,22 +134,10 @@ record ExistingRanges(ExistingMembers cluster) {
               + each;
     }
     return new Sized(
-        test.id(), read.operation().readsValues() ? most.bytes() : 0, line, time(test, read, most));
-  }
-
-  private static Duration time(Scenario test, Scenario read, RangeSurvey.Size size) {
-    double share =
-        test.mixed().map(mix -> mix.share(mix.calls().get(test.kinds().indexOf(read)))).orElse(1.0);
-    double reads =
-        test.measurement().length() instanceof IterationLength.Requests each
-            ? share * each.count() * test.measurement().count()
-            : 0;
-    double pages =
-        read.operation() == Operation.LIST_ALL
-            ? Math.max(1, (double) size.keys() / read.listed().orElseThrow())
-            : 1;
-    double seconds = pages * (size.bytes() / BYTES_PER_SEC + size.keys() / COUNTED_KEYS_PER_SEC);
-    return Duration.ofMillis(Math.round(reads * seconds * Units.MS_PER_S));
+        test.id(),
+        read.operation().readsValues() ? most.bytes() : 0,
+        line,
+        RangeReadTime.of(test, read, most.keys(), (double) most.bytes()));
   }
 
   /** Slow reads soon occupy every client of a mix, however small their share is. */

@@ -102,6 +102,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   private List<String> lines(String load, String stops) {
     List<String> lines = new ArrayList<>(List.of(members(), "Load: " + load, peak()));
     extension().ifPresent(lines::add);
+    lines.addAll(compactions());
     if (ExistingRanges.readOnlyKey(plan).isPresent()) {
       lines.addAll(List.of("Writes: none", stops));
       return lines;
@@ -162,6 +163,19 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
                         ? "a list of the prefilled keys every 5 min"
                         : "up to two lists of the prefilled keys")
                     + "; they compact the history of all keys only with --allow-compact");
+  }
+
+  private List<String> compactions() {
+    return plan.scenarios().stream()
+        .flatMap(test -> Stream.ofNullable(test.compaction()))
+        .distinct()
+        .map(
+            one ->
+                "Compaction: every "
+                    + Durations.format(one.interval())
+                    + ", the history of all keys is removed, except for the last "
+                    + Units.groupedCount(one.keptRevisions(), "revision"))
+        .toList();
   }
 
   private String members() {

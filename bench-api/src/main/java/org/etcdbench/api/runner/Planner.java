@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.driver.Endpoint;
@@ -367,6 +368,16 @@ record Planner(
         .orElse(List.of());
   }
 
+  private static void requireCompactionAllowed(ExistingMembers cluster, Plan plan) {
+    if (plan.scenarios().stream().anyMatch(test -> test.compaction() != null)
+        && !cluster.safety().allowed().contains(Allowance.COMPACT)) {
+      throw new RunRefusedException(
+          "compact-interval removes the history of all keys, so other clients' watches and reads of older revisions can fail; add "
+              + Allowance.COMPACT.option()
+              + " to accept that");
+    }
+  }
+
   /** The checks that apply to every kind of experiment. */
   private Planned planned(
       List<Job> jobs, Duration expected, List<String> notice, List<String> warnings, Body body)
@@ -376,6 +387,7 @@ record Planner(
       ResourceCheck.of(job, options.environment()).require(job.plan());
       DatabaseSpaceCheck.of(job, options.environment()).require(job.plan());
     }
+    existing.ifPresent(there -> requireCompactionAllowed(there, jobs.get(0).plan()));
     existing.ifPresent(
         there -> new ReachableTargets(there).require(jobs.get(0).plan(), options.invocation()));
     List<String> all = new ArrayList<>(warnings);

@@ -13,6 +13,7 @@ import org.etcdbench.core.observe.HostProbe;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -59,6 +60,7 @@ record ResourceCheck(
   void require(Plan plan) {
     for (Scenario test : plan.scenarios()) {
       requireHeap(test);
+      test.keyWatches().ifPresent(keys -> requireHeapForKeys(test, keys));
       if (managed && test.driver() != DriverKind.LOOPBACK) {
         requireRoom(test, LocalSettings.quotaBytes(plan.etcdArgs()));
       }
@@ -110,6 +112,16 @@ record ResourceCheck(
         OptionalLong.of(heapBytes),
         "of Java heap for its requests in flight",
         "is available; reduce clients, max-in-flight or value-size, or raise -Xmx in ETCD_BENCH_JAVA_OPTS");
+  }
+
+  private void requireHeapForKeys(Scenario test, KeyWatches watches) {
+    double keys = Math.min(Math.min(watches.keys(), test.watchers()), test.data().keySpace());
+    requireFits(
+        "test " + test.id(),
+        keys * test.data().keySizeBytes(),
+        OptionalLong.of(heapBytes),
+        "of Java heap for its watched keys",
+        "is available; watch fewer or shorter keys, or raise -Xmx in ETCD_BENCH_JAVA_OPTS");
   }
 
   /** Refuses the run if the subject needs more than a known limit. */

@@ -15,6 +15,8 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadNoticeTest {
 
@@ -50,6 +52,22 @@ class LoadNoticeTest {
         new ExistingMembers(
             List.of(), Access.OPEN, safety, listed(3), List.of(), members(named), Time.SYSTEM);
     return new LoadNotice(cluster, plan, LoadFootprint.of(plan)).ofRuns(Duration.ZERO);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          operation: put, compact-interval: 5m, rate: 10                   | Compaction: every 5m, the history of all keys
+          operation: watch, watchers: 100, watch-keys: 20, rate: 10        | 1 connection, 100 watchers (50 events/s)
+          operation: stm, load: 1/5, measurement: { total: 9 }             | Writes: as many as the cluster accepts
+          operation: stm, load: 1/5, measurement: { total: 9 }, stm-locker: rpc | 2 connections, 5 leases
+          """)
+  void announcesCompactionsSingleKeysRetriesAndLocks(String test, String expected) {
+    Plan plan = TestProfiles.plan("{ warmup: { iterations: 0 }, scenarios: [{ " + test + " }] }");
+
+    assertThat(notice(plan, 3, false)).anyMatch(line -> line.contains(expected));
   }
 
   @Test

@@ -79,7 +79,7 @@ import picocli.CommandLine.Spec;
     })
 public final class BenchmarkCommand implements Callable<Integer> {
   private static final String SUBCOMMANDS =
-      "put, range, txn-put, txn-mixed, lease-keepalive, watch-latency or table";
+      "put, range, txn-put, txn-mixed, stm, lease-keepalive, watch, watch-latency or table";
 
   /**
    * Enough to load and compile the request path with the quick compiler alone. The optimizing

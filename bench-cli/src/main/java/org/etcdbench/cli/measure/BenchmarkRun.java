@@ -118,7 +118,7 @@ final class BenchmarkRun {
       printer.print(summary, List.of(result), outcome.directory().stream().toList());
       outcome.directory().ifPresent(saved -> printer.printPlaces(summary, saved));
       out.flush();
-      conclusion.keysRead().forEach(text -> err.println("# " + text));
+      conclusion.facts().forEach(text -> err.println("# " + text));
       conclusion.warnings(summary).forEach(text -> err.println("# " + text));
       return;
     }

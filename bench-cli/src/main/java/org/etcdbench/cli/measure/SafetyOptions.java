@@ -60,7 +60,7 @@ final class SafetyOptions {
   @Option(
       names = "--allow-compact",
       description =
-          "With --endpoints: if a run leaves a database full or above 80%% of its quota, compact the history of all keys. Also lets a profile with api-servers compact it during the run.")
+          "With --endpoints: if a run leaves a database full or above 80%% of its quota, compact the history of all keys. Also lets a profile with api-servers or compact-interval compact it during the run.")
   private boolean compact;
 
   @Option(

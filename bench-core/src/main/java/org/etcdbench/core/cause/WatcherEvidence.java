@@ -46,7 +46,10 @@ record WatcherEvidence(ScenarioResult result) {
                 + Words.list(members)
                 + ": while it was behind, applies were often blocked for over "
                 + Threshold.SHORT.ms()
-                + " ms, which backend commits do not explain");
+                + " ms, which backend commits do not explain"
+                + (result.scenario().watchers() == 0
+                    ? ""
+                    : "; it may be one of the test's own watchers"));
   }
 
   /** The lock is the member's own, so the clients of other members do not wait. */

@@ -13,6 +13,9 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -43,7 +46,10 @@ final class LoopbackServer implements AutoCloseable {
   private LoopbackServer() throws IOException {
     InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(anyPort).directExecutor().addService(new KeyValues());
+        NettyServerBuilder.forAddress(anyPort)
+            .directExecutor()
+            .addService(new KeyValues())
+            .addService(new Watches());
     LoopbackLeases.services().forEach(builder::addService);
     LoopbackMembership.services(HEADER).forEach(builder::addService);
     this.server = builder.build().start();
@@ -80,7 +86,11 @@ final class LoopbackServer implements AutoCloseable {
 
     @Override
     public void txn(TxnRequest request, StreamObserver<TxnResponse> answer) {
-      answer.onNext(changed);
+      TxnResponse.Builder response = changed.toBuilder();
+      while (response.getResponsesCount() < request.getSuccessCount()) {
+        response.addResponses(changed.getResponses(0));
+      }
+      answer.onNext(response.build());
       answer.onCompleted();
     }
 
@@ -107,6 +117,38 @@ final class LoopbackServer implements AutoCloseable {
               Math.max(1, Math.min(request.getLimit(), MAX_PAGE_BYTES / found.getSerializedSize()));
       answer.onNext(response.setCount(keys).addAllKvs(Collections.nCopies(keys, found)).build());
       answer.onCompleted();
+    }
+  }
+
+  /** Confirms every watch, and sends no events. */
+  private static final class Watches extends WatchGrpc.WatchImplBase {
+    @Override
+    public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> to) {
+      return new StreamObserver<>() {
+        private long nextId;
+
+        @Override
+        public void onNext(WatchRequest request) {
+          if (request.hasCreateRequest()) {
+            to.onNext(
+                WatchResponse.newBuilder()
+                    .setHeader(HEADER)
+                    .setWatchId(nextId++)
+                    .setCreated(true)
+                    .build());
+          }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+          // the client disconnected
+        }
+
+        @Override
+        public void onCompleted() {
+          to.onCompleted();
+        }
+      };
     }
   }
 

@@ -7,6 +7,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.StorageClient;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -35,6 +37,15 @@ public final class CoordinatedDriver implements Driver {
     keeper.start();
   }
 
+  /**
+   * Adds a scenario's STM transactions to the lean driver, and takes ownership of that.
+   *
+   * @param keyPrefix precedes the name of the lock
+   */
+  public static Driver forStm(Driver lean, Scenario scenario, String keyPrefix, Time time) {
+    return new StmDriver(lean, scenario, keyPrefix, time);
+  }
+
   private void renewLeases() {
     try {
       while (!Thread.currentThread().isInterrupted()) {
@@ -54,9 +65,19 @@ public final class CoordinatedDriver implements Driver {
 
   @Override
   public Connection connect(Endpoint endpoint) {
-    CoordinatedConnection connection = new CoordinatedConnection(driver.connect(endpoint), context);
+    return wrap(driver.connect(endpoint));
+  }
+
+  /** Takes ownership of a connection of the wrapped driver. */
+  CoordinatedConnection wrap(Connection plain) {
+    CoordinatedConnection connection = new CoordinatedConnection(plain, context);
     connections.add(connection);
     return connection;
+  }
+
+  @Override
+  public StorageClient storage(Endpoint endpoint) {
+    return driver.storage(endpoint);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.time.Time;
 
@@ -47,6 +48,18 @@ final class LeasePool {
                         + "s");
               }
             });
+  }
+
+  /** Grants further leases, so that the first requests do not wait for theirs. */
+  CompletableFuture<Void> add(int count) {
+    return CompletableFuture.allOf(
+        Stream.generate(
+                () ->
+                    coordinator
+                        .grant(ttlSeconds)
+                        .thenAccept(lease -> release(granted(lease), true)))
+            .limit(count)
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   /** Runs {@code work} with exclusive use of a lease. */

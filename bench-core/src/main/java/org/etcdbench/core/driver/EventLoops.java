@@ -32,7 +32,8 @@ final class EventLoops {
   static int of(Scenario scenario, OptionalLong rangeBytes, int max) {
     double bytes =
         scenario.kinds().stream().mapToDouble(kind -> bytes(kind, rangeBytes)).max().orElse(0);
-    double needed = perSec(scenario) * (1 + scenario.watchers()) * (1 + bytes / BYTES) / PER_SEC;
+    double needed =
+        perSec(scenario) * (1 + scenario.eventsPerWrite()) * (1 + bytes / BYTES) / PER_SEC;
     return (int) Math.max(1, Math.min(max, Math.ceil(needed)));
   }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.etcdbench.core.driver.coordination.Coordinator;
 import org.etcdbench.core.driver.coordination.StubCoordinator;
 import org.etcdbench.core.driver.http2.Dialer;
@@ -15,12 +16,14 @@ import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.driver.http2.PinnedChannel;
 import org.etcdbench.core.driver.http2.RequestShape;
 import org.etcdbench.core.driver.http2.UnaryCall;
+import org.etcdbench.core.driver.internal.calls.CallSequence;
+import org.etcdbench.core.driver.internal.calls.KeyStream;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
 /** A connection of the lean driver, bound to one event loop. */
-final class LeanConnection implements Connection {
+final class LeanConnection implements Connection, CallSequence.Sender, KeyStream.Carrier {
   private static final byte[] NO_VALUE = {};
 
   /** A new token is known to all members within a second, unless one is far behind. */
@@ -142,6 +145,17 @@ final class LeanConnection implements Connection {
     LeanCall call = loop.take();
     call.ask(request, completion);
     channel.submit(call);
+  }
+
+  @Override
+  public CallSequence begin(Consumer<Status> failed) {
+    return new LeanSequence(channel, loop, settings.timeout(), failed);
+  }
+
+  @Override
+  public void open(KeyStream stream) {
+    LeanKeyStream call = new LeanKeyStream(stream, endpoint, settings.access());
+    loop.eventLoop().execute(() -> call.openOn(channel));
   }
 
   @Override

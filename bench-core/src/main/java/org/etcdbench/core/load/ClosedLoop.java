@@ -175,7 +175,7 @@ final class ClosedLoop implements WindowedLoop {
             outside.stream(),
             (kind, around) ->
                 new LoopResult.Part(
-                    kind, generator.part(kind.requests(), null, around.okFor(kind))))
+                    kind, generator.part(kind.requests(), null, around.okFor(kind)), null))
         .toList();
   }
 

@@ -31,6 +31,6 @@ final class EventWindow {
             count, count, late.sum(), late.sum(), Math.min(count, waited), 0, null, null);
     Shortfall shortfall =
         Shortfall.of(sample.entries(), load.clockNs(), count, counts.okLate(), false);
-    return new LoopResult.Part(events, load.generator().part(0, shortfall.addTo(counts)));
+    return new LoopResult.Part(events, load.generator().part(0, shortfall.addTo(counts)), null);
   }
 }

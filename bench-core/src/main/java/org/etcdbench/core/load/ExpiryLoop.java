@@ -201,7 +201,7 @@ final class ExpiryLoop implements LoadLoop {
         reason,
         written == null
             ? List.of()
-            : List.of(new LoopResult.Part(written.recording(), written.generator())));
+            : List.of(new LoopResult.Part(written.recording(), written.generator(), null)));
   }
 
   /** Records each lease's expiry delay as its response time. */

@@ -32,8 +32,16 @@ public record LoopResult(
    * The result for one kind of request.
    *
    * @param generator this kind's share of the generator's work; null if unknown
+   * @param windowNs the length of its own window, which opens with the load's; null if they are
+   *     equal
    */
-  public record Part(IterationRecording recording, @Nullable GeneratorResult generator) {}
+  public record Part(
+      IterationRecording recording, @Nullable GeneratorResult generator, @Nullable Long windowNs) {
+    /** Creates a part that has the load's window. */
+    public Part(IterationRecording recording, @Nullable GeneratorResult generator) {
+      this(recording, generator, null);
+    }
+  }
 
   public LoopResult {
     parts = List.copyOf(parts);

@@ -17,6 +17,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.schedule.Schedule;
 import org.etcdbench.core.time.Time;
@@ -266,7 +267,17 @@ public final class Loops {
     load.setListener(listener);
     return watchers == null
         ? load
-        : new WatchedLoop(time, load, watchers, limits, followed, rewatchAt);
+        : new WatchedLoop(
+            time, load, watchers, limits, followed, rewatchAt, this::lastsUntilLastEvent);
+  }
+
+  /**
+   * The last watcher shows whether all keep up. A fixed number of writes is a burst, which has no
+   * rate to keep up with.
+   */
+  private boolean lastsUntilLastEvent(Watcher row) {
+    return scenario.keyWatches().isPresent()
+        && (row == Watcher.EVERY || scenario.measurement().length().exact());
   }
 
   private Optional<Duration> rewatchAt(OpenLoad load) {

@@ -19,7 +19,8 @@ final class MarkingConnection extends ForwardingConnection {
   @Override
   public void submit(Request request, Completion completion) {
     if (request.operation().makesEvent() && completion instanceof Sender sender) {
-      long write = watchers.mark(request.value(), sender.intendedNs(), sender.sentNs());
+      long write =
+          watchers.mark(request.key(), request.value(), sender.intendedNs(), sender.sentNs());
       super.submit(request, new Marked(watchers, write, sender));
     } else {
       super.submit(request, completion);

@@ -141,7 +141,7 @@ final class OpenWindow {
     for (int kind = 0; kind < kinds.size(); kind++) {
       IterationRecording recording = kinds.get(kind);
       ScheduleResult tally = shortfall.addTo(tally(lanes, kind, recording.requests()));
-      parts.add(new LoopResult.Part(recording, generator.part(recording.requests(), tally)));
+      parts.add(new LoopResult.Part(recording, generator.part(recording.requests(), tally), null));
     }
     return parts;
   }

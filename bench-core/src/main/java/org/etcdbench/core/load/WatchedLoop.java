@@ -3,11 +3,10 @@ package org.etcdbench.core.load;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.etcdbench.core.record.IterationRecording;
-import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.watch.Events;
 import org.etcdbench.core.watch.Watchers;
@@ -24,31 +23,15 @@ final class WatchedLoop implements LoadLoop {
   private final Watchers watchers;
   private final Limits limits;
   private final LoadWatch watch;
-  private final List<Row> rows;
+  private final List<EventRow> rows;
   private Optional<Duration> rewatchAt;
-
-  /** The events of the first, the median or the last watcher. */
-  private record Row(OpenRecording recording, List<EventWindow> windows) {
-    static Row of(List<OpenWindow.Span> spans) {
-      return new Row(
-          new OpenRecording(spans),
-          spans.stream().map(span -> new EventWindow(new RequestSample(spans.size()))).toList());
-    }
-
-    /** One part for each window that the load began. */
-    List<LoopResult.Part> finish(List<LoopResult> load) {
-      List<IterationRecording> events = recording.finish();
-      return IntStream.range(0, load.size())
-          .mapToObj(i -> windows.get(i).result(events.get(i), load.get(i)))
-          .toList();
-    }
-  }
 
   /**
    * Wraps an unstarted load.
    *
    * @param load must send over {@link MarkingConnection}s
    * @param rewatchAt when watchers reconnect, relative to the start; empty for never
+   * @param untilLastEvent selects the rows whose window stays open until their last event
    */
   WatchedLoop(
       Time time,
@@ -56,14 +39,18 @@ final class WatchedLoop implements LoadLoop {
       Watchers watchers,
       Limits limits,
       LoadWatch watch,
-      Optional<Duration> rewatchAt) {
+      Optional<Duration> rewatchAt,
+      Predicate<Watcher> untilLastEvent) {
     this.time = time;
     this.load = load;
     this.watchers = watchers;
     this.limits = limits;
     this.watch = watch;
     this.rewatchAt = rewatchAt;
-    this.rows = Stream.generate(() -> Row.of(load.spans())).limit(watchers.rows()).toList();
+    this.rows =
+        watchers.rowWatchers().stream()
+            .map(one -> new EventRow(load, untilLastEvent.test(one)))
+            .toList();
   }
 
   @Override
@@ -93,7 +80,7 @@ final class WatchedLoop implements LoadLoop {
   }
 
   private void poll(long startedNs) {
-    rows.forEach(row -> row.recording().recorder().collect());
+    rows.forEach(EventRow::collect);
     if (rewatchAt.filter(at -> time.nanoTime() - startedNs >= at.toNanos()).isPresent()) {
       rewatchAt = Optional.empty();
       watchers.rewatch();
@@ -102,16 +89,9 @@ final class WatchedLoop implements LoadLoop {
 
   private void arrived(int row, long intendedNs, long sentNs, long receivedNs) {
     if (load.counts(intendedNs)) {
-      long dueNs = load.sinceBeganNs(intendedNs);
-      int window = load.windowOf(intendedNs);
-      Row events = rows.get(row);
-      events.recording().record(window, dueNs, Outcome.OK, intendedNs, sentNs, receivedNs);
-      events
-          .windows()
-          .get(window)
-          .arrived(dueNs, receivedNs - intendedNs, load.isWithin(window, receivedNs));
+      rows.get(row).arrived(intendedNs, sentNs, receivedNs);
       if (row == rows.size() - 1) {
-        watch.watched(dueNs, receivedNs - intendedNs);
+        watch.watched(load.sinceBeganNs(intendedNs), receivedNs - intendedNs);
       }
     }
   }

@@ -74,7 +74,7 @@ final class Bounds {
 
   private static Data data(int keySizeBytes, int valueSizeBytes, long keySpace) {
     return new Data(
-        keySizeBytes, valueSizeBytes, keySpace, KeyOrder.SEQUENTIAL, 1, null, null, null);
+        keySizeBytes, valueSizeBytes, keySpace, KeyOrder.SEQUENTIAL, 1, null, null, null, null);
   }
 
   private static Scenario scenario(int members, Iterations measurement, Duration timeout) {
@@ -89,6 +89,7 @@ final class Bounds {
         ONCE,
         measurement,
         timeout,
+        null,
         null,
         null,
         null,
@@ -118,6 +119,7 @@ final class Bounds {
             null,
             null,
             null,
+            null,
             null);
   }
 
@@ -138,6 +140,7 @@ final class Bounds {
             null,
             null,
             ttl,
+            null,
             null,
             null,
             null);

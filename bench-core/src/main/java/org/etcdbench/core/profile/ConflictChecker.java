@@ -49,6 +49,8 @@ final class ConflictChecker {
     self.existingKeys(own);
     self.txnPuts(own);
     self.inTxn(own);
+    self.stm(own.stm());
+    self.dependentKeys(own);
     self.lists();
     self.leases(own, entry);
     self.watchers(own.watch());
@@ -352,6 +354,36 @@ final class ConflictChecker {
       if (layer.mix().calls().given() || layer.watch().watchers().given()) {
         problems.add(puts.place(), "txn-puts cannot be combined with mix or watchers");
       }
+    }
+  }
+
+  private void stm(StmLayer own) {
+    for (Axis<?> key : own.axes()) {
+      requireOperation(
+          Operation.STM::equals,
+          key,
+          "stm-keys, stm-writes, stm-isolation and stm-locker apply only to stm, and this scenario has none");
+    }
+  }
+
+  /** Checks the keys that only refine another key. */
+  private void dependentKeys(Layer own) {
+    boolean watched =
+        layer.watch().watchers().given() || layer.operation().plain().contains(Operation.WATCH);
+    requireKey(watched, own.watch().keys(), "watch-keys requires watchers, such as watchers: 100");
+    requireKey(
+        layer.watch().keys().given(),
+        own.watch().streams(),
+        "watch-streams requires watch-keys, such as watch-keys: 1");
+    requireKey(
+        layer.compaction().interval().given(),
+        own.compaction().keep(),
+        "compact-keep requires compact-interval, such as compact-interval: 10s");
+  }
+
+  private void requireKey(boolean given, Axis<?> dependent, String message) {
+    if (!given) {
+      dependent.values().forEach(one -> problems.add(one.place(), message));
     }
   }
 

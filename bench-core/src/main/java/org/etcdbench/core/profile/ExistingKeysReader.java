@@ -40,7 +40,7 @@ final class ExistingKeysReader {
   /** The settings of a read that generates no keys. */
   static Data data(ExistingKeys keys, long seed) {
     int keyBytes = keys.from().getBytes(StandardCharsets.UTF_8).length;
-    return new Data(keyBytes, 0, 1, KeyOrder.SEQUENTIAL, seed, null, keys, null);
+    return new Data(keyBytes, 0, 1, KeyOrder.SEQUENTIAL, seed, null, keys, null, null);
   }
 
   /** The settings of a read for which a set of keys is prefilled. */
@@ -53,6 +53,7 @@ final class ExistingKeysReader {
         prefilled.seed(),
         prefilled.leastValueBytes(),
         keys,
+        null,
         null);
   }
 

@@ -15,12 +15,15 @@ import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.KeyOrder;
+import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watching;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,8 @@ final class Expansion {
             layer.operation().orDefault(Operation.MIX),
             layer.nodes().orDefault(1),
             layer.watch().watchers().orDefault(0),
+            layer.stm().isolation().orDefault(Stm.DEFAULT.isolation()),
+            layer.stm().locker().orDefault(Stm.DEFAULT.locker()),
             layer.consistency().orDefault(Defaults.CONSISTENCY),
             layer.limit().orDefault(Scenario.DEFAULT_LIMIT),
             layer.ttl().orDefault(Scenario.DEFAULT_TTL),
@@ -237,9 +242,30 @@ final class Expansion {
         }
       }
     }
+    if (operation == Operation.STM) {
+      return all.stream()
+          .flatMap(data -> layer.stm().each().stream().map(stm -> inStm(data, stm)))
+          .toList();
+    }
     return operation == Operation.TXN && layer.txnPuts().given()
         ? all.stream().map(this::inBatches).toList()
         : all;
+  }
+
+  private Data inStm(Data data, Stm stm) {
+    if (layer.keyOrder().only(KeyOrder.UNIFORM) != KeyOrder.UNIFORM) {
+      throw new IllegalArgumentException("stm requires the key-order uniform");
+    }
+    return new Data(
+        data.keySizeBytes(),
+        data.valueSizeBytes(),
+        data.keySpace(),
+        KeyOrder.UNIFORM,
+        seed,
+        data.leastValueBytes(),
+        null,
+        null,
+        stm);
   }
 
   private Data inBatches(Data data) {
@@ -256,7 +282,8 @@ final class Expansion {
         seed,
         null,
         null,
-        layer.txnPuts().only(1));
+        layer.txnPuts().only(1),
+        null);
   }
 
   private Scenario scenario(int members, DriverKind driver, Row row, @Nullable Watching watching) {
@@ -279,9 +306,20 @@ final class Expansion {
         row.ttl(),
         watching,
         null,
-        row.data().txnPuts() == null
-            ? null
-            : Units.count(row.data().keysPerWrite(), "put") + " per transaction");
+        variant(row.data(), watching).orElse(null),
+        layer.compaction().settings().orElse(null));
+  }
+
+  /** Names the settings that distinguish tests, but have no column of their own. */
+  private Optional<String> variant(Data data, @Nullable Watching watching) {
+    return Stream.of(
+            Optional.ofNullable(data.txnPuts())
+                .map(puts -> Units.count(puts, "put") + " per transaction"),
+            Optional.ofNullable(data.stm()).map(Stm::label),
+            Optional.ofNullable(watching).map(Watching::keyWatches).map(KeyWatches::label),
+            layer.compaction().settings().map(PeriodicCompaction::label))
+        .flatMap(Optional::stream)
+        .reduce((first, second) -> first + ", " + second);
   }
 
   private Iterations warmup() {

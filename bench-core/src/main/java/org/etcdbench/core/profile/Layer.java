@@ -34,7 +34,9 @@ record Layer(
     Axis<Integer> nodes,
     Axis<Duration> ttl,
     WatchLayer watch,
-    DatabaseLayer database) {
+    DatabaseLayer database,
+    StmLayer stm,
+    CompactionLayer compaction) {
 
   /** Exceeds the node count of any Kubernetes cluster. */
   private static final int MAX_NODES = 1_000_000;
@@ -63,7 +65,9 @@ record Layer(
         section.axis("nodes", Layer::nodes),
         section.axis("ttl", Bounds.TTL),
         WatchLayer.read(section),
-        DatabaseLayer.read(section));
+        DatabaseLayer.read(section),
+        StmLayer.read(section),
+        CompactionLayer.read(section));
   }
 
   private static int nodes(String name, String text) {
@@ -98,6 +102,8 @@ record Layer(
         nodes.over(below.nodes),
         ttl.over(below.ttl),
         watch.over(below.watch),
-        database.over(below.database));
+        database.over(below.database),
+        stm.over(below.stm),
+        compaction.over(below.compaction));
   }
 }

@@ -138,7 +138,13 @@ final class ScenarioEntries {
     try {
       List<Scenario> scenarios = Expansion.of(entry.layer(), seed);
       scenarios.stream()
-          .flatMap(scenario -> WatchLayer.settingsError(scenario).stream())
+          .flatMap(
+              scenario ->
+                  Stream.of(
+                      WatchLayer.settingsError(scenario),
+                      StmLayer.settingsError(scenario),
+                      CompactionLayer.settingsError(scenario)))
+          .flatMap(Optional::stream)
           .findFirst()
           .ifPresent(settingsError -> problems.add(entry.place(), settingsError));
       return scenarios;

@@ -34,6 +34,6 @@ record ValueSize(@Nullable Integer minBytes, int maxBytes) {
   }
 
   Data data(int keySizeBytes, long keySpace, KeyOrder order, long seed) {
-    return new Data(keySizeBytes, maxBytes, keySpace, order, seed, minBytes, null, null);
+    return new Data(keySizeBytes, maxBytes, keySpace, order, seed, minBytes, null, null, null);
   }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
@@ -16,7 +17,9 @@ record WatchLayer(
     Axis<Boolean> prevKv,
     Axis<String> rewatch,
     Axis<Integer> apiServers,
-    Axis<String> housekeeping) {
+    Axis<String> housekeeping,
+    Axis<Integer> keys,
+    Axis<Integer> streams) {
   static final String NEEDS_RESOURCES =
       "api-servers requires a mix whose calls all name their resource, such as keys: pods";
 
@@ -28,7 +31,12 @@ record WatchLayer(
         section.single(
             "api-servers",
             (name, text) -> new ApiServers(Values.count(name, text), null, null).count()),
-        section.single("housekeeping", Values.text(Call.NAME, "the name of a phase")));
+        section.single("housekeeping", Values.text(Call.NAME, "the name of a phase")),
+        section.single(
+            "watch-keys", (name, text) -> new KeyWatches(Values.count(name, text), 1).keys()),
+        section.single(
+            "watch-streams",
+            (name, text) -> new KeyWatches(1, Values.count(name, text)).streams()));
   }
 
   WatchLayer over(WatchLayer below) {
@@ -37,7 +45,9 @@ record WatchLayer(
         prevKv.over(below.prevKv),
         rewatch.over(below.rewatch),
         apiServers.over(below.apiServers),
-        housekeeping.over(below.housekeeping));
+        housekeeping.over(below.housekeeping),
+        keys.over(below.keys),
+        streams.over(below.streams));
   }
 
   /** Returns one configuration per watcher count; empty if no watchers are configured. */
@@ -59,7 +69,10 @@ record WatchLayer(
                     prevKv.only(servers != null),
                     rewatch.given() ? rewatch.only("") : null,
                     null,
-                    servers))
+                    servers,
+                    keys.given() && count > 0
+                        ? new KeyWatches(keys.only(1), streams.only(1))
+                        : null))
         .toList();
   }
 
@@ -83,6 +96,12 @@ record WatchLayer(
         : Optional.empty();
   }
 
+  private static boolean isPlainLoad(Scenario scenario) {
+    return scenario.driver() == DriverKind.LEAN
+        && scenario.mixed().isEmpty()
+        && scenario.phases().isEmpty();
+  }
+
   /** Returns an error message if the scenario's watch settings are invalid. */
   static Optional<String> settingsError(Scenario scenario) {
     if (scenario.watched().isPresent()
@@ -90,6 +109,10 @@ record WatchLayer(
             || scenario.kinds().stream().anyMatch(kind -> kind.data().existing() != null))) {
       return Optional.of(
           "watchers and api-servers cannot be combined with existing-keys or in-txn");
+    }
+    if (scenario.keyWatches().isPresent() && !isPlainLoad(scenario)) {
+      return Optional.of(
+          "watch-keys requires the lean driver, and cannot be combined with mix or phases");
     }
     Optional<String> ofApiServers = apiServerError(scenario);
     if (ofApiServers.isPresent() || scenario.operations().stream().noneMatch(Operation::watches)) {

@@ -16,6 +16,7 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Stm;
 
 /** Estimates a scenario's writes and the resulting database growth. */
 public final class ScenarioWrites {
@@ -156,18 +157,14 @@ public final class ScenarioWrites {
    */
   public static double raftEntries(Scenario scenario, Duration iterationLimit) {
     Operation operation = scenario.operation();
-    // a request may need a new session, which is granted and revoked
-    double load =
-        sum(
-            scenario,
-            kind -> kind.operation().raftEntries() + (kind.operation().hasLeases() ? 2 : 0));
+    double load = sum(scenario, ScenarioWrites::raftEntriesEach);
     if (operation.endsLeasesAtOnce() && scenario.load() instanceof OpenLoad open) {
       Duration longest = scenario.leases().orElseThrow().plus(iterationLimit);
       load +=
           expiringLeases(scenario) * operation.raftEntries()
               + scenario.measurement().count() * open.peakPerSec() * longest.toSeconds();
     }
-    double sessions = operation.hasLeases() ? 2.0 * scenario.load().conns() : 0;
+    double sessions = holdsLeases(scenario) ? 2.0 * scenario.load().conns() : 0;
     double servers = scenario.apiServers().map(ApiServers::count).orElse(0);
     load += servers * (API_SERVER_START + ApiServers.RAFT_ENTRIES_PER_SEC * seconds(scenario));
     double keys = keysLeft(scenario);
@@ -176,6 +173,16 @@ public final class ScenarioWrites {
     boolean counted = scenario.load() instanceof ClosedLoad && singleKind(scenario);
     double chance = counted ? 0 : CHANCE_SIGMAS * Math.sqrt(load);
     return before(scenario) + load + chance + sessions + deletions;
+  }
+
+  /** A request may need a new session, which is granted and revoked. */
+  private static double raftEntriesEach(Scenario kind) {
+    return kind.stm().map(Stm::raftEntries).orElse(kind.operation().raftEntries())
+        + (holdsLeases(kind) ? 2 : 0);
+  }
+
+  private static boolean holdsLeases(Scenario scenario) {
+    return scenario.operation().hasLeases() || scenario.stm().filter(Stm::locks).isPresent();
   }
 
   /** An upper bound on the keys that the predictable writes of a run leave for its cleanup. */

@@ -184,7 +184,13 @@ public record Finding(Code code, String message) {
     /** A built-in driver's own work per request is a large part of the mean latency. */
     GENERATOR_OVERHEAD(Severity.NOTE),
     /** A built-in driver's own work per request is most of the mean latency. */
-    GENERATOR_DOMINATES(Severity.INVALID);
+    GENERATOR_DOMINATES(Severity.INVALID),
+    /** Says how many of the load's periodic compactions started during the measurement. */
+    COMPACTED(Severity.NOTE),
+    /** None of the load's periodic compactions started during the measurement. */
+    NOT_COMPACTED(Severity.NOTE),
+    /** Says how often STM transactions started again after a conflict. */
+    STM_RETRIES(Severity.NOTE);
 
     private final Severity severity;
 

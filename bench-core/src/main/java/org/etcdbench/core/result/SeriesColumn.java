@@ -57,7 +57,9 @@ public enum SeriesColumn {
   /** Goroutines of a member. */
   GOROUTINES,
   /** The part of a member's resident memory that the Go runtime holds. */
-  HEAP_BYTES;
+  HEAP_BYTES,
+  /** Compactions that the load requested. */
+  COMPACTIONS;
 
   /** The column's name in the file. */
   public String label() {

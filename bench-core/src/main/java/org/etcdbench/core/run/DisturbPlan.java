@@ -135,6 +135,11 @@ public record DisturbPlan(
             scenario.id()
                 + ": tests that use watchers, history or expiry, or that create and delete keys, cannot continue after a member is lost or a write gets no response; use the run command for them");
       }
+      if (scenario.compaction() != null) {
+        throw new IllegalArgumentException(
+            scenario.id()
+                + ": compact-interval applies only to run and capacity; to disturb a load with a compaction, use the event compact");
+      }
       if ("leader".equals(scenario.target().label())) {
         throw new IllegalArgumentException(
             scenario.id()

@@ -7,12 +7,14 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.quota.ScenarioWrites;
+import org.etcdbench.core.run.internal.load.RangeReadTime;
 import org.etcdbench.core.run.internal.prefill.DatabaseTimes;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.prefill.PrefillPace;
 import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Pairing;
@@ -215,7 +217,27 @@ public final class Estimate {
   private static Duration ofLoad(Scenario scenario) {
     return of(scenario, scenario.warmup())
         .plus(of(scenario, scenario.measurement()))
-        .plus(ofPrefill(scenario));
+        .plus(ofPrefill(scenario))
+        .plus(ofPrefilledRanges(scenario));
+  }
+
+  /** On managed members, a read of existing keys finds the set that was prefilled for it. */
+  private static Duration ofPrefilledRanges(Scenario scenario) {
+    Duration all = Duration.ZERO;
+    for (Scenario read : scenario.kinds()) {
+      Data set = read.data();
+      if (set.existing() != null && read.generatesKeys()) {
+        long listed = Math.min(set.keySpace(), read.listed().orElse(Integer.MAX_VALUE));
+        all =
+            all.plus(
+                RangeReadTime.of(
+                    scenario,
+                    read,
+                    set.keySpace(),
+                    listed * (set.keySizeBytes() + set.meanValueBytes())));
+      }
+    }
+    return all;
   }
 
   /**

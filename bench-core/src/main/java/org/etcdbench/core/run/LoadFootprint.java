@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.DoubleBinaryOperator;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.PrefixKeys;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.quota.ScenarioWrites;
 import org.etcdbench.core.run.internal.prefill.PrefillPace;
 import org.etcdbench.core.scenario.ApiServers;
@@ -12,6 +14,7 @@ import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Watching;
 
 /**
@@ -19,7 +22,8 @@ import org.etcdbench.core.scenario.Watching;
  *
  * @param peak the highest load at any one time
  * @param prefill the initial writes of all runs
- * @param raftEntries the total for the plan; empty if a timed closed load makes it unbounded
+ * @param raftEntries the total for the plan; empty if a timed closed load or retries make it
+ *     unbounded
  * @param duration the expected time, including the paced prefill and cleanup
  */
 public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, Duration duration) {
@@ -88,7 +92,8 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
             .multipliedBy(plan.runs())
             .plus(loads);
     boolean bounded =
-        tests.stream().allMatch(test -> !test.writes() || ScenarioWrites.foreseen(test));
+        tests.stream()
+            .allMatch(test -> !test.writes() || (ScenarioWrites.foreseen(test) && !retries(test)));
     double entries =
         plan.runs()
                 * tests.stream()
@@ -97,7 +102,7 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
                             ScenarioWrites.raftEntries(test, plan.iterationLimit())
                                 + ENTRIES_PER_RUN)
                     .sum()
-            + ENTRIES_PER_SEC * duration.toSeconds();
+            + (ENTRIES_PER_SEC + compactionsPerSec(tests)) * duration.toSeconds();
     return new LoadFootprint(
         tests.stream()
             .map(LoadFootprint::peak)
@@ -106,6 +111,19 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
         setup(plan),
         bounded ? OptionalLong.of(Math.round(entries)) : OptionalLong.empty(),
         duration);
+  }
+
+  private static double compactionsPerSec(List<Scenario> tests) {
+    return tests.stream()
+        .flatMap(test -> Stream.ofNullable(test.compaction()))
+        .mapToDouble(compaction -> Units.MS_PER_S / compaction.interval().toMillis())
+        .max()
+        .orElse(0);
+  }
+
+  /** A commit that fails is a raft entry too. */
+  private static boolean retries(Scenario test) {
+    return test.stm().filter(Stm::mayConflict).isPresent() && test.clients().orElse(2) > 1;
   }
 
   private static Duration setupTime(Scenario test) {
@@ -142,14 +160,15 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
   }
 
   private static Peak peak(Scenario test) {
-    int copies = test.watchers() * (test.watched().filter(Watching::prevKv).isPresent() ? 2 : 1);
+    double fanOut = test.eventsPerWrite();
+    double copies = fanOut * (test.watched().filter(Watching::prevKv).isPresent() ? 2 : 1);
     double events = 0;
     double bytes = 0;
     for (Scenario kind : test.kinds()) {
       double perSec =
           kind.load() instanceof OpenLoad ? perSec(kind) : perSec(test) / test.kinds().size();
       boolean event = kind.operation().makesEvent() || kind.operation().usesUpKeys();
-      events += event ? perSec * test.watchers() : 0;
+      events += event ? perSec * fanOut : 0;
       bytes += perSec * (bytesPerRequest(kind) + (event ? copies * pairBytes(kind.data()) : 0));
     }
     return new Peak(
@@ -167,13 +186,15 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
    */
   private static int connections(Scenario test) {
     int conns = test.load().conns();
-    int watching = Math.min(test.watchers(), conns);
+    int watching = test.keyWatches().isPresent() ? 0 : Math.min(test.watchers(), conns);
     return test.apiServers()
-        .map(
-            servers ->
-                2 * (conns + servers.count())
-                    + watching * test.mixed().orElseThrow().keySets().size())
-        .orElse(conns + watching);
+            .map(
+                servers ->
+                    2 * (conns + servers.count())
+                        + watching * test.mixed().orElseThrow().keySets().size())
+            .orElse(conns + watching)
+        + (test.compaction() == null ? 0 : 1)
+        + (test.stm().filter(Stm::locks).isPresent() ? conns : 0);
   }
 
   private static double perSec(Scenario test) {
@@ -186,14 +207,14 @@ public record LoadFootprint(Peak peak, Setup prefill, OptionalLong raftEntries, 
     double pair = values ? pairBytes(kind.data()) : kind.data().keySizeBytes();
     long listed = Math.min(kind.data().keySpace(), kind.listed().orElse(1));
     return pair
-        * kind.data().keysPerWrite()
+        * kind.stm().map(stm -> stm.keys() + stm.writes()).orElse(kind.data().keysPerWrite())
         * (operation.coversAllKeys() && values ? kind.data().keySpace() : listed);
   }
 
   /** Granted leases last their TTL; all others are held by requests that are in flight. */
   private static double leases(Scenario test) {
     Operation operation = test.operation();
-    if (!operation.hasLeases()) {
+    if (!operation.hasLeases() && test.stm().filter(Stm::locks).isEmpty()) {
       return 0;
     }
     if (operation.endsLeasesAtOnce()) {

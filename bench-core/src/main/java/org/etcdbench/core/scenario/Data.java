@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param existing the keys to read in place of generated ones; null for generated keys
  * @param txnPuts the number of consecutive keys that each transaction writes without a comparison;
  *     null for other requests
+ * @param stm the settings of an STM transaction; null for other requests
  */
 public record Data(
     int keySizeBytes,
@@ -28,7 +29,8 @@ public record Data(
     long seed,
     @Nullable Integer leastValueBytes,
     @Nullable ExistingKeys existing,
-    @Nullable Integer txnPuts) {
+    @Nullable Integer txnPuts,
+    @Nullable Stm stm) {
   /** The longest key. */
   public static final int MAX_KEY_BYTES = 32 * 1024;
 
@@ -53,6 +55,9 @@ public record Data(
     if (txnPuts != null) {
       checkTxnPuts(txnPuts, keySizeBytes + valueSizeBytes, keySpace);
     }
+    if (stm != null) {
+      checkStm(stm, keySizeBytes + valueSizeBytes, keySpace);
+    }
     double largest = Math.pow(MAX_RADIX, keySizeBytes);
     if (keySpace > largest) {
       throw new IllegalArgumentException(
@@ -75,10 +80,44 @@ public record Data(
               + " with key-space "
               + keySpace);
     }
+    checkTxnBytes(puts, pairBytes);
+  }
+
+  private static void checkStm(Stm stm, long pairBytes, long keySpace) {
+    if (stm.keys() > keySpace) {
+      throw new IllegalArgumentException(
+          "stm-keys must not exceed key-space, got: " + stm.keys() + " with key-space " + keySpace);
+    }
+    checkTxnBytes(stm.writes(), pairBytes);
+  }
+
+  private static void checkTxnBytes(int puts, long pairBytes) {
     if (puts * pairBytes > MAX_TXN_BYTES) {
       throw new IllegalArgumentException(
           "a transaction of " + puts + " puts would be larger than " + Units.bytes(MAX_TXN_BYTES));
     }
+  }
+
+  /** Creates settings for requests other than STM transactions. */
+  public Data(
+      int keySizeBytes,
+      int valueSizeBytes,
+      long keySpace,
+      KeyOrder keyOrder,
+      long seed,
+      @Nullable Integer leastValueBytes,
+      @Nullable ExistingKeys existing,
+      @Nullable Integer txnPuts) {
+    this(
+        keySizeBytes,
+        valueSizeBytes,
+        keySpace,
+        keyOrder,
+        seed,
+        leastValueBytes,
+        existing,
+        txnPuts,
+        null);
   }
 
   /** Creates settings for generated keys, of which each request writes at most one. */
@@ -89,7 +128,7 @@ public record Data(
       KeyOrder keyOrder,
       long seed,
       @Nullable Integer leastValueBytes) {
-    this(keySizeBytes, valueSizeBytes, keySpace, keyOrder, seed, leastValueBytes, null, null);
+    this(keySizeBytes, valueSizeBytes, keySpace, keyOrder, seed, leastValueBytes, null, null, null);
   }
 
   /** Creates settings with a fixed value size. */
@@ -104,13 +143,24 @@ public record Data(
 
   /** The number of keys that one writing request writes. */
   public int keysPerWrite() {
+    if (stm != null) {
+      return stm.keyChanges();
+    }
     return txnPuts == null ? 1 : txnPuts;
   }
 
   /** Returns a copy with another number of keys. */
   Data withKeySpace(long keys) {
     return new Data(
-        keySizeBytes, valueSizeBytes, keys, keyOrder, seed, leastValueBytes, existing, txnPuts);
+        keySizeBytes,
+        valueSizeBytes,
+        keys,
+        keyOrder,
+        seed,
+        leastValueBytes,
+        existing,
+        txnPuts,
+        stm);
   }
 
   /** The length of values, as tables have it: {@code 256}, {@code 1024..65536}. */
@@ -134,6 +184,7 @@ public record Data(
   /** Returns a copy with the key space cut to fit {@code bytes}, but not below the minimum. */
   Data cutTo(long bytes, long minKeys) {
     long fitting = Math.max(minKeys, (long) (bytes / (keySizeBytes + meanValueBytes())));
-    return withKeySpace(Math.min(keySpace, Math.max(fitting, keysPerWrite())));
+    int keysPerRequest = stm == null ? keysPerWrite() : stm.keys();
+    return withKeySpace(Math.min(keySpace, Math.max(fitting, keysPerRequest)));
   }
 }

@@ -101,7 +101,13 @@ public enum Operation {
    * Creates a new key on a shared lease, which deletes it later: this is how the Kubernetes API
    * server stores an event. Only for a mix with {@link ApiServers}, which do not watch these keys.
    */
-  CREATE_LEASED("Txn", "leased creations", "key", 1, NEEDS_KEYS, WRITES, SHARES_LEASE);
+  CREATE_LEASED("Txn", "leased creations", "key", 1, NEEDS_KEYS, WRITES, SHARES_LEASE),
+
+  /** Reads keys one by one, commits, and starts again after a conflict; see {@link Stm}. */
+  STM("Txn", "STM transactions", "key", 1, WRITES, SEVERAL_CALLS),
+
+  /** Creates a watch on an open stream. Used for a row of a load with {@link KeyWatches}. */
+  CREATE_WATCH("Watch", "watch creations", "key", 0, WATCHES);
 
   private final String method;
   private final String noun;
@@ -134,14 +140,15 @@ public enum Operation {
   /** Returns the operations that a scenario can measure on their own. */
   public static List<Operation> alone() {
     return Arrays.stream(values())
-        .filter(operation -> operation != MIX && operation != CALL && !operation.sharesLease())
+        .filter(operation -> operation != MIX && operation != CALL && operation != CREATE_WATCH)
+        .filter(operation -> !operation.sharesLease())
         .toList();
   }
 
   /** Returns the operations that can be part of a mix. */
   public static List<Operation> ofRequests() {
     return Stream.concat(alone().stream(), Stream.of(CREATE_LEASED))
-        .filter(operation -> !operation.hasLeases() && !operation.watches())
+        .filter(operation -> !operation.hasLeases() && !operation.watches() && operation != STM)
         .toList();
   }
 
@@ -200,9 +207,9 @@ public enum Operation {
     return watches() && needsRevision();
   }
 
-  /** Returns whether a successful request sends watchers an event with a value. */
+  /** Returns whether a successful request sends watchers exactly one event with a value. */
   public boolean makesEvent() {
-    return carriesValue() && !mustMiss() && !sharesLease();
+    return carriesValue() && !mustMiss() && !sharesLease() && !has(SEVERAL_CALLS);
   }
 
   /** Returns whether members count a request as one call of {@link #method}. */

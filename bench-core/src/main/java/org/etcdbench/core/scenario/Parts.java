@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 final class Parts {
   private Parts() {}
 
-  /** Returns the rows for request types, followed by those for watch events. */
+  /**
+   * Returns the rows for request types, for watch events and for watch creations, in this order.
+   */
   static List<Scenario> of(Scenario whole) {
     if (whole.partOfAnother()) {
       return List.of();
@@ -47,8 +49,17 @@ final class Parts {
             whole,
             mix,
             mix.calls().stream().filter(call -> call.operation().makesEvent()).toList());
-    return Watcher.among(watching.watchers()).stream()
-        .map(one -> part(whole, call(Operation.WATCH, whole.data()), load, mix, watching.of(one)));
+    return Stream.concat(
+        watching.rows().stream()
+            .map(
+                one ->
+                    part(whole, call(Operation.WATCH, whole.data()), load, mix, watching.of(one))),
+        whole
+            .keyWatches()
+            .map(
+                keys ->
+                    part(whole, call(Operation.CREATE_WATCH, whole.data()), load, mix, watching))
+            .stream());
   }
 
   private static Call call(Operation operation, Data data) {
@@ -78,6 +89,7 @@ final class Parts {
         whole.ttl(),
         watching,
         whole.database(),
-        whole.variant());
+        whole.variant(),
+        whole.compaction());
   }
 }

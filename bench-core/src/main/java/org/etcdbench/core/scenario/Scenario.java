@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param database the members' initial database; null if empty
  * @param variant an extra property that distinguishes a test, such as {@code 16 puts per
  *     transaction}, or the {@link #parameters} of a custom test; otherwise null
+ * @param compaction the compactions that accompany the load; null for none
  */
 public record Scenario(
     int members,
@@ -53,7 +54,8 @@ public record Scenario(
     @Nullable Duration ttl,
     @Nullable Watching watching,
     @Nullable Database database,
-    @Nullable String variant) {
+    @Nullable String variant,
+    @Nullable PeriodicCompaction compaction) {
 
   /** Fewer clients do not keep a leader busy. */
   private static final int SATURATING_CLIENTS = 32;
@@ -106,6 +108,46 @@ public record Scenario(
     if (target.equals(Target.FOLLOWERS) && members == 1) {
       throw new IllegalArgumentException("target followers needs members >= 2, got: 1");
     }
+  }
+
+  /** Creates a scenario without compactions. */
+  public Scenario(
+      int members,
+      DriverKind driver,
+      Operation operation,
+      @Nullable Consistency consistency,
+      Target target,
+      Load load,
+      Data data,
+      Iterations warmup,
+      Iterations measurement,
+      Duration timeout,
+      @Nullable Integer limit,
+      @Nullable Mix mix,
+      @Nullable String keys,
+      @Nullable Duration ttl,
+      @Nullable Watching watching,
+      @Nullable Database database,
+      @Nullable String variant) {
+    this(
+        members,
+        driver,
+        operation,
+        consistency,
+        target,
+        load,
+        data,
+        warmup,
+        measurement,
+        timeout,
+        limit,
+        mix,
+        keys,
+        ttl,
+        watching,
+        database,
+        variant,
+        null);
   }
 
   /** Creates a scenario without a variant. */
@@ -263,7 +305,8 @@ public record Scenario(
         ttl,
         watching,
         database,
-        variant);
+        variant,
+        compaction);
   }
 
   /** Returns a copy with another initial database; null means an empty one. */
@@ -296,7 +339,8 @@ public record Scenario(
         ttl,
         watching,
         stored,
-        variant);
+        variant,
+        compaction);
   }
 
   /** The database that the members start with; empty if it holds only the test's own keys. */
@@ -332,9 +376,28 @@ public record Scenario(
     return watched().map(Watching::apiServers);
   }
 
+  /** Returns the settings of watchers on single keys, if the scenario has such watchers. */
+  public Optional<KeyWatches> keyWatches() {
+    return watched().map(Watching::keyWatches);
+  }
+
+  /** Returns the settings of an STM transaction; empty for other operations. */
+  public Optional<Stm> stm() {
+    return operation == Operation.STM
+        ? Optional.of(Objects.requireNonNullElse(data.stm(), Stm.DEFAULT))
+        : Optional.empty();
+  }
+
   /** Returns the number of watchers. */
   public int watchers() {
     return watching == null ? 0 : watching.watchers();
+  }
+
+  /** Returns the mean number of watchers that receive a write; an estimate for random keys. */
+  public double eventsPerWrite() {
+    return keyWatches()
+        .map(keys -> keys.eventsPerWrite(watchers(), data.keySpace(), data.keyOrder()))
+        .orElse((double) watchers());
   }
 
   /** Returns the scenario to send: the background writes for an expiry test, else this one. */
@@ -364,12 +427,15 @@ public record Scenario(
 
   /** Returns whether any request changes data. */
   public boolean writes() {
-    return kinds().stream().anyMatch(kind -> kind.operation.writes());
+    return kinds().stream()
+        .anyMatch(kind -> kind.operation.writes() && kind.data.keysPerWrite() > 0);
   }
 
   /** Returns whether requests wait for a quorum, as writes and linearizable reads do. */
   public boolean needsQuorum() {
-    return writes() || consistency == Consistency.LINEARIZABLE;
+    return writes()
+        || consistency == Consistency.LINEARIZABLE
+        || stm().filter(stm -> stm.isolation().readsOneRevision()).isPresent();
   }
 
   /**

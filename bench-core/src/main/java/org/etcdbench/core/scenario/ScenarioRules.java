@@ -56,6 +56,10 @@ final class ScenarioRules {
       throw new IllegalArgumentException(
           "range reads one key; use list for existing-keys with an end or a prefix");
     }
+    if (data.stm() != null && operation != Operation.STM) {
+      throw new IllegalArgumentException(
+          "stm settings apply only to stm, got: " + operation.label());
+    }
     if (data.txnPuts() != null && operation != Operation.TXN) {
       throw new IllegalArgumentException("txn-puts applies only to txn, got: " + operation.label());
     }

@@ -108,8 +108,10 @@ public final class SteadyLoads {
             test.watched().orElseThrow().prevKv(),
             null,
             null,
-            new ApiServers(servers.count(), servers.nodes(), null)),
+            new ApiServers(servers.count(), servers.nodes(), null),
+            null),
         test.database(),
-        test.variant());
+        test.variant(),
+        test.compaction());
   }
 }

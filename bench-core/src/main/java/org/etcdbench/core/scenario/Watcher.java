@@ -10,19 +10,23 @@ public enum Watcher {
   /** The watcher whose receipt means that half of the watchers have the event. */
   MEDIAN,
   /** The last watcher to receive the event. */
-  LAST;
+  LAST,
+  /** All watchers, so that each write counts once for each watcher that receives it. */
+  EVERY;
 
   /** The name used in tables and files. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the 1-based rank among the given number of watchers. */
+  /**
+   * Returns the 1-based rank among the given number of watchers; the highest for {@link #EVERY}.
+   */
   public int rank(int watchers) {
     return switch (this) {
       case FIRST -> 1;
       case MEDIAN -> (watchers + 1) / 2;
-      case LAST -> watchers;
+      case LAST, EVERY -> watchers;
     };
   }
 

@@ -15,7 +15,7 @@ final class ArrivalBlock {
 
   private final int watchers;
 
-  /** Per write: the number of watchers that received it, plus the EXPECTED flag. */
+  /** Per write: the number of watchers that received it or are excused, plus the EXPECTED flag. */
   private final AtomicIntegerArray counts = new AtomicIntegerArray(WRITES);
 
   private final AtomicInteger complete = new AtomicInteger();
@@ -33,11 +33,20 @@ final class ArrivalBlock {
     if (checkDuplicate(watcher, write)) {
       return 0;
     }
-    int count = counts.incrementAndGet(write) & ~EXPECTED;
+    int count = counts.updateAndGet(write, before -> (before + 1) | EXPECTED) & ~EXPECTED;
+    noteComplete(count);
+    return count > watchers ? 0 : count;
+  }
+
+  /** Counts these many watchers as having a write that is yet to be sent. */
+  void excuse(int write, int excused) {
+    noteComplete(counts.addAndGet(write, excused));
+  }
+
+  private void noteComplete(int count) {
     if (count == watchers && complete.incrementAndGet() == WRITES) {
       received = null;
     }
-    return count;
   }
 
   private boolean checkDuplicate(int watcher, int write) {
@@ -65,7 +74,7 @@ final class ArrivalBlock {
     long missing = 0;
     for (int write = 0; write < WRITES && complete.get() < WRITES; write++) {
       int count = counts.get(write);
-      missing += count == 0 ? 0 : watchers - (count & ~EXPECTED);
+      missing += (count & EXPECTED) == 0 ? 0 : Math.max(0, watchers - (count & ~EXPECTED));
     }
     return missing;
   }

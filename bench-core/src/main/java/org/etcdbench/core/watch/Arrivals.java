@@ -58,6 +58,14 @@ final class Arrivals {
     block(write).expect(place(write));
   }
 
+  /**
+   * Limits a write that is yet to be sent to the first {@code audience} watchers. The others count
+   * as having it, so that {@link #add} still returns the number of all watchers for its last event.
+   */
+  void limit(long write, int audience) {
+    block(write).excuse(place(write), watchers - audience);
+  }
+
   /** How many events are yet to arrive. */
   long missing() {
     AtomicReferenceArray<@Nullable ArrivalBlock> known = blocks;

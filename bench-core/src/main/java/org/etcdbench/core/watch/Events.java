@@ -1,8 +1,6 @@
 package org.etcdbench.core.watch;
 
-/**
- * Notified when the first, median and last watcher receive a write. Called from multiple threads.
- */
+/** Notified when a watcher that has a row receives a write. Called from multiple threads. */
 public interface Events {
   /** A listener that does nothing. */
   Events NONE = (row, dueNs, sentNs, receivedNs) -> {};
@@ -10,7 +8,7 @@ public interface Events {
   /**
    * Called when an event arrives. Times are clock readings.
    *
-   * @param row an index into {@link org.etcdbench.core.scenario.Watcher#among}
+   * @param row an index into {@link org.etcdbench.core.scenario.Watching#rows}
    * @param dueNs when the write was due
    * @param sentNs when the write was sent
    */

@@ -11,10 +11,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.WatchConnection;
 import org.etcdbench.core.driver.WatchedKeys;
+import org.etcdbench.core.driver.internal.calls.KeyStream;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.time.Time;
@@ -25,8 +27,8 @@ import org.etcdbench.core.workload.WriteMark;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of a run, each of which must receive every write exactly once and in order. Writes
- * may be marked concurrently; other methods must not be called concurrently.
+ * The watchers of a run, each of which must receive every write of its keys exactly once and in
+ * order. Writes may be marked concurrently; other methods must not be called concurrently.
  */
 public final class Watchers implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(2);
@@ -36,9 +38,18 @@ public final class Watchers implements AutoCloseable {
   private final List<WatchedKeys> sets;
   private final int count;
   private final WorkerShare worker;
-  private final int[] ranks;
+  private final Watching watching;
+
+  /** Null if every watcher watches all keys. */
+  private final @Nullable Audiences audiences;
+
+  /** The most watchers that receive one write. */
+  private final int fanOut;
+
+  private final Watcher[] rows;
   private final Arrivals arrivals;
   private final List<WatcherGroup> groups = new ArrayList<>();
+  private final List<KeyWatcherStream> streams = new ArrayList<>();
   private final AtomicLong marked = new AtomicLong();
   private final LongAdder duplicates = new LongAdder();
   private final LongAdder outOfOrder = new LongAdder();
@@ -60,9 +71,11 @@ public final class Watchers implements AutoCloseable {
     this.time = time;
     this.driver = driver;
     this.count = worker.of(watching.watchers());
-    this.ranks =
-        Watcher.among(watching.watchers()).stream().mapToInt(one -> one.rank(count)).toArray();
-    this.arrivals = new Arrivals(count);
+    this.watching = watching;
+    this.audiences = watching.keyWatches() == null ? null : new Audiences(count, load);
+    this.fanOut = audiences == null ? count : audiences.largest();
+    this.rows = watching.rows().toArray(Watcher[]::new);
+    this.arrivals = new Arrivals(fanOut);
     this.sets = written.stream().map(set -> under(set).withPrevKv(watching.prevKv())).toList();
   }
 
@@ -91,6 +104,26 @@ public final class Watchers implements AutoCloseable {
     return open();
   }
 
+  /**
+   * Starts to create the watchers of single keys. The streams take turns with these connections of
+   * the lean driver, and end with them. A stream that fails counts as {@link #lost}.
+   *
+   * @param creations receives the times of each watch's request and confirmation
+   */
+  public void watchKeysOver(List<Connection> carriers, Events creations) {
+    Audiences keys = Objects.requireNonNull(audiences, "the watchers watch all keys");
+    int all = Objects.requireNonNull(watching.keyWatches()).streams();
+    for (int i = 0; i < all; i++) {
+      Connection carrier = carriers.get(i % carriers.size());
+      KeyWatcherStream.Place place =
+          new KeyWatcherStream.Place(carrier.endpoint().member(), i, all, count);
+      KeyWatcherStream stream =
+          new KeyWatcherStream(this, keys, place, watching.prevKv(), time, creations);
+      streams.add(stream);
+      ((KeyStream.Carrier) carrier).open(stream);
+    }
+  }
+
   private CompletableFuture<Void> open() {
     connections = groups.stream().flatMap(group -> group.connect(driver).stream()).toList();
     return CompletableFuture.allOf(
@@ -116,18 +149,33 @@ public final class Watchers implements AutoCloseable {
 
   /** The number of result rows for event latency. */
   public int rows() {
-    return ranks.length;
+    return rows.length;
+  }
+
+  /** The watcher of each of these rows. */
+  public List<Watcher> rowWatchers() {
+    return List.of(rows);
   }
 
   /** Replaces the listener. The old listener is not called after this returns. */
   public void tell(Events events) {
     groups.forEach(group -> group.tell(events));
+    streams.forEach(stream -> stream.tell(events));
   }
 
   /** Marks a value that is about to be written; returns the number of the write. */
   public long mark(byte[] value, long dueNs, long sentNs) {
     long write = marked.getAndIncrement();
     WriteMark.write(value, worker.amongAll(write), dueNs, sentNs);
+    return write;
+  }
+
+  /** Like {@link #mark(byte[], long, long)}, for a write that only this key's watchers receive. */
+  public long mark(byte[] key, byte[] value, long dueNs, long sentNs) {
+    long write = mark(value, dueNs, sentNs);
+    if (audiences != null) {
+      arrivals.limit(write, audiences.size(key));
+    }
     return write;
   }
 
@@ -149,8 +197,8 @@ public final class Watchers implements AutoCloseable {
     } else if (!inOrder) {
       outOfOrder.increment();
     }
-    for (int row = 0; row < ranks.length; row++) {
-      if (ranks[row] == rank) {
+    for (int row = 0; row < rows.length && rank > 0; row++) {
+      if (rows[row] == Watcher.EVERY || rows[row].rank(fanOut) == rank) {
         events.arrived(row, WriteMark.dueNs(mark), WriteMark.sentNs(mark), time.nanoTime());
       }
     }

@@ -86,7 +86,9 @@ final class ResultMerger {
         all.stream().flatMap(part -> Stream.ofNullable(part.generator())).toList();
     return new LoopResult.Part(
         IterationRecording.merge(all.stream().map(LoopResult.Part::recording).toList()),
-        generators.isEmpty() ? null : generator(generators));
+        generators.isEmpty() ? null : generator(generators),
+        // only a load with one sender has parts with a window of their own
+        all.get(0).windowNs());
   }
 
   private static GeneratorResult generator(List<GeneratorResult> all) {

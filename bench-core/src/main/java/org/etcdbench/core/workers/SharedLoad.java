@@ -27,10 +27,13 @@ public record SharedLoad(
     boolean logged) {
   /**
    * The number of workers that can share a scenario. Each needs at least one of the connections,
-   * clients, watchers and consumable keys. Operations timed across clients need a single clock.
+   * clients, watchers and consumable keys. Operations timed across clients, and watchers of single
+   * keys, need a single clock.
    */
   public static int senders(Scenario scenario, int workers) {
-    if (scenario.operation().takesTurns() || scenario.operation().endsLeasesAtOnce()) {
+    if (scenario.operation().takesTurns()
+        || scenario.operation().endsLeasesAtOnce()
+        || scenario.keyWatches().isPresent()) {
       return 1;
     }
     LongStream keys =

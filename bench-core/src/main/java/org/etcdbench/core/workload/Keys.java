@@ -117,6 +117,30 @@ public final class Keys {
     }
   }
 
+  /**
+   * Fills the buffer with distinct whole keys, of which every selection and order is equally likely
+   * (Floyd's algorithm P; Bentley and Floyd 1987).
+   */
+  void writeDistinct(long requestIndex, byte[] buffer) {
+    long[] chosen = new long[buffer.length / lengthBytes()];
+    for (int count = 0; count < chosen.length; count++) {
+      long highest = data.keySpace() - chosen.length + count;
+      long drawn = Randoms.below(highest + 1, data.seed(), requestIndex * chosen.length + count);
+      int found = 0;
+      while (found < count && chosen[found] != drawn) {
+        found++;
+      }
+      int place = found == count ? 0 : found + 1;
+      System.arraycopy(chosen, place, chosen, place + 1, count - place);
+      chosen[place] = found == count ? drawn : highest;
+    }
+    for (int i = 0; i < chosen.length; i++) {
+      int at = i * lengthBytes();
+      System.arraycopy(prefix, 0, buffer, at, prefix.length);
+      writeDigits(chosen[i], buffer, at + prefix.length, at + lengthBytes());
+    }
+  }
+
   private void writeDigits(long number, byte[] key, int from, int to) {
     long rest = number;
     for (int at = to - 1; at >= from; at--) {

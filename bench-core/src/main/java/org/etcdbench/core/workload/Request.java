@@ -137,7 +137,7 @@ public final class Request {
     return consistency == Consistency.SERIALIZABLE;
   }
 
-  /** The key; the array is overwritten for the next request. */
+  /** The key, or all keys of a transaction. The array is overwritten for the next request. */
   public byte[] key() {
     return key;
   }

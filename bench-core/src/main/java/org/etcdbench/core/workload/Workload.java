@@ -6,8 +6,10 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.ExistingKeys;
+import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Stm;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,9 @@ public final class Workload {
   private final long lastNumber;
 
   private final Request.@Nullable Page page;
+
+  /** The number of requests after which the keys repeat; null if they do not. */
+  private final @Nullable Integer keyCycle;
 
   /** Set before the first request is created. */
   private volatile long pastRevision;
@@ -66,6 +71,7 @@ public final class Workload {
             keyPrefix,
             scenario.data(),
             turns ? Turnover.numbers(scenario.data().keySpace()) : scenario.data().keySpace());
+    this.keyCycle = scenario.keyWatches().map(KeyWatches::keys).orElse(null);
     this.values = new Values(scenario.data());
     this.lastNumber = Math.max(0, scenario.data().keySpace() - scenario.listed().orElse(1));
     this.page =
@@ -194,6 +200,10 @@ public final class Workload {
   }
 
   private byte[] newKeyBuffer() {
+    Stm stm = data().stm();
+    if (stm != null) {
+      return new byte[stm.keys() * keys.lengthBytes()];
+    }
     if (data().txnPuts() != null) {
       return new byte[data().keysPerWrite() * keys.lengthBytes()];
     }
@@ -221,6 +231,8 @@ public final class Workload {
   void fill(Request request, long index, long number) {
     if (request.txnPuts() > 0) {
       keys.writeConsecutive(index * request.txnPuts(), request.key());
+    } else if (data().stm() != null) {
+      keys.writeDistinct(index, request.key());
     } else if (data().existing() == null) {
       keys.write(number, request.key());
     }
@@ -232,10 +244,15 @@ public final class Workload {
     }
   }
 
+  /** Returns the first key that the request with this index accesses, in a new array. */
+  public byte[] keyOf(long index) {
+    return keys.key(numberFor(index));
+  }
+
   /** Returns the number of the first key that a request accesses. */
   long numberFor(long index) {
     if (!scenario.operation().hasRange()) {
-      return keys.numberFor(index);
+      return keys.numberFor(keyCycle == null ? index : index % keyCycle);
     }
     return scenario.operation().coversAllKeys() ? 0 : Math.min(keys.numberFor(index), lastNumber);
   }

@@ -35,7 +35,7 @@ class ProblemsTest {
             "dir/p.yaml:2:1: unknown key 'konns' (did you mean 'conns'?); docs/reference/profile-keys.md lists all keys",
             "dir/p.yaml:3:7: seed must be a whole number, got: 'x'",
             "dir/p.yaml:4:14: members must be 1..9, got: 99",
-            "dir/p.yaml:6:16: operation must be put, range, txn, list, keys, count, delete, create, remove, conflict, list-all, history, watch, catch-up, grant, keep-alive, lock, election, takeover or expiry, got: 'putt'",
+            "dir/p.yaml:6:16: operation must be put, range, txn, list, keys, count, delete, create, remove, conflict, list-all, history, watch, catch-up, grant, keep-alive, lock, election, takeover, expiry or stm, got: 'putt'",
             "dir/p.yaml:7:12: conns 5 > clients 1: 4 of the connections would be idle; set idle-conns: true if this is intended",
             "dir/p.yaml:8:5: unknown key 'runs' ('runs' is a top-level key); docs/reference/profile-keys.md lists all keys",
             "dir/p.yaml:10:13: target m5 must be leader, followers, all or one of the 3 members: m1, m2, m3",
@@ -160,7 +160,7 @@ class ProblemsTest {
       delimiter = '|',
       textBlock =
           """
-          {target: all}                                | 3  | operation is missing; set it here or at the top level to one of: put, range, txn, list, keys, count, delete, create, remove, conflict, list-all, history, watch, catch-up, grant, keep-alive, lock, election, takeover, expiry, or set mix
+          {target: all}                                | 3  | operation is missing; set it here or at the top level to one of: put, range, txn, list, keys, count, delete, create, remove, conflict, list-all, history, watch, catch-up, grant, keep-alive, lock, election, takeover, expiry, stm, or set mix
           {operation: range, limit: 5}                 | 29 | limit applies only to list, list-all and keys, and this scenario uses none of them
           {operation: list, limit: 9000, value-size: 20000}  | 46 | a list of 9000 keys with values of 19.5 KiB would be larger than 128.0 MiB; reduce limit or value-size
           {operation: put, consistency: linearizable}  | 33 | consistency applies only to reads, and this scenario has none

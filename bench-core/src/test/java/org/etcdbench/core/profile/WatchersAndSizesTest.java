@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,17 @@ class WatchersAndSizesTest {
     assertThat(scenarios("{ operation: put, watchers: [0, 1, 2, 100] }"))
         .extracting(scenario -> scenario.parts().size())
         .containsExactly(0, 1, 2, 3);
+  }
+
+  @Test
+  void eachRateHasItsOwnRowsForWatchersOfSingleKeys() throws ProfileException {
+    List<Scenario> rows =
+        scenarios("{ operation: watch, watch-keys: 2, rate: [10, 20] }").stream()
+            .flatMap(test -> test.parts().stream())
+            .toList();
+
+    assertThat(rows).extracting(Scenario::id).hasSize(6).doesNotHaveDuplicates();
+    assertThat(rows).extracting(Scenario::load).hasOnlyElementsOfType(OpenLoad.class);
   }
 
   @ParameterizedTest
@@ -41,6 +53,22 @@ class WatchersAndSizesTest {
         "{ operation: put, watchers: 1, value-size: 8 } | value-size must be >= 24",
         "{ operation: put, watchers: 100001 } | watchers must be 0..100000",
         "{ operation: watch, driver: loopback } | watchers require an etcd cluster",
+        "{ operation: put, watch-keys: 5 }                     | watch-keys requires watchers",
+        "{ operation: watch, watch-streams: 5 }                | watch-streams requires watch-keys",
+        "{ operation: watch, watch-keys: 1, watch-streams: 11 } | watchers must be at least watch-streams",
+        "{ operation: watch, watch-keys: 1, driver: jetcd }    | watch-keys requires the lean driver",
+        "{ mix: { put: 50, range: 50 }, watchers: 1, watch-keys: 1 } | cannot be combined with mix",
+        "{ operation: stm, watchers: 1 }                       | watchers requires",
+        "{ operation: put, stm-locker: rpc }                   | apply only to stm",
+        "{ operation: stm, stm-keys: 2, stm-writes: 3 }        | stm-writes must be 0..2",
+        "{ operation: stm, stm-keys: 2, key-space: 1 }         | stm-keys must not exceed key-space",
+        "{ operation: stm, stm-keys: 20, value-size: 1MiB }    | would be larger than",
+        "{ operation: stm, key-order: hot }                    | key-order uniform",
+        "{ operation: stm, driver: loopback }                  | stm requires the lean driver",
+        "{ operation: put, compact-keep: 5 }                   | compact-keep requires compact-interval",
+        "{ operation: put, compact-interval: 1ms }             | compact-interval must be between",
+        "{ operation: history, compact-interval: 1s }          | cannot be combined with history",
+        "{ operation: put, compact-interval: 1s, driver: loopback } | requires an etcd cluster",
         "{ operation: range, watchers: 5 } | watchers",
         "{ operation: watch, rewatch: never } | rewatch",
         "{ operation: range, key-space: 2gb } | a size like 500MiB or 2GB",

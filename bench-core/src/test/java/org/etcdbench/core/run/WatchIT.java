@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.EtcdForTests;
+import org.etcdbench.core.cluster.SlowLink;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
@@ -115,6 +116,60 @@ class WatchIT {
         .extracting(part -> part.ok().sumNs())
         .isSorted()
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void watchersOfSingleKeysGetTheWritesOfTheirKeysOverTheLoadsConnections() throws Exception {
+    Plan plan =
+        plan(
+            "operation: watch, watchers: 10, watch-keys: 4, watch-streams: 5, load: 3/3, measurement: { iterations: 2, total: 40 }");
+
+    MeasuredRun measured = run(plan, driver(plan));
+
+    assertThat(brokenPromises(measured)).isEmpty();
+    // every event, the last event of each write, and the creations
+    assertThat(measured.parts())
+        .extracting(part -> part.ok().count())
+        .containsExactly(200L, 80L, 10L);
+  }
+
+  @Test
+  void aDelayOfTheMemberIsPartOfEveryEventAndCreation() throws Exception {
+    MeasuredRun measured = watchKeysDelayedBy(Duration.ofMillis(50));
+
+    assertThat(measured.parts())
+        .allSatisfy(part -> assertThat(part.ok().minNs() / 1e6).isGreaterThanOrEqualTo(50));
+    // each of the two streams creates its three watches one after the other
+    assertThat(measured.parts().get(2).measured().get(0).windowNs() / 1e6)
+        .isGreaterThanOrEqualTo(150);
+  }
+
+  @Test
+  @TimingTest
+  void eventsAndCreationsTakeLittleMoreThanTheDelayOfTheMember() throws Exception {
+    assertThat(watchKeysDelayedBy(Duration.ofMillis(200)).parts())
+        .allSatisfy(part -> assertThat(part.ok().percentileNs(50) / 1e6).isBetween(200.0, 220.0));
+  }
+
+  private static MeasuredRun watchKeysDelayedBy(Duration delay) throws Exception {
+    Plan plan =
+        plan(
+            "operation: watch, watchers: 6, watch-keys: 2, watch-streams: 2, load: 1/1, measurement: { iterations: 1, total: 6 }");
+    try (SlowLink link = SlowLink.to(cluster.endpoints().get(0).uri());
+        Driver direct = driver(plan)) {
+      link.delayResponses(delay);
+      return run(
+          plan,
+          new Driver() {
+            @Override
+            public Connection connect(Endpoint endpoint) {
+              return direct.connect(new Endpoint(endpoint.member(), link.url()));
+            }
+
+            @Override
+            public void close() {}
+          });
+    }
   }
 
   @Test

@@ -23,6 +23,8 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.Watcher;
+import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.report.compare.internal.ComparedKeys;
 import org.etcdbench.report.internal.StatedKeys;
 
@@ -155,9 +157,13 @@ public final class RowWords {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
-  /** Converts the first letter to lower case. Units and the names of custom tests keep theirs. */
+  /**
+   * Converts the first letter to lower case. Units, STM and the names of custom tests keep theirs.
+   */
   public static String uncapitalized(String text) {
-    return text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
+    return text.startsWith(Operation.STM.noun())
+        ? text
+        : text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1);
   }
 
   /** A finding's message as a sentence. The names etcd and etcdctl keep their case. */
@@ -273,7 +279,7 @@ public final class RowWords {
     String noun =
         row.scenario().operation().noun()
             + extent(row)
-            + row.key(ScenarioKey.WATCHER).map(one -> " at the " + one + " watcher").orElse("")
+            + row.key(ScenarioKey.WATCHER).map(RowWords::watcher).orElse("")
             + row.key(ScenarioKey.KEY_SET)
                 .map(keys -> custom ? " of " + keys : " (" + keys + ")")
                 .orElse("")
@@ -281,6 +287,10 @@ public final class RowWords {
     return row.key(ScenarioKey.CONSISTENCY)
         .map(consistency -> consistency + " " + noun)
         .orElse(noun);
+  }
+
+  private static String watcher(String label) {
+    return (label.equals(Watcher.EVERY.label()) ? " at " : " at the ") + label + " watcher";
   }
 
   private static String extent(ScenarioResult row) {
@@ -301,8 +311,13 @@ public final class RowWords {
     if (scenario.operation().endsLeasesAtOnce()) {
       return "were late by";
     }
-    if (scenario.operation().watches()) {
-      return scenario.operation().catchesUp() ? "took" : "arrived after";
+    if (scenario.operation().catchesUp()) {
+      return "took";
+    }
+    if (scenario.operation() == Operation.WATCH) {
+      boolean every =
+          scenario.watched().map(Watching::watcher).filter(Watcher.EVERY::equals).isPresent();
+      return every && scenario.load() instanceof ClosedLoad ? "" : "arrived after";
     }
     return scenario.operation().takesTurns() || scenario.whileLeasesEnd() ? "took" : "";
   }

@@ -1,8 +1,11 @@
 package org.etcdbench.report.imported;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.OptionalInt;
+import org.etcdbench.core.internal.GoDuration;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -86,7 +89,10 @@ final class BenchmarkSettings {
     if (!interval.matches("0[a-z]*")) {
       scenario.addVariant(
           "compaction every "
-              + interval
+              + GoDuration.parseNs(interval)
+                  .map(Duration::ofNanos)
+                  .map(Durations::format)
+                  .orElse(interval)
               + " to the last "
               + call.flag(Flag.COMPACT_INDEX_DELTA)
               + " revisions");

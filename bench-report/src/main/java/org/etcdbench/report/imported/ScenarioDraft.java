@@ -146,6 +146,7 @@ final class ScenarioDraft {
             0,
             null,
             null,
+            null,
             null),
         new Iterations(0, ANY_LENGTH),
         new Iterations(1, ANY_LENGTH),
@@ -158,7 +159,8 @@ final class ScenarioDraft {
         ttl(operation),
         watching(),
         database(),
-        variant());
+        variant(),
+        null);
   }
 
   private @Nullable String variant() {
@@ -194,7 +196,7 @@ final class ScenarioDraft {
             : null;
     return one == null && !known.containsKey(ScenarioKey.WATCHERS)
         ? null
-        : new Watching(number(ScenarioKey.WATCHERS, 1), false, null, one, null);
+        : new Watching(number(ScenarioKey.WATCHERS, 1), false, null, one, null, null);
   }
 
   private @Nullable Duration ttl(Operation operation) {
@@ -205,7 +207,7 @@ final class ScenarioDraft {
 
   /** Creates a placeholder mix: a table gives only the name, and lists the calls as rows. */
   private static Mix mix(String name) {
-    Data any = new Data(ANY_KEY_SIZE, 0, 1, KeyOrder.SEQUENTIAL, 0, null, null, null);
+    Data any = new Data(ANY_KEY_SIZE, 0, 1, KeyOrder.SEQUENTIAL, 0, null, null, null, null);
     return new Mix(List.of(new Call(Operation.PUT, null, null, any, null, 1, null)), name, null);
   }
 

@@ -41,6 +41,7 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
     InvocationSpread.stealWarning(results).ifPresent(warnings::add);
     sentence(Finding.Code.SHARED_TLS_PORT).filter(any -> portMatters()).ifPresent(warnings::add);
     Stream.of(
+            Finding.Code.NOT_COMPACTED,
             Finding.Code.MEMBERS_LEFT_OUT,
             Finding.Code.TLS_FALLBACK,
             Finding.Code.DB_SIZE_DIFFERS,
@@ -50,8 +51,11 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
   }
 
   private Optional<String> sentence(Finding.Code code) {
-    return Results.rows(results)
-        .flatMap(Results::findings)
+    return sentence(code, Results.rows(results));
+  }
+
+  private static Optional<String> sentence(Finding.Code code, Stream<ScenarioResult> rows) {
+    return rows.flatMap(Results::findings)
         .filter(finding -> finding.code() == code)
         .findFirst()
         .map(finding -> RowWords.sentence(finding.message()));
@@ -59,9 +63,14 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
 
   /** The advice on a lagging watcher, which is first named unless the bottleneck does that. */
   private Optional<String> laggingWatcher() {
-    return hasCause(Cause.Kind.LAGGING_WATCHER)
-        ? Optional.of(WATCHER_ADVICE)
-        : sentence(Finding.Code.LAGGING_WATCHER).map(text -> text + " " + WATCHER_ADVICE);
+    // a test's own watchers explain the lag, so there is no client to find
+    List<ScenarioResult> unwatched =
+        Results.rows(results).filter(row -> row.scenario().watchers() == 0).toList();
+    if (hasCause(Cause.Kind.LAGGING_WATCHER, unwatched.stream())) {
+      return Optional.of(WATCHER_ADVICE);
+    }
+    return sentence(Finding.Code.LAGGING_WATCHER, unwatched.stream())
+        .map(text -> text + " " + WATCHER_ADVICE);
   }
 
   /** A complete result shows errors in its status, and a lost host already explains them. */
@@ -78,7 +87,8 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
 
   /** Another TLS port adds no throughput under a light load, or while the leader's link is full. */
   private boolean portMatters() {
-    return !hasCause(Cause.Kind.LEADER_LINK) && !Results.rows(results).allMatch(Warnings::isLight);
+    return !hasCause(Cause.Kind.LEADER_LINK, Results.rows(results))
+        && !Results.rows(results).allMatch(Warnings::isLight);
   }
 
   /** Lists are heavy at any rate. */
@@ -92,9 +102,8 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
         && !Results.has(row.verdict().findings(), Finding.Code.OVERLOADED);
   }
 
-  private boolean hasCause(Cause.Kind kind) {
-    return Results.rows(results)
-        .flatMap(row -> row.foundCause().stream())
+  private static boolean hasCause(Cause.Kind kind, Stream<ScenarioResult> rows) {
+    return rows.flatMap(row -> row.foundCause().stream())
         .anyMatch(cause -> cause.kind() == kind || cause.also().contains(kind));
   }
 

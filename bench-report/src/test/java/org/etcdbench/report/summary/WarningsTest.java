@@ -3,12 +3,16 @@ package org.etcdbench.report.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileException;
+import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +58,27 @@ class WarningsTest {
         CapacitySamples.at(3, perSec),
         List.of(samples.run(ResultSamples.put(3), 1, 2, 0)),
         new Finding(Finding.Code.SHARED_TLS_PORT, "one port"));
+
+    assertThat(Summary.of(samples.build()).warnings()).hasSize(warnings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "100, 0"})
+  void advisesToFindALaggingWatcherUnlessTheTestHasItsOwn(int watchers, int warnings)
+      throws ProfileException {
+    Scenario test =
+        Profiles.parse(
+                "p.yaml",
+                "scenarios: [{ operation: put, watchers: " + watchers + " }]",
+                List.of(),
+                MemberNames.ours())
+            .scenarios()
+            .get(0);
+    ResultSamples samples = new ResultSamples();
+    samples.row(
+        test,
+        List.of(samples.run(ResultSamples.put(3), 1, 2, 0)),
+        new Finding(Finding.Code.LAGGING_WATCHER, "a watcher lags"));
 
     assertThat(Summary.of(samples.build()).warnings()).hasSize(warnings);
   }

@@ -39,7 +39,17 @@ public final class BenchmarkHelp {
               "Mix transactions that read with those that write",
               "--rw-ratio=4",
               "--clients=32 --limit=100"),
+          new Topic(
+              "stm",
+              "Run transactions that start again after a conflict",
+              "--txn-wr-percent=100",
+              "--clients=10 --keys=100 --keys-per-txn=4"),
           new Topic("lease-keepalive", "Renew leases", "--clients=10", "--total=1000"),
+          new Topic(
+              "watch",
+              "Create watches, and measure how fast they receive events",
+              "--put-rate=100",
+              "--streams=100 --put-total=100"),
           new Topic(
               "watch-latency",
               "Measure the time until watchers receive a write",

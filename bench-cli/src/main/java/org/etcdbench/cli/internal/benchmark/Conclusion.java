@@ -45,6 +45,9 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
           Finding.Code.SLOW_APPLY,
           Finding.Code.MEMBER_STALLED);
 
+  private static final Set<Finding.Code> FACTS =
+      Set.of(Finding.Code.KEYS_READ, Finding.Code.COMPACTED, Finding.Code.STM_RETRIES);
+
   /** A shorter run spans fewer than five of etcd's heartbeats and backend commits. */
   private static final double BRIEF_MS = 500;
 
@@ -53,7 +56,7 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
     Summary summary = Summary.of(result);
     List<String> lines = new ArrayList<>();
     keys().ifPresent(lines::add);
-    lines.addAll(keysRead());
+    lines.addAll(facts());
     if (result.valid()) {
       lines.add("VALID: " + figures());
     } else {
@@ -78,14 +81,25 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
     return lines;
   }
 
-  /** Says how many keys a read of {@code txn-mixed} returned. */
-  public List<String> keysRead() {
-    return Results.runs(result)
-        .flatMap(run -> run.findings().stream())
-        .filter(finding -> finding.code() == Finding.Code.KEYS_READ)
-        .map(finding -> RowWords.capitalized(finding.message()))
+  /** Says what the load did that its figures do not show, such as its retries. */
+  public List<String> facts() {
+    return result.scenarios().stream()
+        .flatMap(
+            row ->
+                row.runs().stream()
+                    .flatMap(run -> run.findings().stream())
+                    .filter(finding -> FACTS.contains(finding.code()))
+                    .map(finding -> RowWords.capitalized(size(row) + finding.message())))
         .distinct()
         .toList();
+  }
+
+  /** Empty unless the result has several cluster sizes. */
+  private String size(ScenarioResult row) {
+    int members = row.scenario().members();
+    return result.scenarios().stream().allMatch(one -> one.scenario().members() == members)
+        ? ""
+        : "with " + Units.count(members, "member") + ", ";
   }
 
   /** One line for each kind of finding that affects a figure, and that the summary leaves out. */
@@ -130,14 +144,23 @@ public record Conclusion(BenchResult result, boolean keep, String program) {
       return row.runCount() + " runs; the error is half of the 95% confidence interval";
     }
     String figures =
-        row.scenario().operation() == Operation.MIX
-            ? Stream.of(
-                    Summaries.part(result, Operation.LIST).map(part -> figures(part, "reads")),
-                    Summaries.part(result, Operation.PUT).map(part -> figures(part, "writes")))
-                .flatMap(Optional::stream)
-                .collect(Collectors.joining("; "))
-            : figures(row, "requests");
+        printedFigures(row).flatMap(Optional::stream).collect(Collectors.joining("; "));
     return row.runCount() + " runs: " + figures + " (95% confidence)";
+  }
+
+  private Stream<Optional<String>> printedFigures(ScenarioResult test) {
+    if (test.scenario().operation() == Operation.MIX) {
+      return Stream.of(figures(Operation.LIST, "reads"), figures(Operation.PUT, "writes"));
+    }
+    if (test.scenario().keyWatches().isPresent()) {
+      return Stream.of(
+          figures(Operation.CREATE_WATCH, "watches"), figures(Operation.WATCH, "events"));
+    }
+    return Stream.of(Optional.of(figures(test, "requests")));
+  }
+
+  private Optional<String> figures(Operation operation, String noun) {
+    return Summaries.part(result, operation).map(part -> figures(part, noun));
   }
 
   private static String figures(ScenarioResult row, String noun) {

@@ -65,7 +65,7 @@ record FlagHelp(Heading.Group group, String label, String text) {
       case KEY_SIZE -> load("BYTES", "Size of each key, without the prefix of the run.");
       case VAL_SIZE -> load("BYTES", "Size of each value.");
       case KEY_SPACE_SIZE -> load("N", "Number of distinct keys.");
-      case SEQUENTIAL_KEYS -> load("", "Write the keys in order instead of at random.");
+      case SEQUENTIAL_KEYS -> load("", "Choose the keys in order instead of at random.");
       case PREFIX ->
           load(
               "TEXT",
@@ -78,9 +78,28 @@ record FlagHelp(Heading.Group group, String label, String text) {
       case TXN_OPS -> load("N", "Number of puts in each transaction.");
       case RW_RATIO -> load("RATIO", "Number of reads for each write, such as 4 or 0.125.");
       case PUT_TOTAL -> load("N", "Number of puts.");
-      case PUT_RATE -> load("N", "Puts per second.");
+      case PUT_RATE -> load("N", "Puts per second. With watch, 0 is full speed.");
       case STREAMS -> load("N", "Number of watch streams.");
-      case WATCHERS_PER_STREAM -> load("N", "Number of watchers on each stream.");
+      case WATCHERS_PER_STREAM, WATCH_PER_STREAM -> load("N", "Number of watchers on each stream.");
+      case WATCHED_KEY_TOTAL ->
+          load("N", "Number of keys to watch and write, drawn from the key space.");
+      case ISOLATION ->
+          load(
+              "LEVEL",
+              "c for read committed, r for repeatable reads, s for serializable, or ss for serializable snapshot.");
+      case KEYS -> load("N", "Number of distinct keys.");
+      case KEYS_PER_TXN -> load("N", "Number of keys that each transaction reads.");
+      case TXN_WR_PERCENT ->
+          load("PERCENT", "Share of a transaction's keys that it writes, rounded down.");
+      case STM_LOCKER ->
+          load(
+              "LOCKER",
+              "stm for no lock, or lock-client or lock-rpc for one lock around each transaction.");
+      case COMPACT_INTERVAL ->
+          load(
+              "TIME",
+              "Pause before each compaction, such as 10s, or 0 for none. An existing cluster also needs --allow-compact.");
+      case COMPACT_INDEX_DELTA -> load("N", "Number of revisions that a compaction keeps.");
       case PREVKV -> load("", "Include the previous value in each event.");
       case CHECK_HASHKV -> output("Print the hash of the first member's data.");
       case PRECISE -> output("Print all digits instead of four decimals.");

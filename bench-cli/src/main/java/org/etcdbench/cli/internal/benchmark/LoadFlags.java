@@ -1,6 +1,8 @@
 package org.etcdbench.cli.internal.benchmark;
 
+import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
+import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Map;
@@ -12,6 +14,7 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.report.internal.benchmark.Flag;
+import org.etcdbench.report.internal.benchmark.Subcommand;
 
 /** Translates the flags that say where requests go, how fast and how many. */
 record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
@@ -19,14 +22,20 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
   static final long MAX_RATE = 10_000_000;
 
   /** The longest measurement of profiles/quick.yaml; it spans several garbage collections. */
-  private static final String COMPARED_TIME = "3500ms";
+  private static final Duration COMPARED_TIME = Duration.ofMillis(3500);
 
   /** Adds the target, the load and the length to a test. */
   void addTo(Map<String, String> test) {
+    addTo(test, Duration.ZERO);
+  }
+
+  /** Like {@link #addTo(Map)}, with the least time for which a comparison of sizes measures. */
+  void addTo(Map<String, String> test, Duration leastCompared) {
     long conns = arguments.number(Flag.CONNS, 1, ClosedLoad.MAX);
     long clients = arguments.number(Flag.CLIENTS, 1, ClosedLoad.MAX);
+    Flag rateFlag = arguments.subcommand() == Subcommand.WATCH ? Flag.PUT_RATE : Flag.RATE;
     long rate =
-        Flag.RATE.appliesTo(arguments.subcommand()) ? arguments.number(Flag.RATE, 0, MAX_RATE) : 0;
+        rateFlag.appliesTo(arguments.subcommand()) ? arguments.number(rateFlag, 0, MAX_RATE) : 0;
     long used = Math.min(conns, clients);
     addTarget(test, used);
     if (conns > clients) {
@@ -39,12 +48,16 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
               + clients);
     }
     if (rate == 0) {
-      addClosed(test, conns, clients);
+      addClosed(test, conns, clients, leastCompared);
       return;
     }
-    addRate(test, Flag.TOTAL, rate);
+    addRate(test, totalFlag(), rate);
     test.put("conns", Long.toString(used));
     test.put("max-in-flight", Long.toString(clients));
+  }
+
+  private Flag totalFlag() {
+    return arguments.subcommand() == Subcommand.WATCH ? Flag.PUT_TOTAL : Flag.TOTAL;
   }
 
   void addTarget(Map<String, String> test, long conns) {
@@ -65,16 +78,21 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
     test.put("target", leader ? "leader" : "all");
   }
 
-  void addClosed(Map<String, String> test, long conns, long clients) {
-    long total = arguments.number(Flag.TOTAL, 1, MAX_TOTAL);
+  void addClosed(Map<String, String> test, long conns, long clients, Duration leastCompared) {
+    long total = arguments.number(totalFlag(), 1, MAX_TOTAL);
     test.put("load", conns + "/" + clients);
     if (conns > clients) {
       test.put("idle-conns", "true");
     }
     if (setup.compares()) {
+      Duration time = Comparators.max(COMPARED_TIME, leastCompared);
       notes.accept(
-          "Each run measures for 3.5 s after a warm-up, instead of --total requests, so that the sizes can be loaded at the same time");
-      test.put("measurement", length("time", COMPARED_TIME));
+          "Each run measures for "
+              + BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString()
+              + " s after a warm-up, instead of "
+              + totalFlag().option()
+              + " requests, so that the sizes can be loaded at the same time");
+      test.put("measurement", length("time", Durations.format(time)));
       return;
     }
     if (total < clients) {
@@ -83,7 +101,9 @@ record LoadFlags(Arguments arguments, Setup setup, Consumer<String> notes) {
               + total
               + " of the "
               + clients
-              + " clients send a request, because --total is "
+              + " clients send a request, because "
+              + totalFlag().option()
+              + " is "
               + total);
     }
     test.put("measurement", length("total", Long.toString(total)));

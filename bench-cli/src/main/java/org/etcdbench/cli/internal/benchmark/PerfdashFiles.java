@@ -28,6 +28,10 @@ public record PerfdashFiles(Subcommand subcommand, Map<String, String> environme
         Summaries.part(result, Operation.LIST).ifPresent(row -> rows.put("-read", row));
         Summaries.part(result, Operation.PUT).ifPresent(row -> rows.put("-write", row));
       }
+      case WATCH -> {
+        Summaries.part(result, Operation.CREATE_WATCH).ifPresent(row -> rows.put("-make", row));
+        Summaries.events(result).forEach(row -> rows.put("-put", row));
+      }
       case WATCH_LATENCY -> {
         rows.put("-put", first);
         Summaries.events(result).forEach(row -> rows.put("-watch", row));

@@ -56,7 +56,10 @@ public final class Summaries implements RunListener {
     this.warnings = warnings;
   }
 
-  /** The row of events that stands for the watchers: the median one, or the last of one or two. */
+  /**
+   * The row of events that stands for the watchers: that of all, of the median one, or of the last
+   * of one or two.
+   */
   static List<ScenarioResult> events(BenchResult result) {
     return result.scenarios().stream()
         .filter(
@@ -70,7 +73,10 @@ public final class Summaries implements RunListener {
         .toList();
   }
 
-  /** The row of the reads or the writes of {@code txn-mixed}; empty if there were none. */
+  /**
+   * The row of one kind of request, such as the reads of {@code txn-mixed}; empty if there were
+   * none.
+   */
   static Optional<ScenarioResult> part(BenchResult result, Operation operation) {
     return result.scenarios().stream()
         .filter(row -> row.scenario().operation() == operation && row.requests() > 0)
@@ -102,7 +108,12 @@ public final class Summaries implements RunListener {
               consistency()
                   + half("Read", Operation.LIST, soFar)
                   + half("Write", Operation.PUT, soFar);
-          case WATCH_LATENCY -> "\nPut summary:\n" + report(scenario, run) + eventReport(soFar);
+          case WATCH_LATENCY ->
+              "\nPut summary:\n"
+                  + report(scenario, run)
+                  + eventReport("\nWatch events summary:\n", soFar);
+          case WATCH ->
+              creationReport(soFar) + eventReport("Watch events received summary:\n", soFar);
           default -> report(scenario, run);
         });
     if (layout.hash()) {
@@ -138,9 +149,15 @@ public final class Summaries implements RunListener {
     return row.runs().get(row.runs().size() - 1);
   }
 
-  private String eventReport(BenchResult soFar) {
+  private String creationReport(BenchResult soFar) {
+    return part(soFar, Operation.CREATE_WATCH)
+        .map(row -> "Watch creation summary:\n" + report(row.scenario(), latestRun(row)))
+        .orElse("");
+  }
+
+  private String eventReport(String heading, BenchResult soFar) {
     return events(soFar).stream()
-        .map(row -> "\nWatch events summary:\n" + report(row.scenario(), latestRun(row)))
+        .map(row -> heading + report(row.scenario(), latestRun(row)))
         .findFirst()
         .orElse("");
   }

@@ -1,15 +1,18 @@
 package org.etcdbench.cli.internal.benchmark;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.core.internal.GoDuration;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
 
@@ -21,10 +24,8 @@ public final class Translator {
   /** The value size on etcd's performance page. */
   static final int USUAL_VALUE_BYTES = 256;
 
-  /** The size of the mark with which a watcher identifies and times a write. */
-  private static final int MIN_WATCHED_VALUE_BYTES = 24;
-
-  private static final int MAX_WATCHERS = 100_000;
+  /** A comparison of sizes measures for at least this many intervals between compactions. */
+  private static final int COMPARED_COMPACTIONS = 2;
 
   private final Arguments arguments;
   private final Setup setup;
@@ -60,21 +61,13 @@ public final class Translator {
 
   private static Optional<Alternative> alternative(Subcommand subcommand) {
     return switch (subcommand) {
-      case PUT, RANGE, TXN_PUT, TXN_MIXED, LEASE_KEEPALIVE, WATCH_LATENCY -> Optional.empty();
-      case WATCH ->
-          Optional.of(
-              new Alternative(
-                  "it starts to time an event after the event has arrived",
-                  "benchmark watch-latency"));
+      case PUT, RANGE, TXN_PUT, TXN_MIXED, STM, LEASE_KEEPALIVE, WATCH, WATCH_LATENCY ->
+          Optional.empty();
       case WATCH_GET ->
           Optional.of(
               new Alternative(
                   "no load of etcd-bench reads while watchers catch up",
                   "run writes -p operation=catch-up"));
-      case STM ->
-          Optional.of(
-              new Alternative(
-                  "it measures a retry loop of the Go client", "run writes -p operation=txn"));
       case MVCC ->
           Optional.of(
               new Alternative(
@@ -96,7 +89,9 @@ public final class Translator {
           case TXN_PUT -> self.txnPut();
           case TXN_MIXED -> self.txnMixed();
           case LEASE_KEEPALIVE -> self.leaseKeepalive();
-          default -> self.watchLatency();
+          case STM -> new StmFlags(arguments, self.load, self.notes::add).test();
+          case WATCH -> new WatchFlags(arguments, self.load, self.notes::add).watch();
+          default -> new WatchFlags(arguments, self.load, self.notes::add).watchLatency();
         };
     return self.finish(
         arguments.subcommand().label(), List.of(test), arguments.isSet(Flag.TARGET_LEADER));
@@ -139,12 +134,20 @@ public final class Translator {
   }
 
   private Map<String, String> put() {
-    if (!arguments.text(Flag.COMPACT_INTERVAL).matches("0+[a-zµ]*")) {
-      throw new UsageException(
-          "--compact-interval is not supported, because it compacts the history of all keys; remove it, or measure compaction with: etcd-bench run storage");
-    }
     Map<String, String> test = test("put");
-    load.addTo(test);
+    Optional<Duration> compactInterval = compactInterval();
+    load.addTo(
+        test,
+        compactInterval
+            .map(interval -> interval.multipliedBy(COMPARED_COMPACTIONS))
+            .orElse(Duration.ZERO));
+    compactInterval.ifPresent(
+        interval -> {
+          test.put("compact-interval", Durations.format(interval));
+          test.put(
+              "compact-keep",
+              Long.toString(arguments.number(Flag.COMPACT_INDEX_DELTA, 0, LoadFlags.MAX_TOTAL)));
+        });
     int prefixBytes = arguments.text(Flag.PREFIX).getBytes(StandardCharsets.UTF_8).length;
     if (prefixBytes > 0) {
       notes.add(
@@ -152,13 +155,31 @@ public final class Translator {
               + Units.count(prefixBytes, "byte")
               + " longer: keys do not start with its text");
     }
-    addKeys(test, prefixBytes, valueBytes(0));
+    addKeys(test, prefixBytes, valueBytes());
     test.put("key-order", arguments.isSet(Flag.SEQUENTIAL_KEYS) ? "sequential" : "uniform");
     return test;
   }
 
-  private long valueBytes(int least) {
-    return arguments.number(Flag.VAL_SIZE, least, Data.MAX_VALUE_BYTES);
+  /** As in the original, an interval of 0 or less turns compaction off. */
+  private Optional<Duration> compactInterval() {
+    String text = arguments.text(Flag.COMPACT_INTERVAL);
+    Optional<Long> ns = GoDuration.parseNs(text);
+    if (text.matches("0+[a-zµ]*") || ns.filter(given -> given <= 0).isPresent()) {
+      return Optional.empty();
+    }
+    if (ns.filter(given -> given >= PeriodicCompaction.SHORTEST_INTERVAL.toNanos()).isEmpty()) {
+      throw new UsageException(
+          "--compact-interval must be 0, or a duration of at least "
+              + Durations.format(PeriodicCompaction.SHORTEST_INTERVAL)
+              + " with its unit, such as 10s or 5m, got: '"
+              + text
+              + "'");
+    }
+    return ns.map(Duration::ofNanos);
+  }
+
+  private long valueBytes() {
+    return arguments.number(Flag.VAL_SIZE, 0, Data.MAX_VALUE_BYTES);
   }
 
   private long keyBytes() {
@@ -190,14 +211,14 @@ public final class Translator {
     Map<String, String> test = test("txn");
     test.put("txn-puts", Long.toString(puts));
     load.addTo(test);
-    addKeys(test, 0, valueBytes(0));
+    addKeys(test, 0, valueBytes());
     return test;
   }
 
   private Map<String, String> txnMixed() {
     Map<String, String> test = new MixedFlags(arguments, setup, notes::add).test();
     load.addTo(test);
-    addKeys(test, 0, valueBytes(0));
+    addKeys(test, 0, valueBytes());
     return test;
   }
 
@@ -218,28 +239,8 @@ public final class Translator {
     return test;
   }
 
-  private Map<String, String> watchLatency() {
-    long streams = arguments.number(Flag.STREAMS, 1, ClosedLoad.MAX);
-    long watchers = streams * arguments.number(Flag.WATCHERS_PER_STREAM, 1, MAX_WATCHERS / streams);
-    // before etcd 3.6, --total was the number of puts
-    Flag total =
-        arguments.has(Flag.TOTAL) && !arguments.has(Flag.PUT_TOTAL) ? Flag.TOTAL : Flag.PUT_TOTAL;
-    Map<String, String> test = test("watch");
-    test.put("watchers", Long.toString(watchers));
-    test.put("prev-kv", Boolean.toString(arguments.isSet(Flag.PREVKV)));
-    load.addTarget(test, streams);
-    load.addRate(test, total, arguments.number(Flag.PUT_RATE, 1, LoadFlags.MAX_RATE));
-    test.put("conns", Long.toString(streams));
-    test.put("key-size", Long.toString(keyBytes()));
-    test.put("value-size", Long.toString(valueBytes(MIN_WATCHED_VALUE_BYTES)));
-    test.put("key-space", "1");
-    notes.add(
-        "Events are timed from when the put was due, not from its response, until half of the watchers have them; each stream has its own connection");
-    return test;
-  }
-
   private List<Map<String, String>> table() {
-    long valueBytes = arguments.has(Flag.VAL_SIZE) ? valueBytes(0) : USUAL_VALUE_BYTES;
+    long valueBytes = arguments.has(Flag.VAL_SIZE) ? valueBytes() : USUAL_VALUE_BYTES;
     List<Map<String, String>> tests = new ArrayList<>();
     tests.add(row(test("put"), "leader", 1));
     tests.add(row(test("put"), "leader", 100));
@@ -257,7 +258,7 @@ public final class Translator {
 
   private Map<String, String> row(Map<String, String> test, String target, int clients) {
     test.put("target", target);
-    load.addClosed(test, clients, clients);
+    load.addClosed(test, clients, clients, Duration.ZERO);
     return test;
   }
 }

@@ -175,6 +175,11 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     }
   }
 
+  /** Sends a further message on the open stream of a call. */
+  void sendAgain(UnaryCall call) {
+    wired().sender.sendOrBlock(call);
+  }
+
   /** Fails a call and resets its stream. */
   void cancel(UnaryCall call, Status why) {
     call.end(why);

@@ -1,6 +1,6 @@
 package org.etcdbench.core.driver.http2;
 
-/** The methods of etcd's KV and Watch services that the lean driver calls. */
+/** The methods of etcd's KV, Watch and Lock services that the lean driver calls. */
 public enum KvMethod {
   /** Writes a key. */
   PUT("Put"),
@@ -11,16 +11,20 @@ public enum KvMethod {
   /** Runs a conditional transaction. */
   TXN("Txn"),
   /** Streams change events. */
-  WATCH("Watch", "Watch");
+  WATCH("etcdserverpb.Watch", "Watch"),
+  /** Waits for a lock. */
+  LOCK("v3lockpb.Lock", "Lock"),
+  /** Releases a lock. */
+  UNLOCK("v3lockpb.Lock", "Unlock");
 
   private final String path;
 
   KvMethod(String name) {
-    this("KV", name);
+    this("etcdserverpb.KV", name);
   }
 
   KvMethod(String service, String name) {
-    this.path = "/etcdserverpb." + service + "/" + name;
+    this.path = "/" + service + "/" + name;
   }
 
   String path() {

@@ -114,14 +114,26 @@ public final class PinnedChannel implements Http2Transport.Owner {
    * Sends the call, or queues it until a stream is available. The call receives its own outcome.
    */
   public void submit(UnaryCall call) {
+    submit(call, true);
+  }
+
+  /** Like {@link #submit}, for a call that lasts until it is {@link #cancel canceled} or ends. */
+  public void submitWithoutDeadline(UnaryCall call) {
+    submit(call, false);
+  }
+
+  private void submit(UnaryCall call, boolean hasDeadline) {
     Status why = down;
     if (why != null) {
       call.end(why);
       call.report();
       return;
     }
-    call.deadlineNs = ticks.deadlineNs();
-    calls.add(call);
+    call.hasDeadline = hasDeadline;
+    if (hasDeadline) {
+      call.deadlineNs = ticks.deadlineNs();
+      calls.add(call);
+    }
     Http2Transport transport = current;
     if (transport != null && waiting.isEmpty() && transport.hasCapacity()) {
       transport.send(call);
@@ -227,11 +239,25 @@ public final class PinnedChannel implements Http2Transport.Owner {
 
   @Override
   public void ended(UnaryCall call) {
-    calls.remove(call);
+    if (call.hasDeadline) {
+      calls.remove(call);
+    }
     if (!waiting.isEmpty()) {
       roomMade();
     }
     call.report();
+  }
+
+  /** Fails a submitted call that has not ended. The call's own callbacks must not do this. */
+  public void cancel(UnaryCall call, Status why) {
+    Http2Transport transport = call.transport;
+    if (transport != null) {
+      transport.cancel(call, why);
+    } else {
+      waiting.remove(call);
+      call.end(why);
+      ended(call);
+    }
   }
 
   private void tick() {
@@ -241,14 +267,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
     for (UnaryCall call = calls.oldest();
         call != null && ticks.passed(call.deadlineNs);
         call = calls.oldest()) {
-      Http2Transport transport = call.transport;
-      if (transport != null) {
-        transport.cancel(call, OVERDUE);
-      } else {
-        waiting.remove(call);
-        call.end(OVERDUE);
-        ended(call);
-      }
+      cancel(call, OVERDUE);
     }
     if (connecting != null && ticks.passed(connectDeadlineNs)) {
       connecting.close(SILENT);

@@ -62,7 +62,14 @@ final class RequestSender {
     if (length <= Math.min(Math.min(connectionWindow, streamWindow), maxFrameBytes)) {
       shape.writeFrame(out, streamId, call.key(), call.value());
       sent(call, length);
-    } else if (!sendMore(call)) {
+    } else {
+      sendOrBlock(call);
+    }
+  }
+
+  /** Sends as much of a call's message as flow control allows, and the rest later. */
+  void sendOrBlock(UnaryCall call) {
+    if (!sendMore(call)) {
       blocked.add(call);
     }
   }

@@ -82,12 +82,12 @@ public final class RequestShape {
     this.frame = ByteBufUtil.getBytes(all);
   }
 
-  /** Creates a shape for fixed messages that leave the stream open. */
-  private RequestShape(KvMethod method, ByteBuf messages) {
+  /** Creates a shape for whole messages that leave the stream open. */
+  private RequestShape(KvMethod method, ByteBuf messages, int[] keysAt, int keyLength) {
     this.method = method;
     this.lastFlags = 0;
-    this.keysAt = new int[0];
-    this.keyLength = 0;
+    this.keysAt = Arrays.stream(keysAt).map(at -> MESSAGE_AT + at).toArray();
+    this.keyLength = keyLength;
     this.keyStride = 0;
     this.valueLength = 0;
     ByteBuf all = Unpooled.buffer();
@@ -284,6 +284,30 @@ public final class RequestShape {
     create.writeBytes(from);
     MessageWriter.field(create, WATCH_END, end.length);
     create.writeBytes(end);
+    watchOptions(create, revision, prevKv);
+    ByteBuf request = Unpooled.buffer();
+    MessageWriter.nested(request, WATCH_CREATE, create, 0);
+    ByteBuf all = Unpooled.buffer();
+    for (int i = 0; i < watchers; i++) {
+      all.writeByte(0).writeInt(request.readableBytes()).writeBytes(request.duplicate());
+    }
+    return new RequestShape(KvMethod.WATCH, all, new int[0], 0);
+  }
+
+  /** A {@code WatchRequest} for one key of this size in bytes; otherwise like {@link #watch}. */
+  public static RequestShape watchKey(int keyLength, long revision, boolean prevKv) {
+    ByteBuf create = Unpooled.buffer();
+    int inCreate = MessageWriter.emptyKey(create, WATCH_KEY, keyLength);
+    watchOptions(create, revision, prevKv);
+    ByteBuf request = Unpooled.buffer();
+    int createAt = MessageWriter.nested(request, WATCH_CREATE, create, 0);
+    ByteBuf message =
+        Unpooled.buffer().writeByte(0).writeInt(request.readableBytes()).writeBytes(request);
+    int[] keyAt = {GRPC_PREFIX_BYTES + createAt + inCreate};
+    return new RequestShape(KvMethod.WATCH, message, keyAt, keyLength);
+  }
+
+  private static void watchOptions(ByteBuf create, long revision, boolean prevKv) {
     if (revision > 0) {
       MessageWriter.varint(create.writeByte(WATCH_REVISION << 3), revision);
     }
@@ -291,13 +315,11 @@ public final class RequestShape {
       create.writeByte(WATCH_PREV_KV << 3).writeByte(1);
     }
     create.writeByte(WATCH_FRAGMENT << 3).writeByte(1);
-    ByteBuf request = Unpooled.buffer();
-    MessageWriter.nested(request, WATCH_CREATE, create, 0);
-    ByteBuf all = Unpooled.buffer();
-    for (int i = 0; i < watchers; i++) {
-      all.writeByte(0).writeInt(request.readableBytes()).writeBytes(request.duplicate());
-    }
-    return new RequestShape(KvMethod.WATCH, all);
+  }
+
+  /** A request whose whole encoded message takes the place of the value. */
+  static RequestShape message(KvMethod method, int length) {
+    return new RequestShape(method, Unpooled.EMPTY_BUFFER, new int[0], 0, length);
   }
 
   KvMethod method() {

@@ -18,6 +18,7 @@ public abstract class UnaryCall {
 
   // Response state
   private final ResponseScanner scanner = new ResponseScanner();
+  private @Nullable ByteBuf response;
   private boolean started;
   private boolean closedByServer;
   private @Nullable Status status;
@@ -26,6 +27,7 @@ public abstract class UnaryCall {
   @Nullable UnaryCall older;
   @Nullable UnaryCall newer;
   long deadlineNs;
+  boolean hasDeadline;
 
   // Stream state, managed by the transport, which is null while the call is queued
   @Nullable Http2Transport transport;
@@ -45,6 +47,7 @@ public abstract class UnaryCall {
     this.key = key;
     this.value = value;
     scanner.restart();
+    response = null;
     started = false;
     closedByServer = false;
     status = null;
@@ -58,6 +61,28 @@ public abstract class UnaryCall {
   protected final void askPage(RequestShape range, byte[] from, PageEnd end) {
     ask(range, from, NONE);
     scanner.collectPageEnd(end);
+  }
+
+  /**
+   * Resets the call for an encoded protobuf message.
+   *
+   * @param into receives the response, with its gRPC prefix
+   */
+  protected final void askMessage(KvMethod method, byte[] message, ByteBuf into) {
+    ask(RequestShape.message(method, message.length), NONE, message);
+    response = into;
+  }
+
+  /**
+   * Sets the key of a request that leaves its stream open. If the stream is open, this sends the
+   * request again, which requires that the server has answered the previous one.
+   */
+  protected final void askWith(byte[] otherKey) {
+    key = otherKey;
+    sentBytes = 0;
+    if (transport != null) {
+      transport.sendAgain(this);
+    }
   }
 
   /**
@@ -156,6 +181,9 @@ public abstract class UnaryCall {
 
   /** Consumes part of the response; returns an error status, or null if valid so far. */
   @Nullable Status read(ByteBuf in, int at, int length) {
+    if (response != null) {
+      response.writeBytes(in, at, length);
+    }
     return scanner.read(in, at, length);
   }
 }

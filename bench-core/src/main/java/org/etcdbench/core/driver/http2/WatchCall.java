@@ -19,6 +19,7 @@ public abstract class WatchCall extends UnaryCall {
   private final long[] ids;
 
   private int created;
+  private boolean finished;
 
   private final WatchResponses responses =
       new WatchResponses(
@@ -38,6 +39,11 @@ public abstract class WatchCall extends UnaryCall {
                 in.getBytes(valueAt, beginning);
                 WatchCall.this.written(watcher(watchId), revision, beginning);
               }
+            }
+
+            @Override
+            public void deleted() {
+              WatchCall.this.deleted();
             }
           });
 
@@ -77,6 +83,14 @@ public abstract class WatchCall extends UnaryCall {
    */
   protected abstract void written(int watcher, long revision, byte[] value);
 
+  /** Called when any watcher receives a delete event. */
+  protected void deleted() {}
+
+  /** Cancels the stream from one of its callbacks. {@link #failed} is called afterwards. */
+  protected final void finish() {
+    finished = true;
+  }
+
   @Override
   protected final void succeeded(boolean found) {
     failed(ENDED);
@@ -89,6 +103,7 @@ public abstract class WatchCall extends UnaryCall {
 
   @Override
   final @Nullable Status read(ByteBuf in, int at, int length) {
-    return responses.read(in, at, length);
+    Status over = responses.read(in, at, length);
+    return finished ? Status.CANCELLED : over;
   }
 }

@@ -40,6 +40,9 @@ final class WatchResponses {
 
     /** Called for each put event. */
     void written(long watchId, long revision, ByteBuf in, int valueAt, int valueLength);
+
+    /** Called for each delete event. */
+    void deleted();
   }
 
   private final Receiver receiver;
@@ -148,7 +151,12 @@ final class WatchResponses {
         }
       }
     }
-    if (!deleted && !event.malformed() && !pair.malformed()) {
+    if (event.malformed() || pair.malformed()) {
+      return;
+    }
+    if (deleted) {
+      receiver.deleted();
+    } else {
       receiver.written(watchId, revision, in, valueAt, valueLength);
     }
   }

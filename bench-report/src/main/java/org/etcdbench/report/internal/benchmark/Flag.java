@@ -3,8 +3,10 @@ package org.etcdbench.report.internal.benchmark;
 import static org.etcdbench.report.internal.benchmark.Subcommand.LEASE_KEEPALIVE;
 import static org.etcdbench.report.internal.benchmark.Subcommand.PUT;
 import static org.etcdbench.report.internal.benchmark.Subcommand.RANGE;
+import static org.etcdbench.report.internal.benchmark.Subcommand.STM;
 import static org.etcdbench.report.internal.benchmark.Subcommand.TXN_MIXED;
 import static org.etcdbench.report.internal.benchmark.Subcommand.TXN_PUT;
+import static org.etcdbench.report.internal.benchmark.Subcommand.WATCH;
 import static org.etcdbench.report.internal.benchmark.Subcommand.WATCH_GET;
 import static org.etcdbench.report.internal.benchmark.Subcommand.WATCH_LATENCY;
 
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The flags of etcd's {@code benchmark} in 3.0 to 3.7, with their defaults. Those that only {@code
- * watch}, {@code stm} and {@code mvcc} have are omitted. A flag without subcommands is global.
+ * mvcc} has are omitted. A flag without subcommands is global.
  */
 public enum Flag {
   ENDPOINTS("127.0.0.1:2379"),
@@ -28,12 +30,12 @@ public enum Flag {
   CONNS("1"),
   CLIENTS("1"),
   TARGET_LEADER(Flag.OFF),
-  TOTAL("10000", PUT, RANGE, TXN_PUT, TXN_MIXED, LEASE_KEEPALIVE, WATCH_LATENCY),
-  RATE("0", PUT, RANGE, TXN_PUT, TXN_MIXED),
-  KEY_SIZE("8", PUT, TXN_PUT, TXN_MIXED, WATCH_LATENCY),
-  VAL_SIZE("8", PUT, TXN_PUT, TXN_MIXED, WATCH_LATENCY),
-  KEY_SPACE_SIZE("1", PUT, TXN_PUT, TXN_MIXED),
-  SEQUENTIAL_KEYS(Flag.OFF, PUT),
+  TOTAL("10000", PUT, RANGE, TXN_PUT, TXN_MIXED, LEASE_KEEPALIVE, WATCH_LATENCY, STM),
+  RATE("0", PUT, RANGE, TXN_PUT, TXN_MIXED, STM),
+  KEY_SIZE("8", PUT, TXN_PUT, TXN_MIXED, WATCH, WATCH_LATENCY),
+  VAL_SIZE("8", PUT, TXN_PUT, TXN_MIXED, WATCH_LATENCY, STM),
+  KEY_SPACE_SIZE("1", PUT, TXN_PUT, TXN_MIXED, WATCH),
+  SEQUENTIAL_KEYS(Flag.OFF, PUT, WATCH),
   PREFIX("", PUT, RANGE),
   CONSISTENCY("l", RANGE, TXN_MIXED),
   LIMIT("0", RANGE, TXN_MIXED),
@@ -44,13 +46,20 @@ public enum Flag {
   TXN_OPS("1", TXN_PUT),
   END_KEY("", TXN_MIXED),
   RW_RATIO("1", TXN_MIXED),
-  PUT_TOTAL("1000", WATCH_LATENCY),
-  PUT_RATE("100", WATCH_LATENCY),
-  STREAMS("10", WATCH_LATENCY, WATCH_GET),
+  PUT_TOTAL("1000", WATCH, WATCH_LATENCY),
+  PUT_RATE("100", WATCH, WATCH_LATENCY),
+  STREAMS("10", WATCH, WATCH_LATENCY, WATCH_GET),
+  WATCH_PER_STREAM("100", WATCH),
+  WATCHED_KEY_TOTAL("1", WATCH),
   WATCHERS_PER_STREAM("10", WATCH_LATENCY),
   PREVKV(Flag.OFF, WATCH_LATENCY),
   WATCHERS("10000", WATCH_GET),
   EVENTS("8", WATCH_GET),
+  ISOLATION("r", STM),
+  KEYS("1", STM),
+  KEYS_PER_TXN("1", STM),
+  TXN_WR_PERCENT("50", STM),
+  STM_LOCKER("stm", STM),
   COMPACT_INTERVAL("0", PUT),
   COMPACT_INDEX_DELTA("1000", PUT),
   CHECK_HASHKV(Flag.OFF, PUT),
@@ -144,7 +153,9 @@ public enum Flag {
   /** The value that applies if the flag is not given. */
   public String defaultOf(Subcommand subcommand) {
     return switch (this) {
-      case KEY_SIZE, VAL_SIZE -> subcommand == WATCH_LATENCY ? "32" : usualDefault;
+      case KEY_SIZE -> subcommand == WATCH || subcommand == WATCH_LATENCY ? "32" : usualDefault;
+      case VAL_SIZE -> subcommand == WATCH_LATENCY ? "32" : usualDefault;
+      case PUT_RATE -> subcommand == WATCH ? "0" : usualDefault;
       case LIMIT -> subcommand == TXN_MIXED ? "1000" : usualDefault;
       case STREAMS -> subcommand == WATCH_GET ? "1" : usualDefault;
       case PREFIX -> subcommand == RANGE ? OFF : usualDefault;

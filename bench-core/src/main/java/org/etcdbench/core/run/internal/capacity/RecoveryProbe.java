@@ -43,7 +43,7 @@ public final class RecoveryProbe {
 
   private static final String REFERENCE_KEYS = "_reference/";
   private static final Data REFERENCE_DATA =
-      new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1, null, null, null);
+      new Data(8, 8, 100, KeyOrder.SEQUENTIAL, 1, null, null, null, null);
 
   private final Time time;
   private final Cluster cluster;
@@ -113,6 +113,7 @@ public final class RecoveryProbe {
             scenario.warmup(),
             scenario.measurement(),
             scenario.timeout(),
+            null,
             null,
             null,
             null,

@@ -67,6 +67,7 @@ public final class AuditedKeys {
             writes.data().seed(),
             null,
             null,
+            null,
             null),
         writes.warmup(),
         writes.measurement(),
@@ -77,7 +78,8 @@ public final class AuditedKeys {
         null,
         null,
         writes.database(),
-        writes.parameters().isEmpty() ? writes.variant() : null);
+        writes.parameters().isEmpty() ? writes.variant() : null,
+        null);
   }
 
   static int number(byte[] key) {

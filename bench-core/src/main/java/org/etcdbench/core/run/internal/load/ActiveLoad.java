@@ -1,22 +1,28 @@
 package org.etcdbench.core.run.internal.load;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.cluster.LateWrites;
+import org.etcdbench.core.coordination.CoordinatedDriver;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.internal.calls.RetryingDriver;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.kubernetes.ApiServerDriver;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoadLoop;
@@ -25,9 +31,11 @@ import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
 import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.time.Time;
@@ -56,9 +64,14 @@ public final class ActiveLoad implements AutoCloseable {
   private final Loops loops;
   private final Watchers watchers;
   private final Limits limits;
+  private final Time time;
   private List<Endpoint> pinned = List.of();
   private Connections connections = Connections.NONE;
   private Connections renewals = Connections.NONE;
+  private @Nullable Compactor compactor;
+
+  /** Retries are counted from the first measured iteration. */
+  private boolean measuring;
 
   /**
    * The parameters of a load.
@@ -77,12 +90,16 @@ public final class ActiveLoad implements AutoCloseable {
 
   private ActiveLoad(Spec spec, Driver driver, Time time, Function<LongSupplier, Limits> limits) {
     this.scenario = spec.scenario();
+    this.time = time;
     this.share = spec.workload().share();
     this.apiServers =
         scenario.apiServers().isEmpty()
             ? null
             : new ApiServerDriver(driver, scenario, spec.workload(), time);
-    this.driver = apiServers == null ? driver : apiServers;
+    this.driver =
+        scenario.stm().isPresent()
+            ? CoordinatedDriver.forStm(driver, scenario, spec.workload().keys().prefix(), time)
+            : Objects.requireNonNullElse(apiServers, driver);
     Loops made = new Loops(time, scenario, spec.workload(), spec.run(), spec.watch());
     made.goOnFrom(spec.firstRequest());
     this.loops = made;
@@ -94,7 +111,22 @@ public final class ActiveLoad implements AutoCloseable {
             spec.workload(),
             apiServers == null ? List.of(spec.workload().keys()) : apiServers.watchedKeys());
     int workers = share.workers();
-    this.limits = limits.apply(() -> made.sent() * workers);
+    Limits guarded = limits.apply(() -> made.sent() * workers);
+    this.limits =
+        this.driver instanceof RetryingDriver retrying ? endingRetries(guarded, retrying) : guarded;
+  }
+
+  private static Limits endingRetries(Limits limits, RetryingDriver driver) {
+    return new Limits(
+        limits.requestTimeout(),
+        limits.iteration(),
+        () -> {
+          Optional<String> reason = limits.clusterStop().get();
+          reason.ifPresent(any -> driver.stopRetrying());
+          return reason;
+        },
+        limits.lateWrites(),
+        limits.agreed());
   }
 
   /** Creates a guarded, unconnected load that takes ownership of the driver. */
@@ -199,14 +231,45 @@ public final class ActiveLoad implements AutoCloseable {
         .forEach(Connection::close);
   }
 
-  /** Starts the scenario's watchers, if it has any, at the cluster's current revision. */
-  public void startWatchers(ControlPlane control) throws ClusterException, InterruptedException {
-    if (scenario.watchers() > 0) {
-      Connections.await(
-          watchers.connect(connections.pinned(), control.revision()),
-          scenario.watchers() + " watches");
-      loops.watchedBy(watchers);
+  /**
+   * Starts the scenario's watchers, if it has any, at the cluster's current revision.
+   *
+   * @return the creation times of watchers on single keys; empty for other scenarios
+   */
+  public Optional<WatchCreations> startWatchers(ControlPlane control)
+      throws ClusterException, InterruptedException {
+    if (scenario.watchers() == 0) {
+      return Optional.empty();
     }
+    loops.watchedBy(watchers);
+    if (scenario.keyWatches().isPresent()) {
+      // connections beyond the number of clients stay idle
+      List<Connection> used =
+          connections.all().stream().limit(scenario.clients().orElse(pinned.size())).toList();
+      return Optional.of(WatchCreations.measure(watchers, scenario.watchers(), used, limits, time));
+    }
+    Connections.await(
+        watchers.connect(connections.pinned(), control.revision()),
+        scenario.watchers() + " watches");
+    return Optional.empty();
+  }
+
+  /** Starts the scenario's periodic compactions, if it has any. Only for worker 1. */
+  public void startCompactions(Cluster cluster) throws ClusterException, InterruptedException {
+    PeriodicCompaction settings = scenario.compaction();
+    if (settings == null) {
+      return;
+    }
+    if (!cluster.mayCompact()) {
+      throw new ClusterException("compact-interval requires " + Allowance.COMPACT.option());
+    }
+    compactor = new Compactor(driver.storage(pinned.get(0)), settings, cluster.probeKey(), time);
+    compactor.start();
+  }
+
+  /** When each periodic compaction so far was requested. */
+  public List<Instant> compactions() {
+    return compactor == null ? List.of() : compactor.requested();
   }
 
   /**
@@ -254,6 +317,12 @@ public final class ActiveLoad implements AutoCloseable {
 
   /** This worker's loop for one iteration, under the limits that all workers agree on. */
   public LoadLoop loop(Order order, Limits agreed) {
+    if (order.kind() == IterationResult.Kind.MEASUREMENT && !measuring) {
+      measuring = true;
+      if (driver instanceof RetryingDriver counts) {
+        counts.resetCounts();
+      }
+    }
     return order.loop(loops, connections.all(), agreed);
   }
 
@@ -321,11 +390,33 @@ public final class ActiveLoad implements AutoCloseable {
     if (driver instanceof CustomDriver custom) {
       found.addAll(custom.findings());
     }
+    if (compactor != null) {
+      compactor.failure().ifPresent(found::add);
+    }
+    if (driver instanceof RetryingDriver counts && counts.transactions() > 0) {
+      found.add(retries(counts));
+    }
     return found;
+  }
+
+  private static Finding retries(RetryingDriver counts) {
+    String transactions = Units.groupedCount(counts.transactions(), "transaction");
+    return new Finding(
+        Finding.Code.STM_RETRIES,
+        counts.retries() == 0
+            ? transactions + " had no conflict, so there were 0 retries"
+            : transactions
+                + " needed "
+                + Units.grouped((double) counts.retries(), 0)
+                + (counts.retries() == 1 ? " retry" : " retries")
+                + " after conflicts; latency includes retries");
   }
 
   @Override
   public void close() {
+    if (compactor != null) {
+      compactor.close();
+    }
     watchers.close();
     connections.close();
     renewals.close();

@@ -26,7 +26,8 @@ public record KeySet(Keys keys, Values values, Data data, boolean backlog) {
 
   /** Keys that no request of a load uses. */
   public static KeySet of(String prefix, int digits, int valueSizeBytes, long count) {
-    Data data = new Data(digits, valueSizeBytes, count, KeyOrder.SEQUENTIAL, 1, null, null, null);
+    Data data =
+        new Data(digits, valueSizeBytes, count, KeyOrder.SEQUENTIAL, 1, null, null, null, null);
     return new KeySet(new Keys(prefix, data), new Values(data), data, false);
   }
 

@@ -41,6 +41,7 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
 
@@ -154,6 +155,8 @@ public final class GeneratorWarmup {
   private static boolean usesGrpcLibrary(Scenario test) {
     return test.driver() == DriverKind.JETCD
         || test.apiServers().isPresent()
+        || test.stm().isPresent()
+        || test.keyWatches().isPresent()
         || test.operations().stream().anyMatch(one -> one.hasLeases() || one.sharesLease());
   }
 
@@ -213,6 +216,13 @@ public final class GeneratorWarmup {
                 cluster.managed(),
                 !cluster.managed(),
                 time);
+    if (scenario.keyWatches().isPresent() && cluster instanceof LoopbackCluster) {
+      // a run creates its watches only once, and often within milliseconds
+      try (ActiveLoad watched =
+          ActiveLoad.unmeasured(scenario, driver, prefill, plan.iterationLimit(), monitor)) {
+        watched.startWatchers(cluster.control());
+      }
+    }
     return ActiveLoad.unmeasured(scenario, driver, prefill, plan.iterationLimit(), monitor);
   }
 
@@ -296,7 +306,9 @@ public final class GeneratorWarmup {
         heaviest.merge(
             scenario.operation().label()
                 + scenario.readConsistency()
-                + scenario.mixed().map(Mix::label),
+                + scenario.mixed().map(Mix::label)
+                + scenario.stm().map(Stm::locker)
+                + scenario.keyWatches().isPresent(),
             small(scenario),
             (a, b) -> clients(a) >= clients(b) ? a : b);
       }

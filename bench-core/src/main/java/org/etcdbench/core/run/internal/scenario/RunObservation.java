@@ -17,10 +17,8 @@ import org.etcdbench.core.observe.RunObserver.Observed;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.observe.metrics.Scraper;
-import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberHost;
@@ -29,7 +27,6 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.run.ObserveSettings;
-import org.etcdbench.core.run.internal.load.LoadSeries;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.MemberChecks;
@@ -113,8 +110,8 @@ final class RunObservation implements AutoCloseable {
   }
 
   /** Adds a measured iteration to the time series. */
-  void measured(IterationResult iteration, List<IntervalRecording> intervals) {
-    load.addAll(LoadSeries.of(iteration, intervals));
+  void measured(List<SeriesPoint> points) {
+    load.addAll(points);
   }
 
   /**

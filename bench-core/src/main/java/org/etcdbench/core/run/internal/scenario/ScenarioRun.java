@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.etcdbench.core.cluster.Cluster;
@@ -35,7 +36,9 @@ import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
 import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.run.internal.load.Elections;
+import org.etcdbench.core.run.internal.load.LoadSeries;
 import org.etcdbench.core.run.internal.load.Pinning;
+import org.etcdbench.core.run.internal.load.WatchCreations;
 import org.etcdbench.core.run.internal.prefill.PrefillStoppedException;
 import org.etcdbench.core.run.internal.scenario.IterationSequence.Step;
 import org.etcdbench.core.scenario.DriverKind;
@@ -93,6 +96,7 @@ final class ScenarioRun {
   private int position;
   private Lockstep lockstep = Lockstep.alone();
   private List<Endpoint> pinned = List.of();
+  private Compactions compactions = new Compactions(List.of());
 
   /**
    * Creates a run.
@@ -247,8 +251,9 @@ final class ScenarioRun {
     }
     try {
       warmConnections(load);
-      load.startWatchers(cluster.control());
+      load.startWatchers(cluster.control()).ifPresent(this::recordCreations);
       load.startApiServers(cluster);
+      load.startCompactions(cluster);
       for (Optional<Step> step = steps.next(); step.isPresent(); step = steps.next()) {
         Leadership now =
             Elections.await(cluster.control(), time, () -> monitor.trouble().isPresent());
@@ -283,6 +288,9 @@ final class ScenarioRun {
       lockstep.end();
       findings.addAll(steps.findings());
       findings.addAll(load.findings());
+      Optional.ofNullable(scenario.compaction())
+          .flatMap(settings -> compactions.finding(settings, iterations))
+          .ifPresent(findings::add);
       findings.addAll(team.findings());
     }
   }
@@ -336,6 +344,7 @@ final class ScenarioRun {
         team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add);
     long startedNs = time.nanoTime();
     List<LoopResult> results = loop.run();
+    compactions = new Compactions(load.compactions());
     if (step.kind() == Kind.WARMUP) {
       recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
       return results.get(0);
@@ -363,12 +372,14 @@ final class ScenarioRun {
   private void recordIteration(Kind kind, int index, SteadyPart part) {
     LoopResult result = part.result();
     part.unsteady().ifPresent(findings::add);
-    LoopResult.Part all = new LoopResult.Part(result.recording(), result.generator());
+    LoopResult.Part all = new LoopResult.Part(result.recording(), result.generator(), null);
     IterationResult iteration = iteration(kind, index, part, all);
     iterations.add(iteration);
     listener.iterationEnded(scenario, iteration);
     if (kind == Kind.MEASUREMENT) {
-      observation.measured(iteration, result.recording().intervals());
+      observation.measured(
+          compactions.markedIn(
+              LoadSeries.of(iteration, result.recording().intervals()), iteration));
       listener.intervals(scenario, run, iteration, result.recording().intervals());
     }
     for (int i = 0; i < result.parts().size(); i++) {
@@ -381,12 +392,20 @@ final class ScenarioRun {
     }
   }
 
+  /** Watch creations have the last row, which no loop fills. */
+  private void recordCreations(WatchCreations creations) {
+    int last = parts.size() - 1;
+    ofParts.get(last).add(creations.iteration());
+    listener.intervals(parts.get(last), run, creations.iteration(), creations.intervals());
+  }
+
   private IterationResult iteration(Kind kind, int index, SteadyPart steady, LoopResult.Part part) {
+    long windowNs = Objects.requireNonNullElse(part.windowNs(), steady.result().windowNs());
     return new IterationResult(
         kind,
         index,
         steady.result().startedAt(),
-        steady.result().windowNs(),
+        windowNs,
         part.recording().outcomes(),
         part.recording().errorTexts(),
         steady.trimmedNs(),

@@ -48,7 +48,7 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
     }
     long trimmedNs = seconds * NS_PER_S;
     LoopResult.Part all =
-        trimmed(new LoopResult.Part(result.recording(), result.generator()), seconds);
+        trimmed(new LoopResult.Part(result.recording(), result.generator(), null), seconds);
     LoopResult rest =
         new LoopResult(
             result.startedAt().plusNanos(trimmedNs),
@@ -85,9 +85,11 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
       }
     }
     GeneratorResult generator = whole.generator();
+    Long windowNs = whole.windowNs();
     return new LoopResult.Part(
         IterationRecording.of(kept, whole.recording().errorTexts()),
-        generator == null ? null : without(generator, cut));
+        generator == null ? null : without(generator, cut),
+        windowNs == null ? null : Math.max(1, windowNs - seconds * NS_PER_S));
   }
 
   /** Removes trimmed requests, and the independent checks, which describe the whole window. */

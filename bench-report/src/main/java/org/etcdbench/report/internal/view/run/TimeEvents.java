@@ -106,6 +106,7 @@ final class TimeEvents {
       leaderChanges(part);
       slowApplies(part);
       pauses(part);
+      compactions(part);
       run(part.run()).ifPresent(run -> logs(part, run));
     }
     List<Marked> drawn = new ArrayList<>();
@@ -180,9 +181,23 @@ final class TimeEvents {
     }
   }
 
+  private void compactions(Timeline.Part part) {
+    for (SeriesPoint point : part.of(SeriesPoint.LOAD)) {
+      long count = Math.round(point.value(SeriesColumn.COMPACTIONS).orElse(0.0));
+      if (count > 0) {
+        String text = "the load requested " + Units.count(count, "compaction");
+        add(part, point.at(), Marker.PLUS, name(LogEvents.Kind.COMPACTION), text, 1);
+      }
+    }
+  }
+
   private void logs(Timeline.Part part, RunResult run) {
     for (MemberEvents member : run.observations().map(Observations::logs).orElse(List.of())) {
       for (LogEvents events : member.events()) {
+        if (events.kind() == LogEvents.Kind.COMPACTION && row.scenario().compaction() != null) {
+          // each is marked once, where the load requested it
+          continue;
+        }
         events.samples().forEach(sample -> logged(part, member.member(), events.kind(), sample));
         // a result keeps only a few samples of a frequent event
         kind(name(events.kind())).counted += events.count() - events.samples().size();

@@ -72,6 +72,30 @@ class TimeEventsTest {
     assertThat(TimeTables.events(Map.of("puts", found))).isPresent();
   }
 
+  @Test
+  void marksTheCompactionsThatTheLoadRequested() {
+    List<SeriesEntry> entries =
+        IntStream.range(0, SECONDS)
+            .mapToObj(
+                sec ->
+                    new SeriesPoint(
+                        FROM.plusSeconds(sec),
+                        SeriesPoint.LOAD,
+                        Map.of(
+                            sec % 10 == 4 ? SeriesColumn.COMPACTIONS : SeriesColumn.OK_PER_SEC,
+                            1.0)))
+            .map(point -> new SeriesEntry(PUT.id(), 1, point))
+            .toList();
+    ResultSamples samples = new ResultSamples();
+    ScenarioResult row =
+        samples.row(PUT, List.of(samples.run(PUT, 1, 1.6, 0))).build().scenarios().get(0);
+
+    Found found = TimeEvents.of(row, Timeline.of(entries), 4, List.of());
+
+    assertThat(names(found)).containsOnly("compaction");
+    assertThat(found.events()).extracting(e -> Math.round(e.atSec())).containsExactly(5L, 15L, 25L);
+  }
+
   private static List<String> names(Found found) {
     return found.events().stream().map(event -> event.kind()).toList();
   }

@@ -1,0 +1,10 @@
+/**
+ * Internal. Calls that depend on earlier responses, which only the lean driver sends: STM
+ * transactions with their locks, and watches that are created one after the other.
+ *
+ * <p>Must not depend on the driver SPI, the load or a clock.
+ */
+@NullMarked
+package org.etcdbench.core.driver.internal.calls;
+
+import org.jspecify.annotations.NullMarked;
