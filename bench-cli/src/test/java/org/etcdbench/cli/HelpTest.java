@@ -188,6 +188,9 @@ class HelpTest {
           && Set.of(Heading.Group.LOAD, Heading.Group.OUTPUT).contains(option.group())) {
         String value = flag.get().defaultOf(defaults);
         String line = call + flag.get().option() + "=" + (value.isEmpty() ? "x" : value);
+        if (flag.get() == Flag.COMPACT_INDEX_DELTA) {
+          line += " --compact-interval=1s";
+        }
 
         assertThat(shown.stream().anyMatch(one -> one.names().equals(option.names())))
             .as(line)

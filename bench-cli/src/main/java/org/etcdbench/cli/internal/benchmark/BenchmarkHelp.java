@@ -48,7 +48,7 @@ public final class BenchmarkHelp {
           new Topic(
               "watch",
               "Create watches, and measure how fast they receive events",
-              "--put-rate=100",
+              "--put-rate=50",
               "--streams=100 --put-total=100"),
           new Topic(
               "watch-latency",
