@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends calls to one server over one connection at a time. Calls wait while a connection is
  * replaced after GOAWAY or stream ID exhaustion, and fail fast while a lost one is redialed. No
- * call is sent twice, and each ends by its deadline.
+ * call is sent twice, and each that has a deadline ends by then.
  *
  * <p>All methods except {@link #reachedStreamLimit()} must be called on the event loop, where calls
  * also complete.
