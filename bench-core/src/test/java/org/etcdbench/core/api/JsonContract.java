@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * The fields of one JSON output. They are listed in {@code config/api/STATE/json/NAME.txt}, and
  * described in the manual.
  *
- * @param section the heading in {@code docs/reference/result-format.md} that describes them
+ * @param section the heading in {@code docs/reference/fields.md} that describes them
  */
 public record JsonContract(String name, String section) {
-  private static final Path MANUAL = Path.of("..", "docs", "reference", "result-format.md");
+  private static final Path MANUAL = Path.of("..", "docs", "reference", "fields.md");
   private static final Pattern LINK = Pattern.compile("\\]\\(#([\\w-]+)\\)");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern SAMPLE = Pattern.compile("(?ms)^```.*?^```");

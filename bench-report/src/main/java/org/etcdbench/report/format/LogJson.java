@@ -26,9 +26,7 @@ import org.etcdbench.report.internal.logs.LogProblems;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.text.JsonText;
 
-/**
- * An analysis of logs as JSON. The fields are listed in {@code docs/reference/result-format.md}.
- */
+/** An analysis of logs as JSON. The fields are listed in {@code docs/reference/fields.md}. */
 public final class LogJson {
   private LogJson() {}
 

@@ -20,7 +20,7 @@ import org.etcdbench.report.trend.TrendPoint;
 import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSpike;
 
-/** Writes a trend as JSON. The fields are listed in {@code docs/reference/result-format.md}. */
+/** Writes a trend as JSON. The fields are listed in {@code docs/reference/fields.md}. */
 public final class TrendJson {
   private static final ObjectWriter JSON = JsonMapper.builder().build().writer(printer());
 

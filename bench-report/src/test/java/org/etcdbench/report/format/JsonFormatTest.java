@@ -63,7 +63,7 @@ class JsonFormatTest {
 
   @Test
   void theReferenceNamesEveryField() throws IOException {
-    String reference = Files.readString(Path.of("../docs/reference/result-format.md"));
+    String reference = Files.readString(Path.of("../docs/reference/fields.md"));
     JsonNode comparison = comparison(ReportFormatsTest.sample("two-sizes"));
     List<String> names = names(comparison);
     names.addAll(names(comparison.path("rows").get(1)));

@@ -151,7 +151,7 @@ public class ReportFormatsTest {
 
   @Test
   void theReferenceNamesEveryColumnAndMetric() throws IOException {
-    String reference = Files.readString(Path.of("../docs/reference/result-format.md"));
+    String reference = Files.readString(Path.of("../docs/reference/fields.md"));
     String columns = Resources.read("two-sizes-results.csv").lines().findFirst().orElseThrow();
 
     assertThat(columns.split(",", -1))

@@ -335,7 +335,7 @@ class RunJsonTest {
 
   @Test
   void everyFieldIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "reference", "result-format.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "fields.md"));
     Set<String> names = new TreeSet<>();
     collectNames(new ObjectMapper().readTree(golden()), names);
     assertThat(names).hasSizeGreaterThan(80);
@@ -344,7 +344,7 @@ class RunJsonTest {
 
   @Test
   void everyCauseAndIndicatorIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "reference", "result-format.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "fields.md"));
     Stream.concat(Stream.of(Cause.Kind.values()), Stream.of(Indicator.values()))
         .map(constant -> "`" + constant.name().toLowerCase(Locale.ROOT) + "`")
         .forEach(name -> assertThat(page).contains(name));

@@ -99,7 +99,7 @@ class SeriesLogTest {
 
   @Test
   void everyColumnIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "reference", "result-format.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "fields.md"));
     String section = page.substring(page.indexOf("## timeseries.csv"));
     String header = golden().lines().findFirst().orElseThrow();
 

@@ -19,7 +19,7 @@ import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
 import org.etcdbench.report.text.JsonText;
 
-/** A diagnosis as JSON. The fields are listed in {@code docs/reference/result-format.md}. */
+/** A diagnosis as JSON. The fields are listed in {@code docs/reference/fields.md}. */
 public final class DiagnosisJson {
   private DiagnosisJson() {}
 
