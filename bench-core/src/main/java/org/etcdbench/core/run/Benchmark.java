@@ -1,6 +1,5 @@
 package org.etcdbench.core.run;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,13 +9,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.LeftBehindException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
-import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberCpus;
@@ -31,13 +28,11 @@ import org.etcdbench.core.run.internal.order.Replacements;
 import org.etcdbench.core.run.internal.order.RunOrder;
 import org.etcdbench.core.run.internal.order.RunTask;
 import org.etcdbench.core.run.internal.order.SimultaneousRuns;
-import org.etcdbench.core.run.internal.scenario.CodeWarmup;
-import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
+import org.etcdbench.core.run.internal.scenario.InitialWarmup;
 import org.etcdbench.core.run.internal.scenario.MeasuredRows;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.run.internal.scenario.Sessions;
-import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.Judge;
@@ -49,9 +44,6 @@ import org.jspecify.annotations.Nullable;
  * interruption or failure still returns everything measured so far.
  */
 public final class Benchmark {
-  /** Below this, starting or checking a cluster for the warm-up takes longer than the warm-up. */
-  private static final Duration BRIEF_WARMUP = Duration.ofMillis(500);
-
   private final Plan plan;
   private final Session session;
   private final ClusterProvider clusters;
@@ -187,7 +179,13 @@ public final class Benchmark {
 
     /** Warms up the load generator for all benchmarks in this process. */
     void warmUp() {
-      guard(() -> Benchmark.this.warmUp(order.get(0).entries().get(0)));
+      RunOrder.Entry first = order.get(0).entries().get(0);
+      InitialWarmup warmup = new InitialWarmup(plan, session, Estimate.ofRuns(plan));
+      guard(
+          () ->
+              warmup.run(
+                  new InitialWarmup.FirstRun(
+                      first.scenario().members(), first.oneCpu(), () -> pool.prepare(first))));
     }
 
     /** Executes the next run and the runs that share its cluster. */
@@ -416,56 +414,6 @@ public final class Benchmark {
 
   private static boolean has(RunResult run, Code code) {
     return run.findings().stream().anyMatch(finding -> finding.code() == code);
-  }
-
-  private void warmUp(RunOrder.Entry first) throws ClusterException, InterruptedException {
-    if (plan.generatorWarmup().isZero()) {
-      return;
-    }
-    listener.generatorWarmup(plan.generatorWarmup());
-    warmGenerator(first);
-    // last, because other use of gRPC and Netty makes the JVM discard what it compiled for jetcd
-    CodeWarmup.run(plan, session, Estimate.ofRuns(plan));
-  }
-
-  private void warmGenerator(RunOrder.Entry first) throws ClusterException, InterruptedException {
-    boolean plain = plan.security().equals(EtcdSecurity.NONE);
-    if (plan.generatorWarmup().compareTo(BRIEF_WARMUP) < 0 && plain) {
-      GeneratorWarmup.alone(plan, time, clusters.kind().filter(ClusterKind::tls).isPresent());
-      return;
-    }
-    // this keeps the first cluster open, which leaves no room for those of custom code
-    if (plan.warmUntilSteady() && plain && Estimate.ofCodeWarmup(plan).isZero()) {
-      // the in-process server responds faster than real members, so warm-up is quicker
-      GeneratorWarmup.onStandIn(plan, time, pool.prepare(first), first.scenario().members());
-      if (first.oneCpu() || !takesCpusFromMembers()) {
-        return;
-      }
-      // real members exercise other code paths, which the JIT must also compile
-    }
-    int smallest = plan.sizes().stream().min(Integer::compare).orElseThrow();
-    Cluster cluster = clusters.openUnlimited(smallest, "warmup");
-    if (cluster.managed()) {
-      try (HeldCluster held = HeldCluster.of(cluster, listener)) {
-        if (plan.security().tls()) {
-          // TLS doubles the code to compile, and real members answer too few requests for that
-          GeneratorWarmup.onStandIn(plan, time, cluster, smallest);
-        }
-        new GeneratorWarmup(time, held.cluster()).run(plan, smallest);
-      }
-      return;
-    }
-    // the existing cluster passed its checks, but must not receive the warm-up load
-    cluster.close();
-    GeneratorWarmup.onStandIn(plan, time, cluster, smallest);
-  }
-
-  /** Whether the generator competes with managed members for CPU time. */
-  private boolean takesCpusFromMembers() {
-    return pool.hasIdleCluster()
-        && clusters.hosts().isEmpty()
-        && clusters.memberCpus().flatMap(MemberCpus::equalShare).isEmpty()
-        && !plan.drivers().equals(List.of(DriverKind.LOOPBACK));
   }
 
   /** Adds a run to the result, and keeps its cluster for the next run or closes it. */

@@ -77,11 +77,6 @@ public final class ClusterPool {
     return loan.cluster();
   }
 
-  /** Whether a managed cluster is waiting for the next run. */
-  public boolean hasIdleCluster() {
-    return !kept.isEmpty();
-  }
-
   /** The cluster that was kept for this run, or a new one. */
   Loan take(RunOrder.Entry entry) throws ClusterException, InterruptedException {
     Loan waiting = kept.remove(entry.cluster());
