@@ -1,11 +1,16 @@
 package org.etcdbench.core.cluster.binary;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,8 +19,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Fetches files over HTTP, bounded in time. */
+/**
+ * Fetches files over HTTP, bounded in time. A failed connection or a server error is retried once.
+ * A timeout is not, because that would double the wait on a machine behind a firewall.
+ */
 final class Downloads {
+  private static final int ATTEMPTS = 2;
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(15);
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
 
@@ -33,7 +42,7 @@ final class Downloads {
   /** Fetches a file's content into a file. */
   void file(URI uri, Path target, Duration limit)
       throws UnavailableException, InterruptedException {
-    fetch(uri, limit, BodyHandlers.ofFile(target));
+    fetch(uri, limit, BodyHandlers.ofFile(target, CREATE, WRITE, TRUNCATE_EXISTING));
   }
 
   private <T> T fetch(URI uri, Duration limit, BodyHandler<T> handler)
@@ -47,28 +56,39 @@ final class Downloads {
             .authenticator(proxies.authenticator())
             .build();
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(ANSWER_LIMIT).build();
-    // the request timeout covers only the headers, so the body needs its own
-    CompletableFuture<HttpResponse<T>> answer = client.sendAsync(request, handler);
-    try {
-      HttpResponse<T> response = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-      if (response.statusCode() == 407) {
+    for (int attempt = 1; ; attempt++) {
+      boolean last = attempt == ATTEMPTS;
+      // the request timeout covers only the headers, so the body needs its own
+      CompletableFuture<HttpResponse<T>> answer = client.sendAsync(request, handler);
+      try {
+        HttpResponse<T> response = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        if (last || response.statusCode() < 500) {
+          return body(response, source);
+        }
+      } catch (ExecutionException e) {
+        if (last || e.getCause() instanceof HttpTimeoutException) {
+          throw new UnavailableException(source + " cannot be fetched: " + e.getCause(), e);
+        }
+      } catch (TimeoutException e) {
         throw new UnavailableException(
-            source
-                + " returned HTTP 407; only Basic proxy authentication is supported, and the Java"
-                + " property jdk.http.auth.tunneling.disabledSchemes must not list it");
+            source + " could not be downloaded within " + limit.toSeconds() + " s", e);
+      } finally {
+        answer.cancel(true);
       }
-      if (response.statusCode() != 200) {
-        throw new UnavailableException(source + " returned HTTP " + response.statusCode());
-      }
-      return response.body();
-    } catch (ExecutionException e) {
-      throw new UnavailableException(source + " cannot be fetched: " + e.getCause(), e);
-    } catch (TimeoutException e) {
-      throw new UnavailableException(
-          source + " could not be downloaded within " + limit.toSeconds() + " s", e);
-    } finally {
-      answer.cancel(true);
     }
+  }
+
+  private static <T> T body(HttpResponse<T> response, String source) throws UnavailableException {
+    if (response.statusCode() == 407) {
+      throw new UnavailableException(
+          source
+              + " returned HTTP 407; only Basic proxy authentication is supported, and the Java"
+              + " property jdk.http.auth.tunneling.disabledSchemes must not list it");
+    }
+    if (response.statusCode() != 200) {
+      throw new UnavailableException(source + " returned HTTP " + response.statusCode());
+    }
+    return response.body();
   }
 
   private String route(URI uri) throws UnavailableException {

@@ -15,15 +15,21 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Downloads from a server on loopback, with and without a proxy on loopback. */
 class DownloadsTest {
@@ -83,7 +89,8 @@ class DownloadsTest {
   @Test
   void asksTheProxyForATunnelToAnHttpsServer() throws Exception {
     try (ServerSocket tunnel = new ServerSocket(0, 1, ANY_PORT.getAddress())) {
-      CompletableFuture<String> request = CompletableFuture.supplyAsync(() -> refuse(tunnel));
+      CompletableFuture<String> request =
+          CompletableFuture.supplyAsync(() -> refuse(tunnel)).thenApply(first -> refuse(tunnel));
       URI secure = URI.create("https://" + address(server) + "/file");
 
       assertThatThrownBy(
@@ -91,6 +98,48 @@ class DownloadsTest {
           .hasMessageContainingAll("(HTTPS_PROXY)", "403");
       assertThat(request.get()).isEqualTo("CONNECT " + address(server) + " HTTP/1.1");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"503", "cut"})
+  void theSecondAttemptReplacesWhatTheFirstWrote(String failure, @TempDir Path directory)
+      throws Exception {
+    AtomicInteger requests = serve(failure, "200");
+    Path target = directory.resolve("file");
+
+    new Downloads(new DownloadProxies(Map.of(), new Properties()))
+        .file(file.resolve("/unreliable"), target, LIMIT);
+
+    assertThat(target).hasContent("ok");
+    assertThat(requests).hasValue(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"503, 2", "cut, 2", "404, 1"})
+  void aLastingFailureIsRetriedOnceUnlessTheFileIsMissing(String failure, int attempts) {
+    AtomicInteger requests = serve(failure, failure, "200");
+
+    assertThatThrownBy(() -> fetch(file.resolve("/unreliable"), Map.of()))
+        .isInstanceOf(UnavailableException.class);
+    assertThat(requests).hasValue(attempts);
+  }
+
+  /** Answers with these status codes in turn; "cut" ends a response early. Counts the requests. */
+  private AtomicInteger serve(String... answers) {
+    AtomicInteger requests = new AtomicInteger();
+    server.createContext(
+        "/unreliable",
+        exchange -> {
+          String answer = answers[requests.getAndIncrement()];
+          if (answer.equals("cut")) {
+            exchange.sendResponseHeaders(200, 1000);
+            exchange.getResponseBody().write(bytes("the first few bytes"));
+            exchange.getResponseBody().flush();
+            throw new IOException("makes the server close the connection");
+          }
+          answer(exchange, Integer.parseInt(answer), answer.equals("200") ? "ok" : "an error page");
+        });
+    return requests;
   }
 
   /** Answers one request with 403, and returns its first line. */
