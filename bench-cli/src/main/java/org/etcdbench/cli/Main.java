@@ -31,7 +31,7 @@ public final class Main {
     StandardStreams streams = StandardStreams.ofProcess(args);
     // sanitize the output of libraries too
     System.setErr(streams.errStream());
-    GRPC.setLevel(Level.SEVERE);
+    silenceGrpc();
     Path home = Path.of(System.getProperty("etcdbench.home", "."));
     Leftovers leftovers = new Leftovers();
     Interruption interruption =
@@ -53,6 +53,10 @@ public final class Main {
       interruption.finished(code);
     }
     System.exit(code);
+  }
+
+  static void silenceGrpc() {
+    GRPC.setLevel(Level.SEVERE);
   }
 
   /** Disables unused library features to speed up startup, unless the user configured them. */

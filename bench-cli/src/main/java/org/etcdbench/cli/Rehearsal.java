@@ -29,6 +29,8 @@ final class Rehearsal {
    * real members, whose reports need code that no result without members reaches.
    */
   public static void main(String[] args) throws ClusterException {
+    // the gRPC server below logs a stack trace whenever a command asks it for metrics
+    Main.silenceGrpc();
     String out = args[0];
     String latest = Path.of(out, "latest").toString();
     call("--help");
