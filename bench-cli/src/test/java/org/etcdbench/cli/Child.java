@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.etcdbench.core.Await;
 import org.etcdbench.core.JavaProcess;
+import org.etcdbench.core.tier.Components;
 
 /** Runs the CLI in a child process. */
 final class Child implements AutoCloseable {
@@ -62,6 +63,18 @@ final class Child implements AutoCloseable {
    */
   private static List<String> prefix() throws IOException, InterruptedException {
     List<String> prefix = List.of("env", "--default-signal=INT,TERM", "setsid");
+    return canStartPrograms(prefix) ? prefix : List.of();
+  }
+
+  /** Ends the test unless {@code env} can restore signals, which macOS and older Linux cannot. */
+  static void requireDefaultSignals() throws IOException, InterruptedException {
+    Components.require(
+        canStartPrograms(List.of("env", "--default-signal=INT")),
+        "env lacks --default-signal, which needs GNU coreutils 8.31");
+  }
+
+  private static boolean canStartPrograms(List<String> prefix)
+      throws IOException, InterruptedException {
     List<String> probe = new ArrayList<>(prefix);
     probe.add("true");
     Process probed =
@@ -69,8 +82,7 @@ final class Child implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
-    boolean works = probed.waitFor(10, TimeUnit.SECONDS) && probed.exitValue() == 0;
-    return works ? prefix : List.of();
+    return probed.waitFor(Await.LIMIT.toSeconds(), TimeUnit.SECONDS) && probed.exitValue() == 0;
   }
 
   /** Whether the child has its own process group. */

@@ -14,10 +14,13 @@ import org.etcdbench.core.tier.Components;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the password prompt on a pseudo-terminal created by {@code script}. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs the script command of util-linux")
 class PromptIT {
   private static final String QUESTION = "Password for etcd user somebody: ";
   private static final byte[] CTRL_C = {3};
@@ -25,8 +28,9 @@ class PromptIT {
   @TempDir private Path directory;
 
   @BeforeAll
-  static void haveScript() {
+  static void requirePrograms() throws Exception {
     Components.program("script");
+    Child.requireDefaultSignals();
   }
 
   /** Console reads ignore interrupts, so the prompt must handle Ctrl-C itself. */

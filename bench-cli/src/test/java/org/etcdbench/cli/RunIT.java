@@ -23,6 +23,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.BeforeEach;
@@ -276,9 +277,10 @@ class RunIT {
 
   @Test
   void refusesABinaryThatIsNoEtcd() {
-    CliRun run = run("--etcd", "/bin/true").endsWith(ExitCode.USAGE);
+    String other = Components.program("true").toString();
+    CliRun run = run("--etcd", other).endsWith(ExitCode.USAGE);
 
-    assertThat(run.err()).contains("--etcd: /bin/true");
+    assertThat(run.err()).contains("--etcd: " + other);
     assertThat(run.out()).isEmpty();
     assertThat(Repo.names(results)).isEmpty();
   }

@@ -29,7 +29,8 @@ class SshCleanupIT {
   @TempDir private Path directory;
 
   @BeforeAll
-  static void startHosts() {
+  static void startHosts() throws Exception {
+    Child.requireDefaultSignals();
     hosts = TestHosts.start(shared.resolve("hosts"), 3);
   }
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.time.ManualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,7 +137,7 @@ class EtcdBinariesTest {
   @Test
   void triesAFailedDownloadAgainAfterAnHour(@TempDir Path dir) throws Exception {
     Scripts.etcd(dir.resolve("bin/etcd"), "3.4.23");
-    Files.createSymbolicLink(dir.resolve("bin/tar"), Path.of("/bin/tar"));
+    Files.createSymbolicLink(dir.resolve("bin/tar"), Components.program("tar"));
     EtcdBinaries binaries = binaries(path(dir), dir);
     binaries.resolve(BinaryRequest.any());
     assertThat(steps).containsExactly("fetching http://127.0.0.1:1/v3.5.16/SHA256SUMS");
@@ -157,7 +158,7 @@ class EtcdBinariesTest {
   @Test
   void triesAFailedDownloadAtOnceWhereThereIsNothingElse(@TempDir Path dir) throws Exception {
     Path tar = Files.createDirectories(dir.resolve("bin")).resolve("tar");
-    Files.createSymbolicLink(tar, Path.of("/bin/tar"));
+    Files.createSymbolicLink(tar, Components.program("tar"));
     EtcdBinaries binaries = binaries(path(dir), dir);
 
     for (int i = 0; i < 2; i++) {
@@ -226,7 +227,7 @@ class EtcdBinariesTest {
   @Test
   void namesTheReleaseThatCouldNotBeFetched(@TempDir Path dir) throws Exception {
     Files.createSymbolicLink(
-        Files.createDirectories(dir.resolve("bin")).resolve("tar"), Path.of("/bin/tar"));
+        Files.createDirectories(dir.resolve("bin")).resolve("tar"), Components.program("tar"));
     Map<String, String> environment = Map.of("PATH", dir.resolve("bin").toString());
 
     assertThatThrownBy(() -> binaries(environment, dir).resolve(new BinaryRequest(null, "3.5.16")))

@@ -71,7 +71,8 @@ class ReleaseSourceTest {
     COMMANDS.run(
         Duration.ofSeconds(20),
         dir,
-        List.of("/bin/tar", "-czf", "arm.tar.gz", "etcd-v9.9.9-linux-arm64"));
+        List.of(
+            COMMANDS.require("tar").toString(), "-czf", "arm.tar.gz", "etcd-v9.9.9-linux-arm64"));
     byte[] release = Files.readAllBytes(dir.resolve("arm.tar.gz"));
     files.put("/releases/v9.9.9/etcd-v9.9.9-linux-arm64.tar.gz", release);
     files.put(
@@ -211,7 +212,11 @@ class ReleaseSourceTest {
     COMMANDS.run(
         Duration.ofSeconds(20),
         dir,
-        List.of("/bin/tar", "-czf", "release.tar.gz", "etcd-v9.9.9-linux-amd64"));
+        List.of(
+            COMMANDS.require("tar").toString(),
+            "-czf",
+            "release.tar.gz",
+            "etcd-v9.9.9-linux-amd64"));
     return Files.readAllBytes(dir.resolve("release.tar.gz"));
   }
 

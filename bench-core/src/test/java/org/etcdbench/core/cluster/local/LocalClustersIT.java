@@ -28,6 +28,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.MemberMachine;
 import org.etcdbench.core.scenario.PeerDelay;
+import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.EachEtcdVersion;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
@@ -260,7 +261,7 @@ class LocalClustersIT {
 
   @Test
   void refusesABinaryThatEndsAtOnce() throws Exception {
-    try (LocalClusters clusters = clustersOf(Path.of("/bin/true"), DeathGuard.best())) {
+    try (LocalClusters clusters = clustersOf(Components.program("true"), DeathGuard.best())) {
       assertThatThrownBy(() -> clusters.open(3, "true"))
           .isExactlyInstanceOf(ClusterException.class)
           .hasMessageMatching(
@@ -305,7 +306,7 @@ class LocalClustersIT {
   @Test
   void saysWhyAMemberDidNotStartAlsoWhereItsLogCannotBeKept() throws Exception {
     Files.createFile(logs.resolve("failed"));
-    try (LocalClusters clusters = clustersOf(Path.of("/bin/false"), DeathGuard.best())) {
+    try (LocalClusters clusters = clustersOf(Components.program("false"), DeathGuard.best())) {
       assertThatThrownBy(() -> clusters.open(1, "false"))
           .hasMessageStartingWith("member m1 did not start: its process ended with exit code 1;")
           .hasMessageContaining("Member logs could not be saved: ");
