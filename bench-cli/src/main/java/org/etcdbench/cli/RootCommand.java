@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Usage(
     examples = {"etcd-bench profiles", "etcd-bench run quick", "etcd-bench run -h"},
     exitCodes = {
-      @Exit(code = ExitCode.OK, meaning = "Completed with a valid result"),
+      @Exit(code = ExitCode.OK, meaning = "Completed; a command that measures has a valid result"),
       @Exit(code = ExitCode.FAILED, meaning = "The run failed"),
       @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
       @Exit(code = ExitCode.REGRESSION, meaning = "Regression or missed target"),

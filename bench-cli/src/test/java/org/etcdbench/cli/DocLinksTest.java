@@ -26,7 +26,8 @@ class DocLinksTest {
   static Stream<Path> pages() {
     return Stream.concat(
         DocLines.files().stream(),
-        Stream.of("CONTRIBUTING.md", "bench-jmh/README.md").map(Repo.root()::resolve));
+        Stream.of("CONTRIBUTING.md", "bench-jmh/README.md", "bench-jmh/RESULTS.md")
+            .map(Repo.root()::resolve));
   }
 
   @ParameterizedTest

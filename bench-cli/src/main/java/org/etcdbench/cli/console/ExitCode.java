@@ -2,7 +2,7 @@ package org.etcdbench.cli.console;
 
 /** The exit codes, which scripts rely on. */
 public final class ExitCode {
-  /** The command completed with a valid result. */
+  /** The command completed. If it measured something, the result is valid. */
   public static final int OK = 0;
 
   /** The run failed. */

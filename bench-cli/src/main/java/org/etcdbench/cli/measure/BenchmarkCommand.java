@@ -119,7 +119,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
       names = "--runs",
       paramLabel = "N",
       description =
-          "Repeat the test, and print confidence intervals. Default: 1, or 5 with several sizes.")
+          "Repeat the test, and print confidence intervals. With several sizes, any value also"
+              + " changes the method: where members can get equal CPU quotas, the headline is then"
+              + " measured instead of estimated. Default: 1, or quick's method with several sizes.")
   private @Nullable Integer runs;
 
   @Option(

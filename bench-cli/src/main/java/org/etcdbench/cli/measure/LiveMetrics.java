@@ -31,7 +31,7 @@ import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 
-/** Exposes live request metrics to Prometheus; see {@code docs/guides/nightly.md}. */
+/** Exposes live request metrics to Prometheus; see {@code docs/reference/commands.md}. */
 final class LiveMetrics implements RunListener, AutoCloseable {
   static final String OPTION = "--prometheus";
 

@@ -4,7 +4,9 @@
  * The entry point is {@link org.etcdbench.core.capture.Capture}.
  *
  * <p>Must not depend on gRPC, on how load is generated or on what reads the profile. Never reveals
- * more than the first two levels of a key. Internal: may change in any version.
+ * more than the first two levels of a key.
+ *
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.capture;

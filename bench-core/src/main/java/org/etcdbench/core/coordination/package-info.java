@@ -3,8 +3,9 @@
  * which part of its time is measured, and whether etcd upheld its guarantees. The entry point is
  * {@link org.etcdbench.core.coordination.CoordinatedDriver}.
  *
- * <p>Must not depend on the load or on how its measurements are evaluated. Internal: may change in
- * any version.
+ * <p>Must not depend on the load or on how its measurements are evaluated.
+ *
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.coordination;

@@ -4,7 +4,8 @@
  * responses). The entry point is {@link org.etcdbench.core.load.Loops}.
  *
  * <p>Must not depend on members, other than connections to them, or on how results are evaluated.
- * Internal: may change in any version.
+ *
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.load;

@@ -1,8 +1,9 @@
 /**
  * Ensures that the data written by a load fits in the members' databases.
  *
- * <p>Must not depend on how load is generated or how results are evaluated. Internal: may change in
- * any version.
+ * <p>Must not depend on how load is generated or how results are evaluated.
+ *
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.quota;

@@ -2,7 +2,9 @@
  * Reads the keys of a cluster and watches writes to them, through one member and without writing
  * anything. The entry point is {@link org.etcdbench.core.cluster.reading.MemberData}.
  *
- * <p>Must not depend on how the keys are interpreted. Internal: may change in any version.
+ * <p>Must not depend on how the keys are interpreted.
+ *
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.cluster.reading;

@@ -3,7 +3,9 @@
  * implementation uses the stubs of etcd's gRPC API, and the other uses the jetcd clients.
  *
  * <p>Must not depend on the driver SPI, the load or a clock: it only sends calls and reports their
- * outcome. Internal: may change in any version.
+ * outcome.
+ *
+ * <p>Internal; released signatures remain compatible.
  */
 @NullMarked
 package org.etcdbench.core.driver.coordination;
