@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.Await;
+import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.cluster.RawEtcd;
 import org.etcdbench.core.driver.Endpoint;
@@ -107,7 +108,18 @@ class ClusterIT {
     assertThat(cluster("health").endsWith(ExitCode.OK).out()).hasLineCount(7);
     assertThat(cluster("hashkv").endsWith(ExitCode.OK).out()).contains("\nequal: all voting");
     assertThat(cluster("alarms").endsWith(ExitCode.OK).out()).isEqualTo("no active alarms\n");
+    keepsTheFieldsOfItsJson(defrag);
     namesAndDisarmsACorruptAlarm(first);
+  }
+
+  /** The commands add fields to the tables, which the golden files of bench-report do not show. */
+  private void keepsTheFieldsOfItsJson(CliRun defrag) throws Exception {
+    String section = "cluster and preflight as JSON";
+    new JsonContract("cluster-defrag", section).requireMetBy(defrag.out());
+    for (String command : List.of("status", "health", "hashkv")) {
+      new JsonContract("cluster-" + command, section)
+          .requireMetBy(cluster(command, "--json").endsWith(ExitCode.OK).out());
+    }
   }
 
   private void namesAndDisarmsACorruptAlarm(String url) {
