@@ -46,10 +46,9 @@
     <!-- the first tier; the profiles lint, system and timing select the others -->
     <tests.tier>first</tests.tier>
     <tests.tags>!system &amp; !timing &amp; !lint</tests.tags>
-    <!-- integration tests wait about half of the time, so each CPU gets two, each in its own process -->
-    <tests.forks>2C</tests.forks>
-    <!-- unit tests mostly compute, and a few wait -->
-    <tests.unitForks>1.5C</tests.unitForks>
+    <!-- test processes; fixed, because memory and the members' disk do not grow with the CPUs -->
+    <tests.forks>4</tests.forks>
+    <tests.unitForks>3</tests.unitForks>
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- as the launcher sets it: without a UTF-8 locale, Java cannot open non-ASCII file names -->

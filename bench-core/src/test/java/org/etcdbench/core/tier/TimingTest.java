@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * An integration test of timing accuracy, which needs a quiet machine. Runs alone with {@code
- * -Ptiming}, and not in CI. Its comment names the test that checks the same property in {@code mvn
- * verify}, where the outcome must not depend on the machine's speed.
+ * -Ptiming}, and in CI only if {@code .ci/full} names it. Its comment names the test that checks
+ * the same property in {@code mvn verify}, where the outcome must not depend on the machine's
+ * speed.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
