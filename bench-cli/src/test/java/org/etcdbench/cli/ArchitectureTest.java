@@ -77,7 +77,7 @@ class ArchitectureTest {
                             "org.etcdbench.core.diagnosis.internal",
                             "org.etcdbench.core.fault.internal",
                             "org.etcdbench.core.result",
-                            "org.etcdbench.core.result.internal",
+                            "org.etcdbench.core.result.internal..",
                             "org.etcdbench.core.result.log",
                             "org.etcdbench.core.result.member",
                             "org.etcdbench.core.text",

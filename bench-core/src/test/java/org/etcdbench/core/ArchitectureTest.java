@@ -124,11 +124,12 @@ class ArchitectureTest {
         knows("access..", "text.."),
         knows("schedule..", "scenario.."),
         knows("workload..", "scenario.."),
-        knows("result", "result.member..", "scenario.."),
+        knows("result", "result.internal.histogram", "result.member..", "scenario.."),
         resultStore(),
         knows("result.member.."),
         knows("result.log.."),
-        knows("result.internal", "result", "scenario"),
+        knows("result.internal", "result", "result.internal.histogram", "scenario"),
+        knows("result.internal.histogram"),
         knows("cause..", "diagnosis.internal", "result", "result.member..", "scenario.."),
         knows("record..", "result", "scenario.."),
         knows(
@@ -181,7 +182,7 @@ class ArchitectureTest {
 
   private static ArchRule resultStore() {
     return knows(
-        "result.store..", "result", "result.internal", "result.member..", "scenario..", "text..");
+        "result.store..", "result", "result.internal..", "result.member..", "scenario..", "text..");
   }
 
   private static Stream<ArchRule> diagnosisArrows() {

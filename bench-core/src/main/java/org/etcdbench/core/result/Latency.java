@@ -1,12 +1,11 @@
 package org.etcdbench.core.result;
 
-import java.nio.ByteBuffer;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.stream.LongStream;
-import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
+import org.etcdbench.core.result.internal.histogram.Histograms;
 
 /**
  * A latency distribution. Count, mean, minimum and maximum are exact. Quantiles come from a
@@ -19,23 +18,23 @@ import org.HdrHistogram.Histogram;
 public record Latency(long count, long sumNs, long minNs, long maxNs, String histogram) {
 
   /** Significant decimal digits of every histogram. */
-  public static final int DIGITS = 3;
+  public static final int DIGITS = Histograms.DIGITS;
 
   /** The smallest latency difference that histograms resolve. */
-  public static final long RESOLUTION_NS = 100;
+  public static final long RESOLUTION_NS = Histograms.RESOLUTION_NS;
 
   /** Creates an empty, auto-resizing histogram for recording or merging. */
   public static Histogram newHistogram() {
-    Histogram histogram = new Histogram(RESOLUTION_NS, 10_000_000_000L, DIGITS);
-    histogram.setAutoResize(true);
-    return histogram;
+    return Histograms.create();
   }
 
   /** Summarises a histogram. */
   public static Latency of(Histogram histogram, long sumNs, long minNs, long maxNs) {
-    long count = histogram.getTotalCount();
-    return new Latency(
-        count, sumNs, count == 0 ? 0 : minNs, count == 0 ? 0 : maxNs, encode(histogram));
+    return of(Histograms.encode(histogram), histogram.getTotalCount(), sumNs, minNs, maxNs);
+  }
+
+  private static Latency of(String histogram, long count, long sumNs, long minNs, long maxNs) {
+    return new Latency(count, sumNs, count == 0 ? 0 : minNs, count == 0 ? 0 : maxNs, histogram);
   }
 
   /** Summarizes single values. */
@@ -51,19 +50,20 @@ public record Latency(long count, long sumNs, long minNs, long maxNs, String his
     if (parts.size() == 1 && parts.get(0).count() > 0) {
       return parts.get(0);
     }
-    Histogram all = newHistogram();
+    List<String> histograms = new ArrayList<>();
     long sumNs = 0;
     long minNs = Long.MAX_VALUE;
     long maxNs = 0;
     for (Latency part : parts) {
       if (part.count() > 0) {
-        all.add(part.decode());
+        histograms.add(part.histogram());
         sumNs += part.sumNs();
         minNs = Math.min(minNs, part.minNs());
         maxNs = Math.max(maxNs, part.maxNs());
       }
     }
-    return of(all, sumNs, minNs, maxNs);
+    Histograms.Merged all = Histograms.merge(histograms);
+    return of(all.histogram(), all.count(), sumNs, minNs, maxNs);
   }
 
   /** How many values exceed this many nanoseconds, to the histogram's resolution. */
@@ -83,7 +83,9 @@ public record Latency(long count, long sumNs, long minNs, long maxNs, String his
    */
   public double percentileNs(double percent) {
     // The histogram returns a bucket's upper bound, which may exceed the maximum.
-    return count == 0 ? Double.NaN : Math.min(decode().getValueAtPercentile(percent), maxNs);
+    return count == 0
+        ? Double.NaN
+        : Math.min(Histograms.percentilesNs(histogram).applyAsLong(percent), maxNs);
   }
 
   /**
@@ -92,20 +94,6 @@ public record Latency(long count, long sumNs, long minNs, long maxNs, String his
    * @throws IllegalArgumentException if the encoding is invalid
    */
   public Histogram decode() {
-    try {
-      byte[] bytes = Base64.getDecoder().decode(histogram);
-      return Histogram.decodeFromCompressedByteBuffer(ByteBuffer.wrap(bytes), 0);
-    } catch (DataFormatException | IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new IllegalArgumentException("not a compressed HdrHistogram: " + e.getMessage(), e);
-    }
-  }
-
-  private static String encode(Histogram histogram) {
-    ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
-    int length = histogram.encodeIntoCompressedByteBuffer(buffer);
-    byte[] bytes = new byte[length];
-    buffer.flip();
-    buffer.get(bytes);
-    return Base64.getEncoder().encodeToString(bytes);
+    return Histograms.decode(histogram);
   }
 }

@@ -1,7 +1,8 @@
 package org.etcdbench.core.result;
 
-import org.HdrHistogram.Histogram;
+import java.util.function.DoubleToLongFunction;
 import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.result.internal.histogram.Histograms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,19 +29,21 @@ public record LatencySummary(
   /** Summarizes a distribution. */
   public static LatencySummary of(Latency latency) {
     boolean empty = latency.count() == 0;
-    Histogram histogram = latency.decode();
+    DoubleToLongFunction percentilesNs = Histograms.percentilesNs(latency.histogram());
     return new LatencySummary(
         latency.count(),
         latency.sumNs(),
         latency.maxNs(),
-        empty ? null : quantileNs(histogram, latency, 50),
-        empty ? null : quantileNs(histogram, latency, 90),
-        empty ? null : quantileNs(histogram, latency, 99),
-        empty ? null : quantileNs(histogram, latency, 99.9));
+        empty ? null : quantileNs(percentilesNs, latency, 50),
+        empty ? null : quantileNs(percentilesNs, latency, 90),
+        empty ? null : quantileNs(percentilesNs, latency, 99),
+        empty ? null : quantileNs(percentilesNs, latency, 99.9));
   }
 
-  private static Long quantileNs(Histogram histogram, Latency latency, double percent) {
-    return Math.min(histogram.getValueAtPercentile(percent), latency.maxNs());
+  /** Caps the histogram's answer, a bucket's upper bound, at the true maximum. */
+  private static Long quantileNs(
+      DoubleToLongFunction percentilesNs, Latency latency, double percent) {
+    return Math.min(percentilesNs.applyAsLong(percent), latency.maxNs());
   }
 
   /** The mean in nanoseconds; NaN if there are no values. */

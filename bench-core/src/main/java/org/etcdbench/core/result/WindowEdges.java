@@ -3,7 +3,7 @@ package org.etcdbench.core.result;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.util.List;
-import org.HdrHistogram.HistogramIterationValue;
+import org.etcdbench.core.result.internal.histogram.Histograms;
 
 /**
  * Bounds the deviation from Little's law that window boundaries can cause. A request in flight when
@@ -40,18 +40,18 @@ final class WindowEdges {
     double longest = 0;
     for (OutcomeResult outcome : iteration.outcomes()) {
       longest = Math.max(longest, (double) outcome.response().maxNs());
-      for (HistogramIterationValue bucket : outcome.response().decode().recordedValues()) {
-        double ns = bucket.getValueIteratedTo();
-        double count = bucket.getCountAddedInThisIterationStep();
-        sum += count * ns;
-        squares += count * ns * ns;
-        cubes += count * ns * ns * ns;
-      }
+      Histograms.forEachBucket(outcome.response().histogram(), this::addBucket);
     }
     windows++;
     windowNs += iteration.windowNs();
     maxDeviationNs += longest;
     longestNs = Math.max(longestNs, longest);
+  }
+
+  private void addBucket(double ns, double count) {
+    sum += count * ns;
+    squares += count * ns * ns;
+    cubes += count * ns * ns * ns;
   }
 
   private double pct() {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.DoubleToLongFunction;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.Latency;
-import org.etcdbench.core.result.internal.BucketCounts;
+import org.etcdbench.core.result.internal.histogram.Histograms;
 
 /**
  * A distribution of response times, service times or start delays. Figures without data are NaN.
@@ -80,7 +80,8 @@ public sealed interface TimeDistribution {
     }
 
     private double found(int permille) {
-      DoubleToLongFunction percentilesNs = BucketCounts.percentilesNs(parts);
+      DoubleToLongFunction percentilesNs =
+          Histograms.percentilesNs(parts.stream().map(Latency::histogram).toList());
       double asked = quantileNs(percentilesNs, permille);
       Map<Integer, Double> found = new HashMap<>(quantilesNs);
       USUAL_PERMILLES.forEach(each -> found.put(each, quantileNs(percentilesNs, each)));

@@ -1,8 +1,9 @@
 package org.etcdbench.core.result.internal;
 
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.DoubleUnaryOperator;
-import org.HdrHistogram.HistogramIterationValue;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.internal.histogram.Histograms;
 
 /** Sums over the values of a latency distribution. */
 public final class LatencySums {
@@ -10,12 +11,9 @@ public final class LatencySums {
 
   /** Adds up a function of each recorded value in nanoseconds, to the histogram's resolution. */
   public static double of(Latency latency, DoubleUnaryOperator term) {
-    double sum = 0;
-    for (HistogramIterationValue bucket : latency.decode().recordedValues()) {
-      sum +=
-          bucket.getCountAtValueIteratedTo()
-              * term.applyAsDouble((double) bucket.getValueIteratedTo());
-    }
-    return sum;
+    DoubleAdder sum = new DoubleAdder();
+    Histograms.forEachBucket(
+        latency.histogram(), (ns, count) -> sum.add(count * term.applyAsDouble((double) ns)));
+    return sum.sum();
   }
 }

@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
-import org.HdrHistogram.Histogram;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Fingerprint;
@@ -21,6 +21,7 @@ import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.LatencySummary;
 import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
@@ -187,19 +188,14 @@ final class DerivedValues extends BeanSerializerModifier {
   private static Map<String, Object> latency(Latency latency) {
     Map<String, Object> fields = new LinkedHashMap<>();
     if (latency.count() > 0) {
-      Histogram histogram = latency.decode();
+      LatencySummary summary = LatencySummary.of(latency);
       putNumber(fields, "meanNs", latency.meanNs());
-      fields.put("p50Ns", quantile(latency, histogram, 50));
-      fields.put("p90Ns", quantile(latency, histogram, 90));
-      fields.put("p99Ns", quantile(latency, histogram, 99));
-      fields.put("p999Ns", quantile(latency, histogram, 99.9));
+      fields.put("p50Ns", Objects.requireNonNull(summary.p50Ns()));
+      fields.put("p90Ns", Objects.requireNonNull(summary.p90Ns()));
+      fields.put("p99Ns", Objects.requireNonNull(summary.p99Ns()));
+      fields.put("p999Ns", Objects.requireNonNull(summary.p999Ns()));
     }
     return fields;
-  }
-
-  /** Caps the histogram's answer, a bucket's upper bound, at the true maximum. */
-  private static long quantile(Latency latency, Histogram histogram, double percent) {
-    return Math.min(histogram.getValueAtPercentile(percent), latency.maxNs());
   }
 
   private static void putNumber(Map<String, Object> fields, String name, double value) {

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import java.io.IOException;
 import org.etcdbench.core.result.Latency;
-import org.etcdbench.core.result.internal.BucketCounts;
+import org.etcdbench.core.result.internal.histogram.Histograms;
 
 /** Finds damaged histograms while reading, not when a report first needs their quantiles. */
 final class LatencyCheck extends BeanDeserializerModifier {
@@ -43,7 +43,7 @@ final class LatencyCheck extends BeanDeserializerModifier {
     }
 
     private static void check(Latency latency) {
-      long recorded = BucketCounts.total(latency);
+      long recorded = Histograms.total(latency.histogram());
       if (recorded != latency.count()) {
         throw new IllegalArgumentException(
             "count is " + latency.count() + ", but the histogram contains " + recorded + " values");
