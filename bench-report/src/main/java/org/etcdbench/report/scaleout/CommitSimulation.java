@@ -3,14 +3,15 @@ package org.etcdbench.report.scaleout;
 import static org.etcdbench.core.internal.Units.MS_PER_S;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.QuorumRun;
@@ -66,29 +67,41 @@ final class CommitSimulation {
     }
   }
 
+  /** The distributions of a run's members, by their mean in milliseconds. */
+  private record Disks(
+      DoubleFunction<DiskDistribution> syncs, DoubleFunction<DiskDistribution> commits) {
+    static Disks of(QuorumRun run) {
+      List<MemberMetrics> measured =
+          Stream.concat(Stream.of(run.leader()), run.followers().stream()).toList();
+      return new Disks(
+          DiskDistribution.like(measured, WAL_FSYNC),
+          DiskDistribution.like(measured, BACKEND_COMMIT));
+    }
+  }
+
   /** Takes the shapes of the distributions from the members of a run. */
   CommitSimulation(QuorumRun run, Quorum cluster) {
-    List<MemberMetrics> measured =
-        Stream.concat(Stream.of(run.leader()), run.followers().stream()).toList();
+    this(run, Disks.of(run), cluster);
+  }
+
+  private CommitSimulation(QuorumRun run, Disks disks, Quorum cluster) {
     this.random = new SplittableRandom(run.run().run());
     this.cluster = cluster;
     this.writesPerRun = run.run().ok().count();
     this.members = cluster.inOrder();
-    this.syncs =
-        members.stream()
-            .map(one -> DiskDistribution.like(measured, WAL_FSYNC, one.syncMs()))
-            .toList();
-    this.commits =
-        DiskDistribution.like(measured, BACKEND_COMMIT, cluster.leader().backendCommitMs());
+    this.syncs = members.stream().map(one -> disks.syncs().apply(one.syncMs())).toList();
+    this.commits = disks.commits().apply(cluster.leader().backendCommitMs());
     this.syncStartMs = new double[members.size()];
     this.syncEndMs = new double[members.size()];
   }
 
   /** The mean wait in any cluster, with the distributions of a run. Each is simulated only once. */
   static ToDoubleFunction<Quorum> meanWaitMs(QuorumRun run, boolean oneClient) {
+    Disks disks = Disks.of(run);
     Map<Quorum, Double> known = new HashMap<>();
     return cluster ->
-        known.computeIfAbsent(cluster, any -> new CommitSimulation(run, cluster).meanMs(oneClient));
+        known.computeIfAbsent(
+            cluster, any -> new CommitSimulation(run, disks, cluster).meanMs(oneClient));
   }
 
   private double meanMs(boolean oneClient) {
@@ -176,11 +189,11 @@ final class CommitSimulation {
       }
     }
     // the leader sends its entries when it starts to sync them
-    double[] acknowledgedMs =
-        IntStream.range(1, members.size())
-            .mapToDouble(i -> sync(i, syncStartMs[0]) + members.get(i).roundTripMs())
-            .sorted()
-            .toArray();
+    double[] acknowledgedMs = new double[members.size() - 1];
+    for (int i = 1; i < members.size(); i++) {
+      acknowledgedMs[i - 1] = sync(i, syncStartMs[0]) + members.get(i).roundTripMs();
+    }
+    Arrays.sort(acknowledgedMs);
     return cluster.size() == 1 ? leaderMs : Math.max(leaderMs, acknowledgedMs[cluster.size() - 2]);
   }
 

@@ -3,8 +3,11 @@ package org.etcdbench.report.scaleout;
 import static org.etcdbench.core.internal.Units.MS_PER_S;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.DoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.MemberMetrics;
@@ -26,18 +29,28 @@ final class DiskDistribution {
   }
 
   /**
-   * The distribution of the member whose mean is nearest, moved to this mean.
+   * For any mean in milliseconds, the distribution of the member whose mean is nearest, moved to
+   * that mean. Each member's shape is fitted only once.
    *
    * @param metric a histogram in seconds
    */
-  static DiskDistribution like(List<MemberMetrics> members, String metric, double meanMs) {
-    double[] shape =
+  static DoubleFunction<DiskDistribution> like(List<MemberMetrics> members, String metric) {
+    List<MetricReading.Histogram> histograms =
         members.stream()
             .flatMap(member -> member.histogram(metric).stream())
             .filter(histogram -> histogram.sum() > 0 && histogram.quantile(1).isPresent())
-            .min(Comparator.comparingDouble(histogram -> Math.abs(meanMs(histogram) - meanMs)))
-            .map(DiskDistribution::valuesMs)
-            .orElseGet(() -> new double[] {meanMs});
+            .toList();
+    Map<MetricReading.Histogram, double[]> shapes = new HashMap<>();
+    return meanMs ->
+        moved(
+            histograms.stream()
+                .min(Comparator.comparingDouble(histogram -> Math.abs(meanMs(histogram) - meanMs)))
+                .map(nearest -> shapes.computeIfAbsent(nearest, DiskDistribution::valuesMs))
+                .orElseGet(() -> new double[] {meanMs}),
+            meanMs);
+  }
+
+  private static DiskDistribution moved(double[] shape, double meanMs) {
     double shapeMs = mean(shape);
     return new DiskDistribution(
         DoubleStream.of(shape)

@@ -85,10 +85,11 @@ public record RatioEstimate(
   private static RatioEstimate independent(Design design, double[] base, double[] other) {
     double[] a = logarithms(base);
     double[] b = logarithms(other);
-    double[] differences =
-        Arrays.stream(b).flatMap(y -> Arrays.stream(a).map(x -> y - x)).sorted().toArray();
     int n = a.length;
     int m = b.length;
+    double[] differences = new double[n * m];
+    Arrays.setAll(differences, i -> b[i / n] - a[i % n]);
+    Arrays.sort(differences);
     double[] pooled = DoubleStream.concat(Arrays.stream(b), Arrays.stream(a)).toArray();
     int[] ranks = MidRanks.doubled(pooled);
     int sum = Arrays.stream(ranks, 0, m).sum();
