@@ -33,7 +33,7 @@ public final class FlagOptions {
       boolean used =
           flag.subcommands().isEmpty()
               || flag.subcommands().stream().anyMatch(Translator::supports);
-      if (used && command.findOption(flag.option()) == null) {
+      if (used && !command.optionsMap().containsKey(flag.option())) {
         command.addOption(option(flag, subcommand));
       }
     }
