@@ -519,6 +519,7 @@ class ArchitectureTest {
           ".workload",
           ".result",
           ".result.internal",
+          ".result.internal.histogram",
           ".result.log",
           ".result.member",
           ".result.store",
@@ -583,7 +584,7 @@ class ArchitectureTest {
                 + " driver.internal.calls, access.., affinity.., workload.., scenario..]",
             "cluster.binary.. knows nothing else of core than [time..]",
             "record.. knows nothing else of core than [result, scenario..]",
-            "result knows nothing else of core than [result.member.., scenario..]",
+            "result knows nothing else of core than [result.internal.histogram, result.member.., scenario..]",
             "only time asks for the time and waits for it to pass",
             "nobody prints, and nobody ends the process",
             "nothing is random but what has a seed");
