@@ -5,13 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import org.etcdbench.cli.ProgramCopy.Started;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
@@ -24,174 +20,39 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the launcher and its class data sharing archive on a copy of the build. */
+/** Tests how the launcher selects and configures Java. */
 class LauncherIT {
-  private static final String PREPARING =
-      "# Creating a class archive for faster startup (first run only) ...\n";
-  private static final String FROM_ARCHIVE = "org.etcdbench.cli.Main source: shared objects file";
-
   @TempDir private Path directory;
-  private Path home;
-  private Path jar;
-  private Path archives;
+  private ProgramCopy program;
 
-  /** Copies the build output without sources, so that the launcher does not rebuild. */
   @BeforeEach
   void copyTheProgram() throws IOException {
-    home = directory.resolve("home");
-    Path target = Files.createDirectories(home.resolve("bench-cli").resolve("target"));
-    archives = target.resolve("archive");
-    Path built = Repo.root().resolve("bench-cli").resolve("target");
-    Files.copy(Repo.root().resolve("etcd-bench"), home.resolve("etcd-bench"));
-    jar = copy(built.resolve("bench-cli.jar"), target);
-    for (Path library : Repo.list(built.resolve("lib"))) {
-      copy(library, Files.createDirectories(target.resolve("lib")));
-    }
-    for (Path options : Repo.list(Repo.root().resolve("config/jvm"))) {
-      copy(options, Files.createDirectories(home.resolve("config/jvm")));
-    }
-    for (Path profile : Repo.list(Repo.root().resolve("profiles"))) {
-      copy(profile, Files.createDirectories(home.resolve("profiles")));
-    }
-  }
-
-  private static Path copy(Path file, Path directory) throws IOException {
-    return Files.copy(
-        file, directory.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
-  }
-
-  private record Started(String out, String err) {}
-
-  private Started start(Map<String, String> environment) throws IOException, InterruptedException {
-    return start(environment, home.resolve("etcd-bench").toString(), "--version");
-  }
-
-  private Started start(Map<String, String> environment, String... command)
-      throws IOException, InterruptedException {
-    Path out = directory.resolve("out");
-    Path err = directory.resolve("err");
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
-    builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_BENCH_"));
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().putAll(environment);
-    Process process = builder.start();
-    assertThat(process.waitFor()).as(Files.readString(err)).isZero();
-    return new Started(Files.readString(out), Files.readString(err));
-  }
-
-  private Started start() throws IOException, InterruptedException {
-    return start(Map.of());
-  }
-
-  private boolean usesTheArchive(Map<String, String> environment) throws Exception {
-    Path log = directory.resolve("classes");
-    Map<String, String> all = new HashMap<>(environment);
-    // JVM options are split at spaces
-    all.put("ETCD_BENCH_JAVA_OPTS", "-Xlog:class+load:file=" + log);
-    start(all);
-    return Files.readString(log).contains(FROM_ARCHIVE);
-  }
-
-  private List<Path> made() {
-    return Repo.list(archives).stream()
-        .filter(path -> path.toString().matches(".*\\.(jsa|aot)"))
-        .toList();
+    program = new ProgramCopy(directory, "home");
   }
 
   @Test
   void aBundledRuntimeIsPreferredToJavaHome() throws Exception {
-    Path bin = Files.createDirectories(home.resolve("runtime/bin"));
-    Files.writeString(home.resolve("runtime/PLATFORM"), "Linux");
+    Path bin = Files.createDirectories(program.home().resolve("runtime/bin"));
+    Files.writeString(program.home().resolve("runtime/PLATFORM"), "Linux");
     Files.createSymbolicLink(
         bin.resolve("java"), Path.of(System.getProperty("java.home"), "bin", "java"));
 
-    assertThat(start(Map.of("JAVA_HOME", "/nonexistent", "ETCD_BENCH_ARCHIVE", "off")).out())
+    assertThat(
+            program.start(Map.of("JAVA_HOME", "/nonexistent", "ETCD_BENCH_ARCHIVE", "off")).out())
         .startsWith("etcd-bench ");
   }
 
   @Test
   void aBundledRuntimeThatDoesNotStartNamesItsPlatform() throws Exception {
     Files.writeString(
-        Files.createDirectories(home.resolve("runtime")).resolve("PLATFORM"), "glibc 2.34");
+        Files.createDirectories(program.home().resolve("runtime")).resolve("PLATFORM"),
+        "glibc 2.34");
 
     Started started =
-        start(
-            Map.of(),
-            "sh",
-            "-c",
-            "\"$0\" --version; echo $?",
-            home.resolve("etcd-bench").toString());
+        program.start(Map.of(), "sh", "-c", "\"$0\" --version; echo $?", program.launcher());
 
     assertThat(started.out()).isEqualTo("1\n");
     assertThat(started.err()).contains("glibc 2.34");
-  }
-
-  /** Combines several checks, because creating an archive is slow. */
-  @Test
-  @QuickSystemTest
-  void preparesFasterStartsOnceUsesThemAndTriesAnewWhenAJarIsNewer() throws Exception {
-    Started first = start();
-    assertThat(first.err()).isEqualTo(PREPARING);
-    assertThat(first.out()).startsWith("etcd-bench ").hasLineCount(1);
-    assertThat(made()).hasSize(1);
-    assertThat(Repo.names(archives)).noneMatch(name -> name.startsWith("new."));
-
-    usesWhatItPrepared(first.out());
-    doesWithoutAnArchiveThatIsNoneAndSaysNothing(first.out());
-    triesAnewWhenAJarIsNewer();
-  }
-
-  private void usesWhatItPrepared(String version) throws Exception {
-    Started second = start();
-    assertThat(second.err()).isEmpty();
-    assertThat(second.out()).isEqualTo(version);
-    assertThat(usesTheArchive(Map.of())).isTrue();
-    assertThat(usesTheArchive(Map.of("ETCD_BENCH_ARCHIVE", "off"))).isFalse();
-  }
-
-  private void doesWithoutAnArchiveThatIsNoneAndSaysNothing(String version) throws Exception {
-    Path archive = made().get(0);
-    Files.delete(archive);
-    Files.writeString(archive, "garbage", StandardOpenOption.CREATE_NEW);
-
-    Started started = start();
-
-    assertThat(started.out()).isEqualTo(version);
-    assertThat(started.err()).isEmpty();
-  }
-
-  /** Forces archive creation to fail, which is faster than letting it succeed. */
-  private void triesAnewWhenAJarIsNewer() throws Exception {
-    FileTime before = Files.getLastModifiedTime(made().get(0));
-    Files.setLastModifiedTime(jar, FileTime.from(before.toInstant().plus(Duration.ofMillis(10))));
-    breakTheTrainingRun();
-
-    assertThat(start().err()).isEqualTo(PREPARING);
-
-    assertThat(start().err()).isEmpty();
-    assertThat(usesTheArchive(Map.of())).isFalse();
-  }
-
-  /** Removes the YAML parser, so that the archive's training run fails. */
-  private void breakTheTrainingRun() throws IOException {
-    for (Path library : Repo.list(jar.resolveSibling("lib"))) {
-      if (library.toString().contains("snakeyaml")) {
-        Files.delete(library);
-      }
-    }
-  }
-
-  @Test
-  @QuickSystemTest
-  void startsFromADirectoryWithBlanksInItsName() throws Exception {
-    home = Files.move(home, directory.resolve("home with blanks"));
-
-    assertThat(start().out()).startsWith("etcd-bench ").hasLineCount(1);
-
-    Started second = start();
-    assertThat(second.out()).startsWith("etcd-bench ").hasLineCount(1);
-    assertThat(second.err()).isEmpty();
   }
 
   /** A shell creates the files, because this JVM may also lack a UTF-8 locale. */
@@ -206,39 +67,17 @@ class LauncherIT {
         """;
 
     Started started =
-        start(
+        program.start(
             Map.of("LC_ALL", "C", "ETCD_BENCH_ARCHIVE", "off"),
             "sh",
             "-c",
             script,
             "sh",
             directory.toString(),
-            home.toString());
+            program.home().toString());
 
     assertThat(started.out()).contains("3 members");
     assertThat(started.err()).contains("# Result: out ");
-  }
-
-  @Test
-  void doesWithoutAnArchiveWhereItCannotBeKept() throws Exception {
-    Files.writeString(archives, "in its way");
-
-    Started started = start();
-
-    assertThat(started.out()).startsWith("etcd-bench ").hasLineCount(1);
-    assertThat(started.err()).isEmpty();
-  }
-
-  @Test
-  @QuickSystemTest
-  void triesOnceOnlyWhenJavaCannotMakeOne() throws Exception {
-    breakTheTrainingRun();
-    assertThat(start().err()).isEqualTo(PREPARING);
-
-    Started second = start();
-
-    assertThat(second.err()).isEmpty();
-    assertThat(second.out()).startsWith("etcd-bench ").hasLineCount(1);
   }
 
   @ParameterizedTest
@@ -256,8 +95,7 @@ class LauncherIT {
         new HashMap<>(Map.of("ETCD_BENCH_ARCHIVE", "off", variable, options));
     environment.merge("ETCD_BENCH_JAVA_OPTS", " -Xlog:gc:stderr", String::concat);
 
-    Started started =
-        start(environment, "sh", "-c", "\"$0\" " + args, home.resolve("etcd-bench").toString());
+    Started started = program.start(environment, "sh", "-c", "\"$0\" " + args, program.launcher());
 
     assertThat(started.err()).contains("Using " + collector);
   }
@@ -276,12 +114,12 @@ class LauncherIT {
   void startsACommandLikeRunOnlyIfItMeasuresLikeRun(String args, String collector)
       throws Exception {
     Started started =
-        start(
+        program.start(
             Map.of("ETCD_BENCH_ARCHIVE", "off", "ETCD_BENCH_JAVA_OPTS", "-Xlog:gc:stderr"),
             "sh",
             "-c",
             "\"$0\" " + args + " || [ $? = 2 ]",
-            home.resolve("etcd-bench").toString());
+            program.launcher());
 
     assertThat(started.err()).contains("Using " + collector);
     // the JVM reports an unknown compiler command on stdout
@@ -299,9 +137,9 @@ class LauncherIT {
   void usesTheMaximumHeapThatTheUserSets(String variable, String option, String command, long mib)
       throws Exception {
     Started started =
-        start(
+        program.start(
             Map.of("ETCD_BENCH_ARCHIVE", "off", variable, option + " -XX:+PrintCommandLineFlags"),
-            home.resolve("etcd-bench").toString(),
+            program.launcher(),
             command,
             "--version");
 
@@ -322,12 +160,12 @@ class LauncherIT {
   @CsvSource({"1.8.0_392, 8", "11.0.22, 11", "16, 16"})
   void refusesAnOldJavaByItsVersion(String version, int major) throws Exception {
     Started started =
-        start(
+        program.start(
             Map.of("JAVA_HOME", otherJava(version).toString()),
             "sh",
             "-c",
             "\"$0\" --version; echo $?",
-            home.resolve("etcd-bench").toString());
+            program.launcher());
 
     assertThat(started.out()).isEqualTo("1\n");
     assertThat(started.err()).contains("Java " + major + ";", "17", "JAVA_HOME");
@@ -338,7 +176,7 @@ class LauncherIT {
     Path jdk = otherJava("17.0.9");
     Files.createDirectories(jdk.resolve("lib/j9vm"));
 
-    assertThat(start(Map.of("JAVA_HOME", jdk.toString())).out())
+    assertThat(program.start(Map.of("JAVA_HOME", jdk.toString())).out())
         .contains("-Xmx512m")
         .doesNotContain("-XX:", "-Xlog");
   }
@@ -367,7 +205,7 @@ class LauncherIT {
     Path results = directory.resolve("results");
 
     // a busy machine can make the result invalid
-    start(
+    program.start(
         Map.of(
             "ETCD_BENCH_ARCHIVE",
             "off",
@@ -376,7 +214,7 @@ class LauncherIT {
         "sh",
         "-c",
         "\"$0\" run --tls \"$@\" || [ $? = 13 ]",
-        home.resolve("etcd-bench").toString(),
+        program.launcher(),
         profile.toString(),
         "--etcd=" + EtcdForTests.any().path(),
         "--work-dir=" + work,

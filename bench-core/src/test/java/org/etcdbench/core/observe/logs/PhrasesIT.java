@@ -2,6 +2,7 @@ package org.etcdbench.core.observe.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import java.nio.charset.StandardCharsets;
@@ -50,10 +51,28 @@ class PhrasesIT {
             .filter(phrase -> phrase.constant() && phrase.versions().include(minor))
             .map(Phrases.Phrase::text)
             .toList();
+    String texts = textsThatCanContain(recorded, binary);
 
     assertThat(recorded)
         .isNotEmpty()
-        .filteredOn(text -> !binary.contains(text))
+        .filteredOn(text -> !texts.contains(text))
         .isSubsetOf(ADDED_LATER.getOrDefault(minor, List.of()));
+  }
+
+  /** Drops the machine code, because searching the whole binary for each phrase is slow. */
+  private static String textsThatCanContain(List<String> phrases, String binary) {
+    CharMatcher used = CharMatcher.anyOf(String.join("", phrases)).precomputed();
+    int shortest = phrases.stream().mapToInt(String::length).min().orElseThrow();
+    StringBuilder texts = new StringBuilder();
+    int start = 0;
+    for (int end = 0; end <= binary.length(); end++) {
+      if (end == binary.length() || !used.matches(binary.charAt(end))) {
+        if (end - start >= shortest) {
+          texts.append(binary, start, end).append('\0');
+        }
+        start = end + 1;
+      }
+    }
+    return texts.toString();
   }
 }
