@@ -48,7 +48,7 @@
     <tests.tags>!system &amp; !timing &amp; !lint</tests.tags>
     <!-- test processes; fixed, because memory and the members' disk do not grow with the CPUs -->
     <tests.forks>4</tests.forks>
-    <tests.unitForks>3</tests.unitForks>
+    <tests.unitForks>2</tests.unitForks>
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- as the launcher sets it: without a UTF-8 locale, Java cannot open non-ASCII file names -->
@@ -94,6 +94,8 @@
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone.flags>-XepExcludedPaths:.*/generated-sources/.* -Xep:DefaultCharset:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:MissingOverride:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:NarrowCalculation:ERROR -Xep:LongDoubleConversion:ERROR</errorprone.flags>
+    <!-- the slowest checks that apply only to libraries which this project does not use -->
+    <errorprone.unused>-Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:ChainedAssertionLosesContext:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:FloggerArgumentToString:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:JUnit3TestNotRun:OFF -Xep:LiteProtoToString:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingTestCall:OFF -Xep:MockitoUsage:OFF -Xep:MockNotUsedInProduction:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RxReturnValueIgnored:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF -Xep:TypeEquals:OFF</errorprone.unused>
     <nullaway.version>0.12.12</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <checkstyle.version>11.1.0</checkstyle.version>
@@ -588,7 +590,7 @@
                 <arg>${lint.javac}</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:ERROR ${lint.errorprone} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Option</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.flags} ${errorprone.unused} -Xep:NullAway:ERROR ${lint.errorprone} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Option</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -613,7 +615,7 @@
                     <arg>${lint.javac}</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF ${lint.errorprone} -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.flags} ${errorprone.unused} -Xep:NullAway:OFF ${lint.errorprone} -XepOpt:NullAway:OnlyNullMarked=true</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -12,11 +12,6 @@
   <name>bench-api</name>
   <description>Java library for running etcd benchmarks</description>
 
-  <properties>
-    <!-- these tests never wait -->
-    <tests.unitForks>1C</tests.unitForks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>

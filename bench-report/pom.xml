@@ -10,11 +10,6 @@
   <name>bench-report</name>
   <description>Reports, comparisons and export formats for results</description>
 
-  <properties>
-    <!-- these tests never wait -->
-    <tests.unitForks>1C</tests.unitForks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.etcdbench</groupId>
