@@ -33,7 +33,7 @@ final class BucketEncoding {
     return payload(histogram).flatMap(BucketEncoding::counts);
   }
 
-  /** The same text as HdrHistogram writes; empty if the total is huge. */
+  /** Encodes the counts exactly as HdrHistogram does; empty if their total is huge. */
   static Optional<String> write(BucketCounts counts) {
     if (counts.total() > MAX_COUNT) {
       return Optional.empty();
