@@ -29,6 +29,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.LifetimeReader;
 import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
+import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.Growth;
 import org.etcdbench.core.run.ObserveSettings;
@@ -101,6 +102,10 @@ record ExistingMembers(
   /** Returns the member count, including members without an endpoint. */
   int size() {
     return listed.size();
+  }
+
+  MemberNames memberNames() {
+    return new MemberNames(names, (int) listed.stream().filter(ListedMember::learner).count());
   }
 
   /**

@@ -12,6 +12,7 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 import org.etcdbench.core.text.BuiltInProfiles;
 
 /** The light load that a built-in profile puts on an existing cluster unless the user sets one. */
@@ -58,11 +59,11 @@ final class GentleLoad {
               + REQUESTS_PER_SEC
               + " requests/s that applies to built-in profiles on an existing cluster; use -p measurement.time, set the load with -p load or -p rate, or use --saturate");
     }
-    RunProfile gentle =
-        profile
-            .with("rate", REQUESTS_PER_SEC)
-            .withDefault("conns", members)
-            .withDefault("measurement.time", TIME);
+    RunProfile gentle = limited(profile, members);
+    if (gentle.plan(names).scenarios().stream().allMatch(PerMemberServers::in)) {
+      // a learner's connection would be rounded up to another one for each voter
+      gentle = limited(profile, members - names.learners());
+    }
     if (gentle.plan(names).scenarios().stream()
         .anyMatch(test -> test.operation().endsLeasesAtOnce())) {
       // a mass expiry delays all writes, whatever the rate, and its load lasts until it is over
@@ -72,6 +73,13 @@ final class GentleLoad {
     }
     Plan plan = gentle.plan(names);
     return plan.with(plan.scenarios().stream().map(GentleLoad::perRaftEntry).toList());
+  }
+
+  private static RunProfile limited(RunProfile profile, int conns) {
+    return profile
+        .with("rate", REQUESTS_PER_SEC)
+        .withDefault("conns", conns)
+        .withDefault("measurement.time", TIME);
   }
 
   /** An operation that needs several raft entries is sent correspondingly less often. */

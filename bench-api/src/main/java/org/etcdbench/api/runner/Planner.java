@@ -80,7 +80,7 @@ record Planner(
   }
 
   private MemberNames names() {
-    return existing.map(there -> new MemberNames(there.names())).orElse(MemberNames.ours());
+    return existing.map(ExistingMembers::memberNames).orElse(MemberNames.ours());
   }
 
   private Plan read(RunProfile profile) {

@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.verdict.LearnerChecks;
 
@@ -37,7 +37,7 @@ record ReachableTargets(ExistingMembers cluster) {
         profile
             .withOverrides(List.of())
             .with("members", cluster.size())
-            .plan(new MemberNames(cluster.names()));
+            .plan(cluster.memberNames());
     return unreachable(asWritten).flatMap(missing -> reachableRole());
   }
 
@@ -81,6 +81,7 @@ record ReachableTargets(ExistingMembers cluster) {
                   : "")
               + addEndpoints());
     }
+    requireMemberForEachApiServer(plan);
     Set<String> learners =
         members().filter(MemberStatus::learner).map(MemberStatus::name).collect(Collectors.toSet());
     try {
@@ -89,6 +90,20 @@ record ReachableTargets(ExistingMembers cluster) {
       }
     } catch (ClusterException e) {
       throw RunRefusedException.because(e);
+    }
+  }
+
+  private void requireMemberForEachApiServer(Plan plan) {
+    long voters = members().filter(one -> !one.learner()).count();
+    if (plan.scenarios().stream()
+        .filter(PerMemberServers::in)
+        .anyMatch(test -> test.apiServers().orElseThrow().count() > voters)) {
+      throw new RunRefusedException(
+          PerMemberServers.SETTING
+              + " requires an endpoint for every voting member, but "
+              + roles()
+              + "; "
+              + addEndpoints());
     }
   }
 

@@ -138,4 +138,38 @@ class ReachableTargetsTest {
     assertThatCode(() -> targets.require(plan("leader"), Optional.empty()))
         .doesNotThrowAnyException();
   }
+
+  private static Plan serverPerMember(ReachableTargets targets) {
+    int size = targets.cluster().size();
+    return GentleLoad.plan(
+        TestProfiles.builtIn("kubernetes", "api-servers=members")
+            .without("members")
+            .with("members", size),
+        size,
+        targets.cluster().memberNames());
+  }
+
+  @Test
+  void refusesAnApiServerPerMemberIfAVoterHasNoEndpoint() {
+    ReachableTargets targets = through(LEADER, FOLLOWER);
+
+    assertThatThrownBy(() -> targets.require(serverPerMember(targets), Optional.empty()))
+        .isInstanceOf(RunRefusedException.class)
+        .hasMessageContaining(url("m3"));
+  }
+
+  @Test
+  void givesOnlyVotersAnApiServerAndAConnection() {
+    ReachableTargets targets =
+        through(
+            List.of(LEADER, FOLLOWER, "m3", LEARNER),
+            ReachableTargetsTest::url,
+            VOTERS.toArray(String[]::new));
+
+    Plan plan = serverPerMember(targets);
+
+    assertThat(plan.scenarios().get(0).apiServers().orElseThrow().count()).isEqualTo(3);
+    assertThat(plan.scenarios().get(0).load().conns()).isEqualTo(3);
+    assertThatCode(() -> targets.require(plan, Optional.empty())).doesNotThrowAnyException();
+  }
 }

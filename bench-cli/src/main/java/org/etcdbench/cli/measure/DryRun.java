@@ -20,6 +20,8 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 
 /** Prints what a plan would run, and for how long. */
 final class DryRun {
@@ -158,6 +160,11 @@ final class DryRun {
               + Units.clock(
                   Estimate.ofRuns(plan.withAllReplacements()).minus(Estimate.ofRuns(plan)))
               + ".");
+    }
+    if (plan.scenarios().stream()
+        .anyMatch(test -> PerMemberServers.determine(ScenarioKey.CONNS, test))) {
+      lines.add(
+          "Each voting member has its own API server, so conns is rounded up to a multiple of their number.");
     }
     if (plan.forked()) {
       lines.add(

@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 
 /** Finds settings of a scenario that are valid separately but conflict with each other. */
 final class ConflictChecker {
@@ -54,6 +55,7 @@ final class ConflictChecker {
     self.lists();
     self.leases(own, entry);
     self.watchers(own.watch());
+    self.serverPerMember();
     self.phasesExist();
   }
 
@@ -155,6 +157,29 @@ final class ConflictChecker {
                   problems.add(
                       one.place(),
                       "prev-kv and rewatch require watchers; set a number of watchers, such as watchers: 3"));
+    }
+  }
+
+  private void serverPerMember() {
+    if (!layer.watch().serverPerMember() || !layer.mix().calls().given()) {
+      return;
+    }
+    for (Located<Target> target : layer.target().values()) {
+      if (!target.value().equals(Target.ALL)) {
+        problems.add(
+            target.place(),
+            PerMemberServers.SETTING
+                + " sends load to every member, so target must be all, got: "
+                + target.value().label());
+      }
+    }
+    for (Located<Integer> watchers : layer.watch().watchers().values()) {
+      if (watchers.value() > 0) {
+        problems.add(
+            watchers.place(),
+            PerMemberServers.SETTING
+                + " gives each member one watcher; remove watchers, or set api-servers to a number");
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package org.etcdbench.core.profile;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.profile.Axis.Located;
+import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Data;
@@ -26,6 +29,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Stm;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,15 +40,17 @@ import org.jspecify.annotations.Nullable;
 final class Expansion {
   private final Layer layer;
   private final long seed;
+  private final int learners;
   private final List<Scenario> scenarios = new ArrayList<>();
 
-  private Expansion(Layer layer, long seed) {
+  private Expansion(Layer layer, long seed, int learners) {
     this.layer = layer;
     this.seed = seed;
+    this.learners = learners;
   }
 
-  static List<Scenario> of(Layer layer, long seed) {
-    Expansion self = new Expansion(layer, seed);
+  static List<Scenario> of(Layer layer, long seed, int learners) {
+    Expansion self = new Expansion(layer, seed, learners);
     if (layer.mix().calls().given()) {
       self.targets(Operation.MIX, null, null);
     }
@@ -101,7 +107,9 @@ final class Expansion {
 
   private void targets(
       Operation operation, @Nullable Consistency consistency, @Nullable Integer limit) {
-    for (Target target : layer.target().orDefault(Defaults.target(operation)).plain()) {
+    boolean everyMember = operation == Operation.MIX && layer.watch().serverPerMember();
+    Target usual = everyMember ? Target.ALL : Defaults.target(operation);
+    for (Target target : layer.target().orDefault(usual).plain()) {
       for (Located<Load> load : layer.load().loads()) {
         for (Data data : data(operation)) {
           if (operation == Operation.MIX) {
@@ -207,9 +215,31 @@ final class Expansion {
   private void sizes(Row row, @Nullable Watching watching, @Nullable Database database) {
     for (DriverKind driver : layer.driver().orDefault(Defaults.DRIVER).plain()) {
       for (int members : layer.members().orDefault(Defaults.MEMBERS).plain()) {
-        scenarios.add(scenario(members, driver, row, watching).on(database));
+        Watching atSize = watching == null ? null : WatchLayer.atSize(watching, members - learners);
+        scenarios.add(scenario(members, driver, row, atSize).on(database));
       }
     }
+  }
+
+  /** Gives every member's API server an equal share of the connections. */
+  private Load spread(Load load, @Nullable Watching watching) {
+    ApiServers all = watching == null ? null : watching.apiServers();
+    if (all == null || !layer.watch().serverPerMember()) {
+      return load;
+    }
+    int servers = all.count();
+    if (!(load instanceof OpenLoad open)) {
+      checkArgument(
+          load.conns() >= servers,
+          "%s requires a connection to each member; set conns to at least %s, got: %s",
+          PerMemberServers.SETTING,
+          servers,
+          load.conns());
+      return load;
+    }
+    int conns = PerMemberServers.roundConns(open.conns(), servers);
+    int inFlight = layer.load().maxInFlight().only(Math.max(conns, open.maxInFlight()));
+    return new OpenLoad(conns, open.rate(), open.arrival(), inFlight);
   }
 
   private Load fitting(Load load, int valueSizeBytes) {
@@ -293,7 +323,7 @@ final class Expansion {
         row.sent(),
         row.consistency(),
         row.target(),
-        row.load(),
+        spread(row.load(), watching),
         row.data(),
         row.leases().map(leases -> leases.warmup(layer)).orElseGet(this::warmup),
         row.leases()

@@ -8,15 +8,21 @@ import java.util.stream.IntStream;
  *
  * @param existing the names in an existing cluster; empty for managed members, which are named m1,
  *     m2, …
+ * @param learners how many members of an existing cluster are learners
  */
-public record MemberNames(List<String> existing) {
+public record MemberNames(List<String> existing, int learners) {
   public MemberNames {
     existing = List.copyOf(existing);
   }
 
+  /** Creates the names of a cluster without learners. */
+  public MemberNames(List<String> existing) {
+    this(existing, 0);
+  }
+
   /** Returns the names for managed members. */
   public static MemberNames ours() {
-    return new MemberNames(List.of());
+    return new MemberNames(List.of(), 0);
   }
 
   /** The names in a cluster of this size. */

@@ -13,6 +13,8 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 
 /** Merges each {@code scenarios} entry with the top level and expands it into scenarios. */
 final class ScenarioEntries {
@@ -98,6 +100,7 @@ final class ScenarioEntries {
   List<Scenario> scenarios(long seed, boolean overridden) {
     Map<String, Scenario> byId = new LinkedHashMap<>();
     Set<String> parts = new HashSet<>();
+    Set<List<Optional<String>>> rounded = new HashSet<>();
     for (Entry entry : entries) {
       for (Scenario scenario : expand(entry, seed)) {
         Scenario earlier = byId.putIfAbsent(scenario.id(), scenario);
@@ -107,6 +110,13 @@ final class ScenarioEntries {
               test -> byId.put(test.id(), test),
               () -> problems.add(entry.place(), duplicateIdMessage(scenario)));
         } else if (earlier == null) {
+          if (PerMemberServers.determine(ScenarioKey.CONNS, scenario)
+              && !rounded.add(withoutConns(scenario))) {
+            problems.add(
+                entry.place(),
+                PerMemberServers.SETTING
+                    + " adapts conns to each cluster size, so tests cannot differ only in conns; set one value");
+          }
           scenario.parts().stream()
               .filter(part -> !parts.add(part.id()))
               .findFirst()
@@ -120,6 +130,13 @@ final class ScenarioEntries {
       }
     }
     return List.copyOf(byId.values());
+  }
+
+  private static List<Optional<String>> withoutConns(Scenario test) {
+    return Stream.of(ScenarioKey.values())
+        .filter(key -> key != ScenarioKey.CONNS)
+        .map(key -> key.of(test))
+        .toList();
   }
 
   /** Returns the scenario with the longer measurement, if that is their only difference. */
@@ -136,7 +153,7 @@ final class ScenarioEntries {
   /** Expands an entry, reporting problems that appear only in complete scenarios. */
   private List<Scenario> expand(Entry entry, long seed) {
     try {
-      List<Scenario> scenarios = Expansion.of(entry.layer(), seed);
+      List<Scenario> scenarios = Expansion.of(entry.layer(), seed, names.learners());
       scenarios.stream()
           .flatMap(
               scenario ->

@@ -24,9 +24,12 @@ final class Values {
 
   private Values() {}
 
+  static boolean isWhole(String text) {
+    return WHOLE.matcher(text).matches();
+  }
+
   static long whole(String name, String text) {
-    checkArgument(
-        WHOLE.matcher(text).matches(), "%s must be a whole number, got: '%s'", name, text);
+    checkArgument(isWhole(text), "%s must be a whole number, got: '%s'", name, text);
     try {
       return Long.parseLong(text.replace("_", ""));
     } catch (NumberFormatException e) {
@@ -49,7 +52,7 @@ final class Values {
 
   /** Parses a byte count with an optional unit. */
   static int bytes(String name, String text) {
-    if (WHOLE.matcher(text).matches()) {
+    if (isWhole(text)) {
       return count(name, text);
     }
     OptionalLong bytes = Quantities.unambiguousBytes(text);

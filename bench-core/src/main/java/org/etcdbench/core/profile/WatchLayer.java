@@ -1,6 +1,9 @@
 package org.etcdbench.core.profile;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
@@ -9,6 +12,7 @@ import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 import org.jspecify.annotations.Nullable;
 
 /** Profile settings for watchers and simulated API servers. */
@@ -16,21 +20,39 @@ record WatchLayer(
     Axis<Integer> watchers,
     Axis<Boolean> prevKv,
     Axis<String> rewatch,
-    Axis<Integer> apiServers,
+    Axis<ServerCount> apiServers,
     Axis<String> housekeeping,
     Axis<Integer> keys,
     Axis<Integer> streams) {
   static final String NEEDS_RESOURCES =
       "api-servers requires a mix whose calls all name their resource, such as keys: pods";
 
+  /**
+   * A value of {@code api-servers}.
+   *
+   * @param fixed null for one server on each voting member
+   */
+  record ServerCount(@Nullable Integer fixed) {
+    static ServerCount parse(String name, String text) {
+      if (Values.keyword(text).equals(PerMemberServers.VALUE)) {
+        return new ServerCount(null);
+      }
+      checkArgument(
+          Values.isWhole(text),
+          "%s must be a whole number or %s, got: '%s'",
+          name,
+          PerMemberServers.VALUE,
+          text);
+      return new ServerCount(new ApiServers(Values.count(name, text), null, null, null).count());
+    }
+  }
+
   static WatchLayer read(Section section) {
     return new WatchLayer(
         section.axis("watchers", (name, text) -> Watching.by(Values.count(name, text)).watchers()),
         section.single("prev-kv", Values::flag),
         section.single("rewatch", Values.text(Call.NAME, "the name of a phase")),
-        section.single(
-            "api-servers",
-            (name, text) -> new ApiServers(Values.count(name, text), null, null).count()),
+        section.single("api-servers", ServerCount::parse),
         section.single("housekeeping", Values.text(Call.NAME, "the name of a phase")),
         section.single(
             "watch-keys", (name, text) -> new KeyWatches(Values.count(name, text), 1).keys()),
@@ -50,12 +72,34 @@ record WatchLayer(
         streams.over(below.streams));
   }
 
+  boolean serverPerMember() {
+    return apiServers.plain().stream().anyMatch(count -> count.fixed() == null);
+  }
+
+  /** Sets the numbers that depend on the cluster size, for which {@link #each} has placeholders. */
+  static Watching atSize(Watching watching, int voters) {
+    ApiServers servers = watching.apiServers();
+    if (servers == null || servers.perMember() == null) {
+      return watching;
+    }
+    return new Watching(
+        watching.watchers() == 0 ? 0 : voters,
+        watching.prevKv(),
+        watching.rewatch(),
+        null,
+        new ApiServers(voters, servers.nodes(), servers.housekeeping(), true),
+        watching.keyWatches());
+  }
+
   /** Returns one configuration per watcher count; empty if no watchers are configured. */
   List<Watching> each(Operation asked, @Nullable Integer nodes) {
     ApiServers servers =
         apiServers.given() && asked == Operation.MIX
             ? new ApiServers(
-                apiServers.only(1), nodes, housekeeping.given() ? housekeeping.only("") : null)
+                Objects.requireNonNullElse(apiServers.only(new ServerCount(1)).fixed(), 1),
+                nodes,
+                housekeeping.given() ? housekeeping.only("") : null,
+                serverPerMember() ? true : null)
             : null;
     Axis<Integer> counts =
         servers != null

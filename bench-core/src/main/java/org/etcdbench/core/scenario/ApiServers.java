@@ -10,8 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the Kubernetes node count; null if the profile does not scale with it
  * @param housekeeping the phase that starts with a compaction and full lists; null to run them
  *     every five minutes
+ * @param perMember true if each voting member has its own server; null if the count is fixed
  */
-public record ApiServers(int count, @Nullable Integer nodes, @Nullable String housekeeping) {
+public record ApiServers(
+    int count,
+    @Nullable Integer nodes,
+    @Nullable String housekeeping,
+    @Nullable Boolean perMember) {
   /** The largest number of API servers. */
   public static final int MAX_COUNT = 20;
 
@@ -31,5 +36,10 @@ public record ApiServers(int count, @Nullable Integer nodes, @Nullable String ho
 
   public ApiServers {
     Require.inRange("api-servers", count, 1, MAX_COUNT);
+  }
+
+  /** Creates a fixed number of servers. */
+  public ApiServers(int count, @Nullable Integer nodes, @Nullable String housekeeping) {
+    this(count, nodes, housekeeping, null);
   }
 }

@@ -108,7 +108,7 @@ public final class SteadyLoads {
             test.watched().orElseThrow().prevKv(),
             null,
             null,
-            new ApiServers(servers.count(), servers.nodes(), null),
+            new ApiServers(servers.count(), servers.nodes(), null, servers.perMember()),
             null),
         test.database(),
         test.variant(),

@@ -2,6 +2,7 @@ package org.etcdbench.core.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
@@ -13,7 +14,9 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.SteadyLoads;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,13 +24,92 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ApiServersProfileTest {
   private static Scenario kubernetes(String... overrides) throws ProfileException {
+    return kubernetes(MemberNames.ours(), overrides).get(0);
+  }
+
+  private static List<Scenario> kubernetes(MemberNames names, String... overrides)
+      throws ProfileException {
     return Profiles.parse(
             "kubernetes",
             BuiltInProfiles.text("kubernetes").orElseThrow(),
             Stream.of(overrides).map(ProfileOverride::parse).toList(),
-            MemberNames.ours())
-        .scenarios()
-        .get(0);
+            names)
+        .scenarios();
+  }
+
+  private static int apiServers(Scenario test) {
+    return test.apiServers().orElseThrow().count();
+  }
+
+  @Test
+  void serversWatchersAndConnectionsFollowTheSizeWithAServerPerMember() throws ProfileException {
+    assertThat(kubernetes(MemberNames.ours(), "api-servers=members", "members=1,3,5,7"))
+        .extracting(
+            Scenario::members,
+            ApiServersProfileTest::apiServers,
+            Scenario::watchers,
+            test -> test.load().conns())
+        .containsExactly(
+            tuple(1, 1, 1, 12), tuple(3, 3, 3, 12), tuple(5, 5, 5, 15), tuple(7, 7, 7, 14));
+  }
+
+  @Test
+  void aFixedNumberOfServersKeepsItsConnectionsAtEverySize() throws ProfileException {
+    assertThat(kubernetes(MemberNames.ours(), "members=3,7"))
+        .extracting(ApiServersProfileTest::apiServers, test -> test.load().conns())
+        .containsOnly(tuple(3, 12));
+  }
+
+  @Test
+  void threeMembersKeepTheirIdWithAServerPerMember() throws ProfileException {
+    assertThat(kubernetes("api-servers=Members").id()).isEqualTo(kubernetes().id());
+  }
+
+  @Test
+  void aLearnerGetsNoServer() throws ProfileException {
+    MemberNames names = new MemberNames(List.of("a", "b", "c", "d"), 1);
+
+    assertThat(kubernetes(names, "api-servers=members", "members=4"))
+        .extracting(ApiServersProfileTest::apiServers)
+        .containsExactly(3);
+  }
+
+  @Test
+  void aServerPerMemberTargetsAllMembersByDefault() throws ProfileException {
+    String profile =
+        "scenarios: [{ api-servers: members, mix: [{ operation: txn, keys: a, rate: 1 }] }]";
+
+    assertThat(Profiles.parse("a.yaml", profile, List.of(), MemberNames.ours()).scenarios())
+        .extracting(Scenario::target, test -> test.load().conns())
+        .containsExactly(tuple(Target.ALL, 3));
+  }
+
+  @Test
+  void disturbancesAndSearchesKeepAServerPerMember() throws ProfileException {
+    Scenario test = kubernetes("api-servers=members", "members=7");
+
+    assertThat(List.of(SteadyLoads.firstPhase(test), SteadyLoads.heaviestPhase(test)))
+        .extracting(
+            PerMemberServers::in, ApiServersProfileTest::apiServers, one -> one.load().conns())
+        .containsOnly(tuple(true, 7, 14));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "api-servers=member | a whole number or members",
+        "api-servers=3,7 | api-servers",
+        "api-servers=members target=leader | target must be all",
+        "api-servers=members watchers=3 | remove watchers",
+        "api-servers=members conns=12,24 | differ only in conns",
+        "api-servers=members members=7 load=3/30 | at least 7",
+        "api-servers=members members=7 max-in-flight=12 | max-in-flight must be >= conns"
+      })
+  void refusesOverridesThatGiveNoServerPerMember(String overrides, String message) {
+    assertThatThrownBy(() -> kubernetes(overrides.split(" ", -1)))
+        .isInstanceOf(ProfileException.class)
+        .hasMessageContaining(message);
   }
 
   @Test

@@ -12,8 +12,10 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.StorageClient;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.run.internal.load.ScenarioDrivers;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Loads that imitate Kubernetes API servers, on a real member. */
+/** Loads that imitate Kubernetes API servers, on real members. */
 @SystemTest
 class ApiServersIT {
   private static final String PROFILE =
@@ -46,6 +48,12 @@ class ApiServersIT {
             - { operation: remove, keys: pods, rate: 10 }
             - { operation: create-leased, keys: events, rate: 10, key-space: 5 }
       """;
+
+  private static final String WATCH_STREAMS =
+      "grpc_server_started_total{grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"}";
+
+  /** 54 unchanging resources, and two sets that are watched again after the restart. */
+  private static final int STREAMS_PER_SERVER = 54 + 2 * 2;
 
   private static LocalClusters clusters;
   private static Cluster cluster;
@@ -68,18 +76,7 @@ class ApiServersIT {
     Scenario test = plan.scenarios().get(0);
     try (Driver driver = ScenarioDrivers.open(test, cluster, true, Time.SYSTEM);
         RawEtcd etcd = new RawEtcd(cluster.endpoints().get(0))) {
-      MeasuredRun measured =
-          ScenarioRuns.execute(
-              Time.SYSTEM,
-              new RunListener() {},
-              plan.iterationLimit(),
-              cluster,
-              driver,
-              test,
-              1,
-              plan.observe(),
-              1,
-              List.of());
+      MeasuredRun measured = run(plan, cluster, driver);
 
       List<Long> ok = measured.parts().stream().map(part -> part.ok().count()).toList();
       assertThat(measured.run().ok().count()).isEqualTo(200);
@@ -91,14 +88,45 @@ class ApiServersIT {
           .contains(Finding.Code.API_SERVERS)
           .doesNotContain(Finding.Code.PROMISE_BROKEN);
       assertThat(etcd.started("Compact")).isOne();
-      // 54 unchanging resources for each server, and two sets that are watched again after the
-      // restart
-      assertThat(
-              etcd.counter(
-                  "grpc_server_started_total{grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"}"))
-          .isEqualTo(2 * (54 + 2 * 2));
+      assertThat(etcd.counter(WATCH_STREAMS)).isEqualTo(2 * STREAMS_PER_SERVER);
       assertThat(etcd.under("events/")).as("the leases took their events with them").hasSize(5);
     }
+  }
+
+  @Test
+  void eachMemberServesTheSameWatchesWithAServerPerMember() throws Exception {
+    Plan plan =
+        Profiles.parse(
+            "api.yaml",
+            PROFILE,
+            List.of(ProfileOverride.parse("api-servers=members")),
+            MemberNames.ours());
+    Scenario test = plan.scenarios().get(0);
+    try (LocalClusters own = EtcdForTests.clusters("api-server-per-member");
+        Cluster three = own.open(3, "per-member");
+        Driver driver = ScenarioDrivers.open(test, three, true, Time.SYSTEM)) {
+      run(plan, three, driver);
+
+      for (Endpoint member : three.endpoints()) {
+        try (RawEtcd etcd = new RawEtcd(member)) {
+          assertThat(etcd.counter(WATCH_STREAMS)).as(member.member()).isEqualTo(STREAMS_PER_SERVER);
+        }
+      }
+    }
+  }
+
+  private static MeasuredRun run(Plan plan, Cluster members, Driver driver) throws Exception {
+    return ScenarioRuns.execute(
+        Time.SYSTEM,
+        new RunListener() {},
+        plan.iterationLimit(),
+        members,
+        driver,
+        plan.scenarios().get(0),
+        1,
+        plan.observe(),
+        1,
+        List.of());
   }
 
   @Test

@@ -38,6 +38,7 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.LearnerChecks;
 import org.etcdbench.core.verdict.LeaseChecks;
@@ -248,9 +249,13 @@ public final class ActiveLoad implements AutoCloseable {
           connections.all().stream().limit(scenario.clients().orElse(pinned.size())).toList();
       return Optional.of(WatchCreations.measure(watchers, scenario.watchers(), used, limits, time));
     }
+    // the first connections of several workers can go to the same members
+    List<Endpoint> watched =
+        PerMemberServers.in(scenario)
+            ? share.of(pinned.subList(0, scenario.watchers()))
+            : connections.pinned();
     Connections.await(
-        watchers.connect(connections.pinned(), control.revision()),
-        scenario.watchers() + " watches");
+        watchers.connect(watched, control.revision()), scenario.watchers() + " watches");
     return Optional.empty();
   }
 

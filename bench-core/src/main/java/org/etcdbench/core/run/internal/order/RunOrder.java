@@ -15,6 +15,7 @@ import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 
 /**
  * The order of a benchmark's runs. Repetitions follow each other, and within each of them tests,
@@ -148,7 +149,7 @@ public final class RunOrder {
     List<String> row = new ArrayList<>();
     for (ScenarioKey key : ScenarioKey.values()) {
       if (key != ScenarioKey.MEMBERS && key != ScenarioKey.DRIVER) {
-        row.add(key.of(scenario).orElse(""));
+        row.add(PerMemberServers.atAnySize(key, scenario).orElse(""));
       }
     }
     return row;
