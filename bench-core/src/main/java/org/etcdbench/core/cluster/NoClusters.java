@@ -18,7 +18,7 @@ public final class NoClusters implements ClusterProvider {
 
   @Override
   public Optional<ClusterKind> kind() {
-    return Optional.of(new ClusterKind(ClusterKind.Site.NONE, false, false));
+    return Optional.of(new ClusterKind(ClusterKind.Site.NONE, false, false, null));
   }
 
   @Override

@@ -2,14 +2,23 @@ package org.etcdbench.core.result;
 
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a result's members ran, and how they were secured.
  *
  * @param tls whether clients connected with TLS
  * @param auth whether managed members required a user; false for existing members
+ * @param clientCertificate true if clients had a certificate for TLS connections to existing
+ *     members; otherwise null. Managed members with TLS always require one
  */
-public record ClusterKind(Site site, boolean tls, boolean auth) {
+public record ClusterKind(
+    Site site, boolean tls, boolean auth, @Nullable Boolean clientCertificate) {
+
+  /** Creates a kind without a client certificate for existing members. */
+  public ClusterKind(Site site, boolean tls, boolean auth) {
+    this(site, tls, auth, null);
+  }
 
   /** Where members run. */
   public enum Site {
@@ -45,12 +54,14 @@ public record ClusterKind(Site site, boolean tls, boolean auth) {
           new ClusterKind(
               local ? Site.LOCAL : Site.DOCKER,
               description.contains("TLS"),
-              description.contains("users and passwords")));
+              description.contains("users and passwords"),
+              null));
     }
     if (description.startsWith("existing members at ")) {
-      return Optional.of(new ClusterKind(Site.EXISTING, description.contains("https://"), false));
+      return Optional.of(
+          new ClusterKind(Site.EXISTING, description.contains("https://"), false, null));
     }
-    return Optional.of(new ClusterKind(Site.NONE, false, false))
+    return Optional.of(new ClusterKind(Site.NONE, false, false, null))
         .filter(none -> description.startsWith("no members"));
   }
 }

@@ -159,6 +159,15 @@ class AccessIT {
   }
 
   @Test
+  void recordsAClientCertificateOnlyIfItHasOne() {
+    try (ExistingClusters with = existing(cluster.access());
+        ExistingClusters without = existing(Access.OPEN)) {
+      assertThat(with.kind().orElseThrow().clientCertificate()).isTrue();
+      assertThat(without.kind().orElseThrow().clientCertificate()).isNull();
+    }
+  }
+
+  @Test
   void reportsAnUnknownAuthority() throws Exception {
     Path other = directory.resolve("strangers").resolve("ca.crt");
     Access access = over(new Tls(other, tls().cert(), tls().key(), false, null));

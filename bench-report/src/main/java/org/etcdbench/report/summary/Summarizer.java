@@ -99,7 +99,9 @@ final class Summarizer {
             figures.stream().map(keyFigures::orEstimate).toList(),
             testOf);
     String sufficient =
-        results.size() > 1 ? "" : KubernetesAnswer.of(Results.rows(comparison).toList());
+        results.size() == 1
+            ? KubernetesAnswer.of(Results.rows(comparison).toList(), results.get(0).environment())
+            : "";
     String onlyMeasured = SeparateMachines.onlyMeasured(keyFigures, figures);
     Headline key =
         headlines.headline(

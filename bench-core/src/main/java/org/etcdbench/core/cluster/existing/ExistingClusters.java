@@ -105,11 +105,10 @@ public final class ExistingClusters implements ClusterProvider {
 
   @Override
   public Optional<ClusterKind> kind() {
+    boolean tls = settings.urls().stream().anyMatch(url -> url.getScheme().equals("https"));
+    boolean certificate = tls && !access.tls().chain().isEmpty();
     return Optional.of(
-        new ClusterKind(
-            ClusterKind.Site.EXISTING,
-            settings.urls().stream().anyMatch(url -> url.getScheme().equals("https")),
-            false));
+        new ClusterKind(ClusterKind.Site.EXISTING, tls, false, certificate ? true : null));
   }
 
   @Override

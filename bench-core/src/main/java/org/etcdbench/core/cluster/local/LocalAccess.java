@@ -163,6 +163,6 @@ public final class LocalAccess {
   /** Combines the site with these security settings. */
   public ClusterKind kind(ClusterKind.Site site) {
     return new ClusterKind(
-        site, security != null && security.tls(), security != null && security.auth());
+        site, security != null && security.tls(), security != null && security.auth(), null);
   }
 }

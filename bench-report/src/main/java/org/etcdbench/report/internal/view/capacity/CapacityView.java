@@ -14,6 +14,7 @@ import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Figure;
@@ -25,6 +26,7 @@ import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.internal.sizing.DecidingCheck;
+import org.etcdbench.report.summary.internal.sizing.KubernetesSetup;
 import org.etcdbench.report.summary.internal.sizing.SizeChoice;
 import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.table.CapacityCells;
@@ -50,6 +52,9 @@ public final class CapacityView {
   private final List<String> changes;
   private final List<String> mistakes;
 
+  /** The conditions of a Kubernetes answer; empty for other loads. */
+  private final String setup;
+
   /** How much a summary shows of each answer, from most to least. */
   private enum Detail {
     ALL_TRIALS,
@@ -61,6 +66,11 @@ public final class CapacityView {
   private CapacityView(BenchResult result) {
     this.answers = CapacityAnswer.of(result);
     this.mistakes = FailedCalls.ofTrials(result.scenarios());
+    this.setup =
+        KubernetesSetup.sentence(
+                result.searches().stream().map(CapacityResult::scenario).toList(),
+                result.environment())
+            .orElse("");
     this.changes =
         CapacityChange.bySize(result).stream()
             .map(change -> RowWords.capitalized(change.sentence()))
@@ -99,9 +109,13 @@ public final class CapacityView {
   }
 
   private List<Block> summary(SizeChoice choice) {
-    return Stream.concat(
-            new SizeChoiceView(choice).blocks().stream(), mistakes.stream().map(Block.Prose::new))
-        .toList();
+    return Stream.concat(new SizeChoiceView(choice).blocks().stream(), closing()).toList();
+  }
+
+  private Stream<Block> closing() {
+    return Stream.concat(Stream.of(setup), mistakes.stream())
+        .filter(sentence -> !sentence.isEmpty())
+        .map(Block.Prose::new);
   }
 
   /**
@@ -128,7 +142,7 @@ public final class CapacityView {
           .filter(trials -> !trials.isEmpty())
           .forEach(trials -> blocks.add(table("", trials, SUMMARY_COLUMNS)));
     }
-    mistakes.forEach(sentence -> blocks.add(new Block.Prose(sentence)));
+    closing().forEach(blocks::add);
     return blocks;
   }
 
@@ -177,7 +191,7 @@ public final class CapacityView {
     return List.of(
         Table.of(
             "", "", headings, 2, answers.stream().limit(rows).map(CapacityView::cells).toList()),
-        new Block.Prose(targets),
+        new Block.Prose(Texts.join(" ", targets, setup)),
         new Block.Prose(
             rows < answers.size()
                 ? Block.Fitted.omitted(answers.size() - rows, "row")
@@ -206,7 +220,11 @@ public final class CapacityView {
             changes.isEmpty() ? answers.stream().map(CapacityAnswer::sentence).toList() : changes);
     boolean found = answers.stream().anyMatch(answer -> answer.capacityPerSec().isPresent());
     return List.of(
-        Block.Answer.of(tone(standing), standing.name(), List.of(text), reason(standing)),
+        Block.Answer.of(
+            tone(standing),
+            standing.name(),
+            List.of(Texts.join(" ", text, setup)),
+            reason(standing)),
         new Block.Bars("", found ? List.of(CapacityCharts.bars(answers)) : List.of()),
         new Block.Facts(answers.stream().map(this::fact).toList()));
   }

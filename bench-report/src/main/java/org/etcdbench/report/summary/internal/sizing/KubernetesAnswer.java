@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberStatus;
@@ -89,15 +90,20 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
   }
 
   /** Describes the Kubernetes loads among these rows; empty if there are none. */
-  public static String of(List<Comparison.Row> rows) {
+  public static String of(List<Comparison.Row> rows, Environment environment) {
     List<Comparison.Row> loads =
         rows.stream().filter(one -> applies(one.result().scenario())).toList();
     List<KubernetesAnswer> answers =
         loads.stream()
             .map(one -> new KubernetesAnswer(one.result(), watchersBehind(one.result(), rows)))
             .toList();
+    String setup =
+        KubernetesSetup.sentence(
+                loads.stream().map(one -> one.result().scenario()).toList(), environment)
+            .map(" "::concat)
+            .orElse("");
     if (loads.size() == 1) {
-      return answers.get(0).sentences();
+      return answers.get(0).sentences(setup);
     }
     boolean byMembers =
         answers.stream().map(KubernetesAnswer::members).distinct().count() == loads.size();
@@ -117,7 +123,8 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
                                     + loads.get(i).value()
                                     + " with "
                                     + answers.get(i).members()))
-            .collect(Collectors.joining(", ", "Sufficient: ", "." + requiredQuota(answers)));
+            .collect(
+                Collectors.joining(", ", "Sufficient: ", "." + setup + requiredQuota(answers)));
   }
 
   private static boolean watchersBehind(ScenarioResult mix, List<Comparison.Row> rows) {
@@ -141,12 +148,13 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
         && !test.phases().isEmpty();
   }
 
-  private String sentences() {
+  private String sentences(String setup) {
     String details =
         Stream.of(worstPhase(), database(), memory())
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; "));
     return verdict()
+        + setup
         + requiredQuota(List.of(this))
         + (details.isEmpty() ? "" : " " + RowWords.capitalized(details) + ".")
         + String.format(
