@@ -18,7 +18,9 @@ import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 import org.etcdbench.report.internal.TlsChange;
 
 /**
@@ -55,7 +57,7 @@ public final class Comparability {
       for (Comparison.Row row : group.rows()) {
         if (row.source() != base.source()) {
           several = true;
-          for (Mismatch mismatch : fingerprint(base).mismatches(fingerprint(row))) {
+          for (Mismatch mismatch : mismatches(base, row)) {
             rows.computeIfAbsent(mismatch, m -> new LinkedHashSet<>()).add(group.label());
           }
         }
@@ -66,6 +68,31 @@ public final class Comparability {
     return rows.entrySet().stream()
         .map(entry -> entry.getKey().text() + scope(entry.getValue(), all))
         .toList();
+  }
+
+  private List<Mismatch> mismatches(Comparison.Row base, Comparison.Row row) {
+    Scenario one = base.result().scenario();
+    Scenario other = row.result().scenario();
+    if (!comparesSizes() || !PerMemberServers.in(one) || !PerMemberServers.in(other)) {
+      return fingerprint(base).mismatches(fingerprint(row));
+    }
+    Set<String> follow = Set.of("api_servers");
+    List<Mismatch> all =
+        new ArrayList<>(
+            fingerprint(base).without(follow).mismatches(fingerprint(row).without(follow)));
+    if (PerMemberServers.determine(ScenarioKey.CONNS, one)
+        && !PerMemberServers.differOnlyByRounding(one, other)) {
+      all.add(
+          new Mismatch(
+              ScenarioKey.CONNS.label(),
+              Integer.toString(one.load().conns()),
+              Integer.toString(other.load().conns())));
+    }
+    return all;
+  }
+
+  private boolean comparesSizes() {
+    return comparison.key().equals(new ComparedKey.OfScenario(ScenarioKey.MEMBERS));
   }
 
   /**
@@ -135,8 +162,7 @@ public final class Comparability {
   private boolean changedMembership(BenchResult one, BenchResult other) {
     Set<String> before = existingMemberIds(one);
     Set<String> after = existingMemberIds(other);
-    return comparison.key().equals(new ComparedKey.OfScenario(ScenarioKey.MEMBERS))
-        || (!before.equals(after) && !Collections.disjoint(before, after));
+    return comparesSizes() || (!before.equals(after) && !Collections.disjoint(before, after));
   }
 
   private static Set<String> existingMemberIds(BenchResult result) {

@@ -5,7 +5,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
@@ -14,6 +13,7 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
 
 /**
  * Builds short, unique scenario labels, such as {@code range linearizable all 100/100}. Operation,
@@ -49,55 +49,79 @@ public final class RowLabels {
 
   private final Set<ScenarioKey> named;
 
-  private RowLabels(Set<ScenarioKey> named) {
+  /** Whether a label stands for its test at all cluster sizes. */
+  private final boolean anySize;
+
+  private RowLabels(Set<ScenarioKey> named, boolean anySize) {
     this.named = named;
+    this.anySize = anySize;
   }
 
   /** Creates labels for rows, omitting the keys in {@code leftOut}. */
   public static RowLabels of(List<ScenarioResult> rows, Set<ScenarioKey> leftOut) {
-    return varying(rows, ScenarioResult::key, leftOut);
+    return varying(rows.stream().map(Named::new).toList(), leftOut);
   }
 
   /** Creates labels for scenarios, omitting the keys in {@code leftOut}. */
   public static RowLabels ofScenarios(List<Scenario> scenarios, Set<ScenarioKey> leftOut) {
-    return varying(scenarios, (scenario, key) -> key.of(scenario), leftOut);
+    return varying(scenarios.stream().map(Named::new).toList(), leftOut);
   }
 
-  private static <T> RowLabels varying(
-      List<T> rows, BiFunction<T, ScenarioKey, Optional<String>> value, Set<ScenarioKey> leftOut) {
+  private static RowLabels varying(List<Named> exact, Set<ScenarioKey> leftOut) {
+    boolean anySize = leftOut.contains(ScenarioKey.MEMBERS);
+    List<Named> rows = anySize ? exact.stream().map(Named::atAnySize).toList() : exact;
     Set<ScenarioKey> named = EnumSet.noneOf(ScenarioKey.class);
     named.addAll(ALWAYS);
     named.addAll(LOAD);
     IF_VARYING.stream()
-        .filter(key -> rows.stream().map(row -> value.apply(row, key)).distinct().count() > 1)
+        .filter(key -> rows.stream().map(row -> row.key(key)).distinct().count() > 1)
         .forEach(named::add);
     named.removeAll(leftOut);
-    return new RowLabels(named);
+    return new RowLabels(named, anySize);
   }
 
   /** Creates labels with every key, which are stable across results and so suit a history. */
   public static RowLabels ofAllKeys() {
-    return new RowLabels(EnumSet.allOf(ScenarioKey.class));
+    return new RowLabels(EnumSet.allOf(ScenarioKey.class), false);
   }
 
   /** The row's name: words of letters, digits and {@code /@=._-}, separated by one blank. */
   public String of(ScenarioResult row) {
-    return of(new Named(row.scenario(), row::key));
+    return of(new Named(row));
   }
 
   /** The label of a scenario whose keys are all known. */
   public String of(Scenario scenario) {
-    return of(new Named(scenario, key -> key.of(scenario)));
+    return of(new Named(scenario));
   }
 
   /** A scenario with a lookup of its known keys. */
   private record Named(Scenario scenario, Function<ScenarioKey, Optional<String>> keys) {
+    Named(ScenarioResult row) {
+      this(row.scenario(), row::key);
+    }
+
+    Named(Scenario scenario) {
+      this(scenario, key -> key.of(scenario));
+    }
+
     Optional<String> key(ScenarioKey key) {
       return keys.apply(key);
     }
+
+    /** Omits the connections if they follow the cluster size, because no number is right. */
+    Named atAnySize() {
+      return new Named(
+          scenario,
+          key ->
+              key == ScenarioKey.CONNS && PerMemberServers.determine(key, scenario)
+                  ? Optional.empty()
+                  : key(key).flatMap(known -> PerMemberServers.atAnySize(key, scenario)));
+    }
   }
 
-  private String of(Named row) {
+  private String of(Named exact) {
+    Named row = anySize ? exact.atAnySize() : exact;
     Scenario scenario = row.scenario();
     List<String> words = new ArrayList<>();
     for (ScenarioKey key : ALWAYS) {

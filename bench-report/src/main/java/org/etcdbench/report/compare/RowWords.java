@@ -25,6 +25,8 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.internal.PerMemberServers;
+import org.etcdbench.report.compare.internal.AnySize;
 import org.etcdbench.report.compare.internal.ComparedKeys;
 import org.etcdbench.report.internal.StatedKeys;
 
@@ -74,7 +76,12 @@ public final class RowWords {
         IF_VARYING.stream()
             .filter(key -> varies(key, wholes))
             .collect(Collectors.toCollection(() -> EnumSet.noneOf(ScenarioKey.class)));
-    List<Load> loads = rows.stream().map(row -> row.scenario().load()).distinct().toList();
+    List<Load> loads =
+        rows.stream()
+            .filter(row -> !connsOfApiServers(row))
+            .map(row -> row.scenario().load())
+            .distinct()
+            .toList();
     // with one connection to each member, no single number describes all compared sizes
     boolean connsFollowSize =
         leftOut.contains(ScenarioKey.MEMBERS)
@@ -121,7 +128,7 @@ public final class RowWords {
         .collect(
             Collectors.groupingBy(
                 row -> group.apply(row.scenario().operation()),
-                Collectors.mapping(row -> row.key(key), Collectors.toSet())))
+                Collectors.mapping(row -> AnySize.key(row, key), Collectors.toSet())))
         .values()
         .stream()
         .anyMatch(values -> values.size() > 1);
@@ -131,6 +138,11 @@ public final class RowWords {
     return operation.hasLeases() || operation.watches() || !operation.hasKeys()
         ? operation
         : Operation.MIX;
+  }
+
+  /** Such connections follow the cluster size, and never distinguish two tests of a result. */
+  private static boolean connsOfApiServers(ScenarioResult row) {
+    return PerMemberServers.determine(ScenarioKey.CONNS, row.scenario());
   }
 
   /** Whether any two loads differ only in their connection count. */
@@ -227,7 +239,10 @@ public final class RowWords {
       parts.add("ttl " + row.key(ScenarioKey.TTL).orElseThrow() + " s");
     }
     if (named.contains(ScenarioKey.WATCHERS) && row.key(ScenarioKey.WATCHERS).isPresent()) {
-      parts.add(Units.count(scenario.watchers(), "watcher"));
+      parts.add(
+          PerMemberServers.determine(ScenarioKey.WATCHERS, scenario)
+              ? "1 watcher per member"
+              : Units.count(scenario.watchers(), "watcher"));
     }
     Stream.of(
             ScenarioKey.DB_SIZE,
@@ -339,7 +354,7 @@ public final class RowWords {
     if (namesLoad && known) {
       words.add(intensity(load, at, with));
     }
-    if (names(ScenarioKey.CONNS, row)) {
+    if (names(ScenarioKey.CONNS, row) && !connsOfApiServers(row)) {
       words.add("over " + Units.count(load.conns(), "connection"));
     }
     if (namesArrival

@@ -123,8 +123,10 @@ public final class ComparedKeys {
    * The row's values of {@link #others}, each empty if absent or unknown, and its other parameters.
    */
   public List<Optional<String>> otherValues(ScenarioResult row) {
+    boolean sizes = compared.contains(ScenarioKey.MEMBERS);
     return Stream.concat(
-            others.stream().map(row::key), otherParameters(row).stream().sorted().map(Optional::of))
+            others.stream().map(key -> sizes ? AnySize.key(row, key) : row.key(key)),
+            otherParameters(row).stream().sorted().map(Optional::of))
         .toList();
   }
 

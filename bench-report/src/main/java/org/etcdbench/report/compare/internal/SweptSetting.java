@@ -53,7 +53,11 @@ public record SweptSetting(ScenarioKey key, List<List<Comparison.Row>> tests) {
             .toList();
     return new SweptSetting(
         key,
-        Groups.by(rows, row -> others.stream().map(row.result()::key).toList()).values().stream()
+        Groups.by(
+                rows,
+                row -> others.stream().map(other -> AnySize.key(row.result(), other)).toList())
+            .values()
+            .stream()
             .filter(test -> hasCurve(key, test))
             .toList());
   }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.internal.AnySize;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +126,7 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
   }
 
   private static boolean varies(ReportContext context, ScenarioKey key) {
-    return context.rows().map(row -> row.result().key(key)).distinct().count() > 1;
+    return context.rows().map(row -> AnySize.key(row.result(), key)).distinct().count() > 1;
   }
 
   /** Arranges rows along two candidate axes. */
