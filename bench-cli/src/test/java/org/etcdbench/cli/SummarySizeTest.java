@@ -99,6 +99,14 @@ class SummarySizeTest {
     assertFits(new SyntheticResults("kubernetes", "members=3,5").result());
   }
 
+  @Test
+  void aComparisonWithAnApiServerPerMemberFits() throws IOException, ProfileException {
+    BenchResult result =
+        new SyntheticResults("kubernetes", "members=3,7", "api-servers=members").result();
+
+    assertThat(assertFits(result)).doesNotContainPattern("(?m)^ +load\\b");
+  }
+
   @ParameterizedTest
   @MethodSource("savedResults")
   void savedResultFits(Path result) {

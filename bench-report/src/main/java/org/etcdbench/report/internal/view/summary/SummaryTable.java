@@ -116,7 +116,7 @@ final class SummaryTable {
     }
     // each phase shows its own rate, and the rates of a mix would fill a third of the line
     boolean phasedMix = any(TestRow::part) && shown.stream().anyMatch(Row::phase);
-    if (phasedMix || groupsByLoad()) {
+    if (phasedMix || comparesOnePhasedMix() || groupsByLoad()) {
       return;
     }
     if (isShared(TestRow::load)) {
@@ -124,6 +124,16 @@ final class SummaryTable {
     } else {
       add(Head.text("load"), row -> Cell.of(SummaryLabels.load(summary, row.test())));
     }
+  }
+
+  /** The headline then states the load, whose column would push the figures out of the line. */
+  private boolean comparesOnePhasedMix() {
+    List<TestRow> wholes = summary.tests().stream().filter(test -> !test.part()).toList();
+    return rows.sideBySide()
+        && !summary.headline().isEmpty()
+        && any(TestRow::part)
+        && wholes.size() == 1
+        && wholes.get(0).figures().stream().anyMatch(one -> !one.phases().isEmpty());
   }
 
   private static String name(Row row) {
