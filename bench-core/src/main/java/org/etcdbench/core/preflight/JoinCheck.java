@@ -27,7 +27,10 @@ import org.etcdbench.core.time.Time;
  */
 public final class JoinCheck {
   /** How long kubeadm tries to promote a learner. */
-  static final Duration KUBEADM = Duration.ofMinutes(2);
+  private static final Duration KUBEADM = Duration.ofMinutes(2);
+
+  /** Before 1.29, kubeadm adds a voter at once, and checks its health 8 times, 5 s apart. */
+  private static final Duration OLDER_KUBEADM = Duration.ofSeconds(40);
 
   /**
    * A new member may not serve until its first attempt to publish itself times out, after five
@@ -65,7 +68,7 @@ public final class JoinCheck {
 
   static Check of(MemberStatus member, long bytes, double seconds) {
     double expected = TRANSFER_FACTOR * seconds + PUBLISH_TIMEOUT.toSeconds();
-    boolean late = expected > KUBEADM.toSeconds();
+    boolean late = expected > OLDER_KUBEADM.toSeconds();
     // defragmenting blocks a member, and shortens only the transfer
     boolean defragment =
         member.freeBytes() > DEFRAG_THRESHOLD * member.dbSizeBytes()
@@ -84,6 +87,10 @@ public final class JoinCheck {
                 bytes / BYTES_PER_MB / Math.max(seconds, 1e-3));
     String found =
         String.format(Locale.ROOT, "a new member needs about %.0f s to join; %s", expected, read);
+    String risk =
+        late && expected <= KUBEADM.toSeconds()
+            ? "; kubeadm before 1.29 would give up, and leave a voter that raises the quorum"
+            : "";
     String advice =
         defragment
             ? String.format(
@@ -91,7 +98,7 @@ public final class JoinCheck {
                 "; %.0f MB of the database is free space, so defragment first",
                 member.freeBytes() / BYTES_PER_MB)
             : "";
-    return check(late || defragment ? Verdict.WARN : Verdict.PASS, found + advice);
+    return check(late || defragment ? Verdict.WARN : Verdict.PASS, found + risk + advice);
   }
 
   private static Check check(Verdict verdict, String found) {
@@ -100,7 +107,7 @@ public final class JoinCheck {
         ClusterChecks.CLUSTER,
         verdict,
         found,
-        "< " + KUBEADM.toSeconds() + " s",
+        "< " + KUBEADM.toSeconds() + " s, or " + OLDER_KUBEADM.toSeconds() + " s before 1.29",
         "kubeadm");
   }
 }

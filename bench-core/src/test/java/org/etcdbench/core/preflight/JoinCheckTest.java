@@ -35,6 +35,14 @@ class JoinCheckTest {
   }
 
   @Test
+  void warnsOfAJoinThatOnlyAnOlderKubeadmWouldNotWaitFor() {
+    Check check = JoinCheck.of(member(2_000_000_000L, 2_000_000_000L), 2_000_000_000L, 20);
+
+    assertThat(check.verdict()).isEqualTo(Verdict.WARN);
+    assertThat(check.found()).contains("47 s", "1.29");
+  }
+
+  @Test
   void doesNotMindFreeSpaceOfASmallDatabase() {
     Check check = JoinCheck.of(member(20_000_000, 1_000_000), 20_000_000, 0.1);
 
