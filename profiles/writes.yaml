@@ -1,9 +1,10 @@
 # How long do writes to the leader take, before and after a change of membership?
 #
 #   etcd-bench predict --endpoints URL --members 5,7          # runs this profile, then predicts
-#   etcd-bench run writes --endpoints URL --cluster-members   # measures again after the change
+#   etcd-bench run writes --endpoints URL --cluster-members -p target=leader,all   # after the change
 #
 # An existing cluster gets 50 writes/s instead of the loads below, unless you add --saturate.
+# At that rate, predict adds the same writes over all members, with -p target=leader,all.
 # See docs/guides/scale-out.md. All keys: docs/reference/profile-keys.md.
 # yaml-language-server: $schema=../docs/profile.schema.json
 

@@ -23,6 +23,7 @@ import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.core.workload.WorkerShare;
+import org.etcdbench.report.internal.scaleout.SpreadWrites;
 
 /**
  * An immutable description of a benchmark. Each configuration method returns a new instance, and
@@ -351,7 +352,8 @@ public final class Bench {
   /**
    * Measures writes to the leader and predicts a change, like {@code predict --endpoints}. It uses
    * the {@code writes} profile unless another is set. An existing cluster is measured on {@link
-   * #allMembers}, and with a {@link #gentle} load unless one is set.
+   * #allMembers}, and with a {@link #gentle} load unless one is set. That load then also writes
+   * through all members.
    *
    * @return see {@link Result#predict}
    * @throws IllegalArgumentException if a setting is invalid, no test sends {@code put} to the
@@ -360,7 +362,15 @@ public final class Bench {
    */
   public List<Prediction> predict(ScaleOut change) {
     Bench bench = (settings.hasProfile() ? this : profile("writes")).allMembers();
-    return (settings.placement().isManaged() || settings.setsHeavierLoad() ? bench : bench.gentle())
+    if (!settings.placement().isManaged() && !settings.setsHeavierLoad()) {
+      bench = bench.gentle();
+      if (!settings.hasBuiltInTests()
+          && !settings.hasCustomCode()
+          && SpreadWrites.OVERRULED_BY.stream().noneMatch(settings::sets)) {
+        bench = bench.set(SpreadWrites.KEY, SpreadWrites.VALUES.toArray());
+      }
+    }
+    return bench
         .checkedBy((launch, runner) -> change.check(runner))
         .execute(RunMethod.PREDICT, newRuns())
         .get(0)

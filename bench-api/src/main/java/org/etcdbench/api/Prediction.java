@@ -11,7 +11,8 @@ import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 
 /**
- * The predicted, not measured, performance of writes to the leader after a change of membership.
+ * The predicted, not measured, performance after a change of membership. Apart from {@link
+ * #clients}, the figures are about writes to the leader.
  *
  * @param from the measured test
  * @param members the predicted size
@@ -22,6 +23,9 @@ import org.etcdbench.report.summary.internal.run.FaultTolerance;
  * @param newMembers {@code fast} or {@code slow} if the size has a prediction for each; otherwise
  *     empty
  * @param remarks causes, risks, remedies and assumptions of all outcomes, as sentences
+ * @param clients what the clients of all members would see, and which members would be slow; only
+ *     for the lightest test, and empty if it has concurrent clients or the model does not support
+ *     it
  */
 public record Prediction(
     Row from,
@@ -31,10 +35,33 @@ public record Prediction(
     Optional<String> withheld,
     Optional<Estimate> p99LatencyMs,
     String newMembers,
-    List<String> remarks) {
+    List<String> remarks,
+    Optional<Forecast.Clients> clients) {
 
   public Prediction {
     remarks = List.copyOf(remarks);
+  }
+
+  /** Creates a prediction for the leader's clients only. */
+  public Prediction(
+      Row from,
+      int members,
+      Optional<Estimate> meanLatencyMs,
+      Optional<Estimate> throughputPerSec,
+      Optional<String> withheld,
+      Optional<Estimate> p99LatencyMs,
+      String newMembers,
+      List<String> remarks) {
+    this(
+        from,
+        members,
+        meanLatencyMs,
+        throughputPerSec,
+        withheld,
+        p99LatencyMs,
+        newMembers,
+        remarks,
+        Optional.empty());
   }
 
   /** Creates a prediction of the mean and the throughput only. */
@@ -56,7 +83,8 @@ public record Prediction(
   }
 
   /**
-   * Returns whether the whole interval meets a target, such as {@code p99<50ms}.
+   * Returns whether the whole interval meets a target, such as {@code p99<50ms}. A latency must
+   * also meet it over all members, if {@link #clients} is present.
    *
    * @throws IllegalArgumentException unless it is a target for the mean, p99 or qps of puts
    * @throws InconclusiveException if the figure was not predicted, or its interval includes the
@@ -65,7 +93,11 @@ public record Prediction(
   public boolean meets(String target) {
     TargetCheck check =
         TargetCheck.of(
-            Slo.parse(target), range(meanLatencyMs), range(p99LatencyMs), range(throughputPerSec));
+            Slo.parse(target),
+            range(meanLatencyMs),
+            range(p99LatencyMs),
+            range(throughputPerSec),
+            clients);
     if (check.verdict() == Objective.Verdict.UNKNOWN) {
       throw new InconclusiveException(
           "cannot tell whether "
@@ -101,7 +133,8 @@ public record Prediction(
                                 size.withheld(),
                                 size.p99Ms().map(Prediction::estimate),
                                 size.newMembers(),
-                                forecast.remarks())))
+                                forecast.remarks(),
+                                size.clients())))
         .toList();
   }
 

@@ -237,9 +237,9 @@ public final class Result {
   }
 
   /**
-   * Predicts writes to the leader after a change of membership, as {@code etcd-bench predict} does.
-   * For a saved result of an existing cluster, the prediction is kept for {@code compare}, and
-   * leads its reports.
+   * Predicts latencies after a change of membership, as {@code etcd-bench predict} does. For a
+   * saved result of an existing cluster, the prediction is kept for {@code compare}, and leads its
+   * reports.
    *
    * @return one prediction for each test and size, starting with the lightest load; two for a size
    *     if it matters whether new members are fast or slow

@@ -29,9 +29,12 @@ class PredictionTest {
 
     assertThat(slow.toleratedFailures()).isEqualTo(3);
     assertThat(slow.p99LatencyMs().orElseThrow().value()).isBetween(29.0, 45.0);
-    assertThat(slow.meets("p99<100ms")).isTrue();
-    assertThat(slow.meets("mean<10ms")).isFalse();
-    assertThatThrownBy(() -> slow.meets("mean<30ms")).isInstanceOf(InconclusiveException.class);
+    assertThat(slow.meets("p99<500ms")).isTrue();
+    // the leader's own clients would meet these
+    assertThat(slow.meets("p99<60ms")).isFalse();
+    assertThat(slow.meets("mean<40ms")).isFalse();
+    assertThat(slow.clients().orElseThrow().slowMembers()).hasSize(4);
+    assertThatThrownBy(() -> slow.meets("mean<65ms")).isInstanceOf(InconclusiveException.class);
     assertThat(slow.measuredIn(reference)).isPresent();
   }
 

@@ -82,7 +82,7 @@ class ScaleOutCommandsTest {
   @CsvSource({
     "--members 7 --sync 28ms, 500ms",
     "--members 5 --sync 28ms, 500ms",
-    "--members 5 --sync 80ms, 1s",
+    "--members 5 --sync 80ms, 2s",
     "--members 5 --sync 8ms,",
     "--members 7,"
   })
@@ -92,7 +92,7 @@ class ScaleOutCommandsTest {
         .anyMatch(
             line ->
                 line.endsWith(
-                    " run writes --endpoints https://198.18.1.1:2379 -p runs=5 --cluster-members"
+                    " run writes --endpoints https://198.18.1.1:2379 -p runs=5 --cluster-members -p target=leader,all"
                         + (limit == null ? "" : " --stop-if 'p99>" + limit + "'")));
   }
 
@@ -127,7 +127,7 @@ class ScaleOutCommandsTest {
 
     assertThat(compare("after", "-o " + format))
         .containsSubsequence(
-            "RESULT", "18x", "55x", "82.3 ms", "cp-4", "prediction held", "32.0 to 46.2");
+            "RESULT", "18x", "55x", "82.3 ms", "cp-4", "prediction held", " to 45.");
   }
 
   @ParameterizedTest

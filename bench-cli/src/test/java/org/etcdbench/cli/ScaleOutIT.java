@@ -110,6 +110,10 @@ class ScaleOutIT {
       cli("run writes --cluster-members" + options).measures(directory.resolve("results"));
       boolean checked =
           predicted.code() == ExitCode.OK
+              && new ObjectMapper()
+                  .readTree(predicted.out())
+                  .at("/tests/0/predictions/0/predicted_latency_mean_ms")
+                  .isObject()
               && ResultStore.load(latest()).scenarios().get(0).verdict().valid();
       JsonNode compared =
           new ObjectMapper().readTree(cli("compare -o json " + before + " " + latest()).out());

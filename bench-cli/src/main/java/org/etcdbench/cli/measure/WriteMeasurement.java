@@ -2,6 +2,7 @@ package org.etcdbench.cli.measure;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -18,9 +19,13 @@ import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.internal.scaleout.SpreadWrites;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
@@ -68,7 +73,9 @@ public final class WriteMeasurement {
     existing.useAllMembers();
     ClusterOptions cluster = new ClusterOptions(existing);
     ChosenProfile profile =
-        new ChosenProfile(BuiltInProfiles.file(PROFILE).orElseThrow(), options.overrides());
+        new ChosenProfile(
+            BuiltInProfiles.file(PROFILE).orElseThrow(),
+            Stream.concat(options.overrides().stream(), spread().stream()).toList());
     profile.set(cluster);
     RunSession session = new RunSession(surroundings, cluster, command, options.out());
     Runner runner =
@@ -100,6 +107,10 @@ public final class WriteMeasurement {
     if (code == ExitCode.OK && outcome.directory().isPresent()) {
       InvocationSpread.stealWarning(List.of(outcome.result()))
           .ifPresent(warning -> session.say("WARNING: " + warning));
+      if (!outcome.result().valid()) {
+        session.say(
+            "WARNING: the test over all members is invalid, so compare cannot use it; measure again before the change");
+      }
       code = then.with(outcome.result(), outcome.directory().get());
     } else if (outcome.measured()) {
       // the summary says why the measurement is unusable, and how to repeat it
@@ -112,12 +123,34 @@ public final class WriteMeasurement {
     return session.end(outcome, code);
   }
 
-  /** A prediction needs a mean latency, which a valid run on a busy machine may withhold. */
+  /** The override for writes over all members; empty unless the load is the gentle one. */
+  private Optional<String> spread() {
+    boolean overruled =
+        options.overrides().stream()
+            .anyMatch(
+                override -> SpreadWrites.OVERRULED_BY.contains(override.split("=", 2)[0].strip()));
+    return overruled || existing.safety().saturate()
+        ? Optional.empty()
+        : Optional.of(SpreadWrites.KEY + "=" + SpreadWrites.VALUE);
+  }
+
+  /**
+   * A prediction needs the mean latency of writes to the leader, which a valid run on a busy
+   * machine may withhold. It does not need the test over all members.
+   */
   private static int code(BenchResult result) {
-    int code = RunCommand.code(result);
-    boolean noMean =
-        result.scenarios().stream().allMatch(row -> row.verdict().withholds(Slo.Figure.MEAN));
-    return code == ExitCode.OK && noMean ? ExitCode.INVALID : code;
+    if (result.status() != BenchResult.Status.COMPLETE) {
+      return RunCommand.code(result);
+    }
+    List<Verdict> needed =
+        result.scenarios().stream()
+            .filter(row -> !row.scenario().target().equals(Target.ALL))
+            .map(ScenarioResult::verdict)
+            .toList();
+    boolean usable =
+        needed.stream().allMatch(Verdict::valid)
+            && !needed.stream().allMatch(verdict -> verdict.withholds(Slo.Figure.MEAN));
+    return usable || needed.isEmpty() ? ExitCode.OK : ExitCode.INVALID;
   }
 
   /** The result records a {@code run} command, which would measure again but predict nothing. */
@@ -143,6 +176,7 @@ public final class WriteMeasurement {
         Stream.of(
                 Stream.of(new Invocation.Argument(null, PROFILE)),
                 options,
+                spread().stream().map(override -> new Invocation.Argument("-p", override)),
                 Stream.of(new Invocation.Argument("--cluster-members", null)))
             .flatMap(Function.identity())
             .distinct()

@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description =
-        "Predict write latency and throughput after adding, removing or replacing members, or moving the leadership. The membership is not changed.")
+        "Predict latency through every member, and write throughput, after adding, removing or replacing members, or moving the leadership. The membership is not changed.")
 @Usage(
     examples = {
       "etcd-bench predict --endpoints http://10.0.0.1:2379 --members 5,7",
@@ -102,14 +102,14 @@ public final class PredictCommand implements Callable<Integer> {
       paramLabel = "DIR",
       arity = "0..1",
       description =
-          "Result directory or its run.json, with a test of puts to the leader. Without it, the cluster at --endpoints is measured with the writes profile, which takes under a minute.")
+          "Result directory or its run.json, with a test of puts to the leader. Without it, the cluster at --endpoints is measured with the writes profile, which takes about a minute.")
   private @Nullable Path path;
 
   @Option(
       names = SloOption.NAME,
       paramLabel = SloOption.LABEL,
       description =
-          "Target for the predicted mean, p99 or qps of puts, such as 'p99<50ms'. It is met only if the whole interval meets it. May be repeated.")
+          "Target for the predicted mean, p99 or qps of puts, such as 'p99<50ms'. It is met only if the whole interval meets it, for a latency also over all members. May be repeated.")
   private List<String> slo = new ArrayList<>();
 
   @Heading(Heading.Group.OUTPUT)

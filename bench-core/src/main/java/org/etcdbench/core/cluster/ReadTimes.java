@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster;
 
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
+import com.google.common.collect.Maps;
 import io.etcd.jetcd.api.RangeResponse;
 import java.time.Duration;
 import java.util.HashMap;
@@ -59,7 +60,8 @@ record ReadTimes(MemberLinks links, Time time) {
         (member, ns) -> extraMs.put(member, (ns - localNs.getOrDefault(member, ns)) / NS_PER_MS));
     double onLeaderMs = Objects.requireNonNull(extraMs.remove(leader));
     extraMs.replaceAll((member, ms) -> Math.max(0, ms - Math.max(0, onLeaderMs)));
-    return new RoundTrips(leader, extraMs, localNs.getOrDefault(leader, 0L) / NS_PER_MS);
+    Map<String, Double> clientMs = Maps.transformValues(localNs, ns -> ns / NS_PER_MS);
+    return new RoundTrips(leader, extraMs, clientMs.getOrDefault(leader, 0.0), clientMs);
   }
 
   /**

@@ -95,7 +95,7 @@ final class Client implements Sender {
   private void succeeded(long doneNs, long responseNs, long serviceNs) {
     markCompleted();
     if (tally.succeeded(requests.kind(), doneNs, responseNs, serviceNs)) {
-      loop.record(requests.kind(), Outcome.OK, intendedNs(), responseNs, serviceNs);
+      loop.record(requests.kind(), Outcome.OK, tally.member(), intendedNs(), responseNs, serviceNs);
     }
     send(doneNs);
   }
@@ -107,7 +107,13 @@ final class Client implements Sender {
     boolean recorded = tally.failed(requests.kind(), doneNs);
     markCompleted();
     if (recorded) {
-      loop.record(requests.kind(), outcome, intendedNs(), doneNs - intendedNs(), doneNs - sentNs);
+      loop.record(
+          requests.kind(),
+          outcome,
+          tally.member(),
+          intendedNs(),
+          doneNs - intendedNs(),
+          doneNs - sentNs);
       loop.errorText(requests.kind(), message);
     }
     // Pause, because repeated synchronous failures would spin or recurse.

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientTally {
   private final Window window;
+  private final String member;
   private final List<OutsideRequests> outside;
   private final Window.Progress progress = new Window.Progress();
   private Stage stage = Stage.LEAD_IN;
@@ -24,10 +25,11 @@ final class ClientTally {
   private long slowestStartNs;
 
   /** A successful request that has not been recorded. */
-  record Success(int kind, long startNs, long responseNs, long serviceNs) {}
+  record Success(int kind, String member, long startNs, long responseNs, long serviceNs) {}
 
   /** Creates a tally; {@code outside} has one entry for each request type. */
-  ClientTally(Window window, List<OutsideRequests> outside) {
+  ClientTally(Window window, String member, List<OutsideRequests> outside) {
+    this.member = member;
     this.outside = outside;
     this.window = window;
   }
@@ -37,6 +39,11 @@ final class ClientTally {
     startNs = atNs;
     stage = window.admit(progress, atNs);
     return stage != Stage.ENDED;
+  }
+
+  /** The member that the client is connected to. */
+  String member() {
+    return member;
   }
 
   /** The start of the latest request. */
@@ -63,11 +70,11 @@ final class ClientTally {
         return true;
       }
       served += window.shareOf(startNs, doneNs);
-      last = new Success(kind, startNs, responseNs, serviceNs);
+      last = new Success(kind, member, startNs, responseNs, serviceNs);
     } else if (stage == Stage.LEAD_IN && afterRampUp) {
       served += window.shareOf(startNs, doneNs);
       if (slowestOfLeadIn == null || responseNs > slowestOfLeadIn.responseNs()) {
-        slowestOfLeadIn = new Success(kind, startNs, responseNs, serviceNs);
+        slowestOfLeadIn = new Success(kind, member, startNs, responseNs, serviceNs);
       }
     }
     return false;

@@ -90,8 +90,8 @@ final class ClosedLoop implements WindowedLoop {
     this.active = new AtomicInteger(clients);
     this.sampler = new InFlightSampler(time.nanoTime(), SAMPLES);
     for (Connection connection : groupedByLoop(connections, clients)) {
-      this.clients.add(
-          new Client(this, connection, workload.newRequests(), new ClientTally(window, outside)));
+      ClientTally tally = new ClientTally(window, connection.endpoint().member(), outside);
+      this.clients.add(new Client(this, connection, workload.newRequests(), tally));
     }
   }
 
@@ -138,7 +138,13 @@ final class ClosedLoop implements WindowedLoop {
     }
     List<ClientTally> tallies = clients.stream().map(Client::tally).toList();
     for (ClientTally.Success edge : EdgeRequests.toRecord(tallies)) {
-      record(edge.kind(), Outcome.OK, edge.startNs(), edge.responseNs(), edge.serviceNs());
+      record(
+          edge.kind(),
+          Outcome.OK,
+          edge.member(),
+          edge.startNs(),
+          edge.responseNs(),
+          edge.serviceNs());
     }
     abandoned = true;
     List<IterationRecording> kinds = recorders.stream().map(IterationRecorder::finish).toList();
@@ -331,7 +337,8 @@ final class ClosedLoop implements WindowedLoop {
   }
 
   /** Records a request in the second of the window in which it started. */
-  void record(int kind, Outcome outcome, long startNs, long responseNs, long serviceNs) {
+  void record(
+      int kind, Outcome outcome, String member, long startNs, long responseNs, long serviceNs) {
     if (abandoned) {
       return;
     }
@@ -340,6 +347,7 @@ final class ClosedLoop implements WindowedLoop {
         .get(kind)
         .record(
             outcome,
+            member,
             window.sinceOpenedNs(startNs),
             Math.max(0, responseNs),
             Math.max(0, serviceNs),

@@ -33,7 +33,7 @@ final class EventRow {
   void arrived(long intendedNs, long sentNs, long receivedNs) {
     long dueNs = load.sinceBeganNs(intendedNs);
     int window = load.windowOf(intendedNs);
-    recording.record(window, dueNs, Outcome.OK, intendedNs, sentNs, receivedNs);
+    recording.record(window, dueNs, Outcome.OK, null, intendedNs, sentNs, receivedNs);
     if (untilLastEvent) {
       lastEventNs.accumulate(dueNs + (receivedNs - intendedNs));
     } else {

@@ -40,17 +40,25 @@ final class OpenRecording {
 
   /** Records a request that was due {@code dueNs} after the start of the load. */
   void record(int window, long dueNs, Outcome outcome, Slot slot, @Nullable String message) {
-    record(window, dueNs, outcome, slot.intendedNs, slot.sentNs, slot.doneNs);
+    record(window, dueNs, outcome, slot.member(), slot.intendedNs, slot.sentNs, slot.doneNs);
     if (message != null) {
       recorder.errorText(window + TEXT_OF_WINDOW, message);
     }
   }
 
-  /** Records a request or event from explicit clock readings. */
-  void record(int window, long dueNs, Outcome outcome, long intendedNs, long sentNs, long doneNs) {
+  /** Records a request, or an event without a member, from explicit clock readings. */
+  void record(
+      int window,
+      long dueNs,
+      Outcome outcome,
+      @Nullable String member,
+      long intendedNs,
+      long sentNs,
+      long doneNs) {
     long inWindowNs = dueNs - spans.get(window).fromNs();
     recorder.record(
         outcome,
+        member,
         firstSecond[window] * NS_PER_S + inWindowNs,
         Math.max(0, doneNs - intendedNs),
         Math.max(0, doneNs - sentNs),

@@ -49,7 +49,8 @@ public final class PeerRoundTrips {
           .ifPresent(
               ms -> limited.computeIfPresent(member.name(), (name, own) -> Math.min(own, ms)));
     }
-    return new RoundTrips(measured.leader(), limited, measured.clientMs());
+    return new RoundTrips(
+        measured.leader(), limited, measured.clientMs(), measured.clientMsByMember());
   }
 
   /** The ratio of the first reports' mean to the true round trip. */

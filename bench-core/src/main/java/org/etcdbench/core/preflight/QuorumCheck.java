@@ -20,8 +20,8 @@ import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
 
 /**
- * Whether some members are much slower than the others. A slow minority costs nothing until a fast
- * member fails or a slow one becomes the leader.
+ * Whether some members are much slower than the others. A slow minority delays its own clients at
+ * once, and all others if a fast member fails or a slow one becomes the leader.
  *
  * @param lifetimes the members' metrics since they started, by name
  */
@@ -72,16 +72,18 @@ record QuorumCheck(ClusterSnapshot cluster, Map<String, Lifetime> lifetimes) {
     SlowMembers slow = SlowMembers.in(List.of(quorum));
     double latencyMs = trips.clientMs() + quorum.commitMs();
     QuorumText text = new QuorumText(quorum, slow, latencyMs);
-    String now = "A single write takes about " + QuorumText.ms(latencyMs) + " now.";
+    String now = "A single write to the leader takes about " + QuorumText.ms(latencyMs) + " now.";
     if (slow.isEmpty()) {
       return check(
           Check.Verdict.PASS,
-          "no member is much slower than the others; a single write takes about "
+          "no member is much slower than the others; a single write to the leader takes about "
               + QuorumText.ms(latencyMs));
     }
     return check(
         Check.Verdict.WARN,
         text.cause().orElseGet(text::evidence)
+            + " "
+            + text.ownClients()
             + " "
             + now
             + text.risk().map(risk -> " " + risk).orElse(""));

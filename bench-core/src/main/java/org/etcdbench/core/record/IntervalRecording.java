@@ -2,8 +2,10 @@ package org.etcdbench.core.record;
 
 import com.google.common.collect.Streams;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param second the zero-based second within the window
  * @param startDelay how late the generator sent the requests
  * @param okByTenth successes in each tenth of the second; null for other outcomes or if not counted
+ * @param okByMember the response time of the successes by member; empty for other outcomes or if
+ *     not counted
  */
 public record IntervalRecording(
     long second,
@@ -21,18 +25,31 @@ public record IntervalRecording(
     Latency response,
     Latency service,
     Latency startDelay,
-    @Nullable List<Long> okByTenth) {
+    @Nullable List<Long> okByTenth,
+    Map<String, MemberLatency> okByMember) {
   static final int TENTHS = 10;
+
+  /** Creates a recording without the latency of each member. */
+  public IntervalRecording(
+      long second,
+      Outcome outcome,
+      Latency response,
+      Latency service,
+      Latency startDelay,
+      @Nullable List<Long> okByTenth) {
+    this(second, outcome, response, service, startDelay, okByTenth, Map.of());
+  }
 
   /** Creates a recording without counts per tenth of a second. */
   public IntervalRecording(
       long second, Outcome outcome, Latency response, Latency service, Latency startDelay) {
-    this(second, outcome, response, service, startDelay, null);
+    this(second, outcome, response, service, startDelay, null, Map.of());
   }
 
   public IntervalRecording {
     Objects.requireNonNull(outcome, "outcome is null");
     okByTenth = okByTenth == null ? null : List.copyOf(okByTenth);
+    okByMember = Map.copyOf(okByMember);
     if (second < 0) {
       throw new IllegalArgumentException("second must be >= 0, got: " + second);
     }
@@ -41,7 +58,7 @@ public record IntervalRecording(
   /** Returns a copy shifted earlier by {@code seconds}, which must not exceed {@link #second}. */
   public IntervalRecording earlier(long seconds) {
     return new IntervalRecording(
-        second - seconds, outcome, response, service, startDelay, okByTenth);
+        second - seconds, outcome, response, service, startDelay, okByTenth, okByMember);
   }
 
   /** Merges with another recording of the same second and outcome. */
@@ -54,6 +71,7 @@ public record IntervalRecording(
         Latency.merge(List.of(startDelay, more.startDelay)),
         okByTenth == null || more.okByTenth == null
             ? null
-            : Streams.zip(okByTenth.stream(), more.okByTenth.stream(), Long::sum).toList());
+            : Streams.zip(okByTenth.stream(), more.okByTenth.stream(), Long::sum).toList(),
+        MemberLatency.merge(List.of(okByMember, more.okByMember)));
   }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.Outcome;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records one iteration. Any thread may call {@link #record}, which uses thread-local state and no
@@ -65,7 +66,23 @@ public final class IterationRecorder {
    */
   public void record(
       Outcome outcome, long sinceOpenedNs, long responseNs, long serviceNs, long startDelayNs) {
-    part.get().record(sinceOpenedNs / NS_PER_TENTH, outcome, responseNs, serviceNs, startDelayNs);
+    record(outcome, null, sinceOpenedNs, responseNs, serviceNs, startDelayNs);
+  }
+
+  /**
+   * Records one request, and adds a success to the latency of the member that served it.
+   *
+   * @param member null if no single member did
+   */
+  public void record(
+      Outcome outcome,
+      @Nullable String member,
+      long sinceOpenedNs,
+      long responseNs,
+      long serviceNs,
+      long startDelayNs) {
+    part.get()
+        .record(sinceOpenedNs / NS_PER_TENTH, outcome, member, responseNs, serviceNs, startDelayNs);
   }
 
   /** Counts an error message. */
@@ -108,7 +125,8 @@ public final class IterationRecorder {
                       times.response.toLatency(),
                       times.service.toLatency(),
                       times.startDelay.toLatency(),
-                      outcome == Outcome.OK ? slice.okByTenth() : null));
+                      outcome == Outcome.OK ? slice.okByTenth() : null,
+                      outcome == Outcome.OK ? slice.okByMember() : Map.of()));
             });
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.Outcome;
 
@@ -65,6 +66,11 @@ public record IterationRecording(
         .map(OutcomeResult::response)
         .findFirst()
         .orElseGet(() -> Latency.merge(List.of()));
+  }
+
+  /** The response times of the successful requests, by the member that served them. */
+  public Map<String, MemberLatency> okByMember() {
+    return MemberLatency.merge(intervals.stream().map(IntervalRecording::okByMember).toList());
   }
 
   private static OutcomeResult total(Outcome outcome, List<IntervalRecording> parts) {

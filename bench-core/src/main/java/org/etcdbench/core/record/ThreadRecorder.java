@@ -44,7 +44,13 @@ final class ThreadRecorder {
     this.finishedAfter = finishedAfter;
   }
 
-  void record(long tenths, Outcome outcome, long responseNs, long serviceNs, long startDelayNs) {
+  void record(
+      long tenths,
+      Outcome outcome,
+      @Nullable String member,
+      long responseNs,
+      long serviceNs,
+      long startDelayNs) {
     long second = tenths / IntervalRecording.TENTHS;
     Slice slice = open[(int) second & (OPEN_SECONDS - 1)];
     if (slice == null || slice.second != second) {
@@ -53,6 +59,7 @@ final class ThreadRecorder {
     slice.record(
         Math.floorMod(tenths, IntervalRecording.TENTHS),
         outcome,
+        member,
         responseNs,
         serviceNs,
         startDelayNs);

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param generator load generator statistics; null if not recorded
  * @param sliceOkPerSec the throughput in consecutive slices of the window, which JMH formats report
  *     as iterations; null if the window was not divided
+ * @param okByMember the response time of the successes, by the name of the member that served them;
+ *     null unless the load used several members, and in older results
  */
 public record IterationResult(
     Kind kind,
@@ -34,7 +36,8 @@ public record IterationResult(
     Map<String, Long> errorTexts,
     long trimmedNs,
     @Nullable GeneratorResult generator,
-    @Nullable List<Double> sliceOkPerSec) {
+    @Nullable List<Double> sliceOkPerSec,
+    @Nullable Map<String, MemberLatency> okByMember) {
 
   private static final Latency NOTHING = Latency.merge(List.of());
 
@@ -47,6 +50,31 @@ public record IterationResult(
     errorTexts = Map.copyOf(errorTexts);
     sliceOkPerSec =
         sliceOkPerSec == null || sliceOkPerSec.isEmpty() ? null : List.copyOf(sliceOkPerSec);
+    okByMember = okByMember == null || okByMember.isEmpty() ? null : Map.copyOf(okByMember);
+  }
+
+  /** Creates an iteration without the latency of each member. */
+  public IterationResult(
+      Kind kind,
+      int index,
+      Instant startedAt,
+      long windowNs,
+      List<OutcomeResult> outcomes,
+      Map<String, Long> errorTexts,
+      long trimmedNs,
+      @Nullable GeneratorResult generator,
+      @Nullable List<Double> sliceOkPerSec) {
+    this(
+        kind,
+        index,
+        startedAt,
+        windowNs,
+        outcomes,
+        errorTexts,
+        trimmedNs,
+        generator,
+        sliceOkPerSec,
+        null);
   }
 
   /** Creates an iteration whose window is not divided into slices. */
@@ -59,7 +87,7 @@ public record IterationResult(
       Map<String, Long> errorTexts,
       long trimmedNs,
       @Nullable GeneratorResult generator) {
-    this(kind, index, startedAt, windowNs, outcomes, errorTexts, trimmedNs, generator, null);
+    this(kind, index, startedAt, windowNs, outcomes, errorTexts, trimmedNs, generator, null, null);
   }
 
   /** The purpose of an iteration. */

@@ -1,6 +1,7 @@
 package org.etcdbench.core.result;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     on one CPU; otherwise null
  * @param probeReads the latency of the probe's linearizable reads during the measured iterations,
  *     which stand for those of other clients; null if there were none
+ * @param probeReadsByMember the same reads by the name of the member; null if there were none, and
+ *     in older results
  */
 public record Observations(
     List<MemberMetrics> members,
@@ -30,7 +33,32 @@ public record Observations(
     @Nullable List<String> membersHere,
     @Nullable RoundTrips roundTrips,
     @Nullable Long calls,
-    @Nullable Latency probeReads) {
+    @Nullable Latency probeReads,
+    @Nullable Map<String, MemberLatency> probeReadsByMember) {
+
+  /** Creates observations without the probe's reads of each member. */
+  public Observations(
+      List<MemberMetrics> members,
+      List<MemberEvents> logs,
+      @Nullable GeneratorPauses pauses,
+      @Nullable MachineUse machine,
+      @Nullable ServerCount serverCount,
+      @Nullable List<String> membersHere,
+      @Nullable RoundTrips roundTrips,
+      @Nullable Long calls,
+      @Nullable Latency probeReads) {
+    this(
+        members,
+        logs,
+        pauses,
+        machine,
+        serverCount,
+        membersHere,
+        roundTrips,
+        calls,
+        probeReads,
+        null);
+  }
 
   /** Creates observations without the probe's reads. */
   public Observations(
@@ -72,6 +100,10 @@ public record Observations(
     members = List.copyOf(members);
     logs = List.copyOf(logs);
     membersHere = membersHere == null ? null : List.copyOf(membersHere);
+    probeReadsByMember =
+        probeReadsByMember == null || probeReadsByMember.isEmpty()
+            ? null
+            : Map.copyOf(probeReadsByMember);
   }
 
   /** Creates observations without member locations or round trip times. */

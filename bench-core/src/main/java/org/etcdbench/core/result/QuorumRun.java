@@ -126,7 +126,8 @@ public record QuorumRun(
         meanMs(member, BACKEND_COMMIT));
   }
 
-  private static String nameOf(RunResult run, String member) {
+  /** The name that a member goes by: that of its host, if it was started on one. */
+  public static String nameOf(RunResult run, String member) {
     return run.placement().stream()
         .filter(placed -> placed.member().equals(member))
         .map(MemberHost::host)

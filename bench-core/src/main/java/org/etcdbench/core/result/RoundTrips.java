@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Round trip times measured with reads just before a run. They include the members' processing time
@@ -13,14 +14,26 @@ import java.util.TreeMap;
  * @param leader the leader's name
  * @param toLeaderMs round trip between each other member and the leader, by name
  * @param clientMs round trip between the load generator and the leader
+ * @param clientMsByMember round trip between the load generator and each member, by name; null in
+ *     older results
  */
-public record RoundTrips(String leader, Map<String, Double> toLeaderMs, double clientMs) {
+public record RoundTrips(
+    String leader,
+    Map<String, Double> toLeaderMs,
+    double clientMs,
+    @Nullable Map<String, Double> clientMsByMember) {
   /** Below this, a round trip is mostly the members' own work and not the network. */
   public static final double NEGLIGIBLE_MS = 1;
 
   public RoundTrips {
     Objects.requireNonNull(leader, "leader is null");
     toLeaderMs = Collections.unmodifiableMap(new TreeMap<>(toLeaderMs));
+    clientMsByMember = clientMsByMember == null ? null : Map.copyOf(clientMsByMember);
+  }
+
+  /** Creates round trips without those between the load generator and the followers. */
+  public RoundTrips(String leader, Map<String, Double> toLeaderMs, double clientMs) {
+    this(leader, toLeaderMs, clientMs, null);
   }
 
   /** The round trip that completes a quorum of these members; empty without followers. */

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
@@ -42,15 +41,7 @@ public final class ComparisonJson {
       object.put("start_spread", InvocationSpread.isAssumed(comparison) ? "assumed" : "given");
     }
     for (PredictionCheck check : checks) {
-      ForecastJson.put(
-          object
-              .withArrayProperty("predictions")
-              .addObject()
-              .put("load", check.load())
-              .put("change", check.change())
-              .put("held", check.held().orElse(null)),
-          check.predicted(),
-          Optional.of(check.measured()));
+      ForecastJson.put(object.withArrayProperty("predictions").addObject(), check);
     }
     ArrayNode omissions = object.putArray("not_compared");
     for (Omission omission : Omission.of(comparison, results)) {

@@ -13,7 +13,9 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.internal.export.AnswerJson;
+import org.etcdbench.report.internal.scaleout.ClientFigure;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
+import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
@@ -71,12 +73,14 @@ public final class ForecastJson {
     return root;
   }
 
-  static ObjectNode put(ObjectNode node, Forecast.Size size, Optional<ScenarioResult> measured) {
+  private static ObjectNode put(
+      ObjectNode node, Forecast.Size size, Optional<ScenarioResult> measured) {
     node.put("members", size.members())
         .put("tolerated_failures", FaultTolerance.tolerated(size.members()))
         .put("new_members", size.newMembers().isEmpty() ? null : size.newMembers());
     objectOrNull(node, "assumed", size.assumed(), ForecastJson::put);
     objectOrNull(node, "causes", size.causes(), ForecastJson::put);
+    objectOrNull(node, "clients", size.clients(), ForecastJson::put);
     objectOrNull(node, "predicted_latency_mean_ms", size.latencyMs(), ForecastJson::put);
     objectOrNull(node, "predicted_latency_p99_ms", size.p99Ms(), ForecastJson::put);
     objectOrNull(node, "predicted_qps", size.perSec(), ForecastJson::put);
@@ -94,6 +98,43 @@ public final class ForecastJson {
 
   private static @Nullable Double p99Ms(ScenarioResult row) {
     return Forecast.p99Ms(row).stream().boxed().findFirst().orElse(null);
+  }
+
+  private static void put(ObjectNode node, Forecast.Clients clients) {
+    node.put("writes_per_sec", clients.writesPerSec());
+    for (ClientFigure figure : ClientFigure.values()) {
+      Forecast.Figure one = figure.in(clients);
+      put(
+          node.putObject(figure.key())
+              .put("current_ms", one.currentMs())
+              .put("current_measured", one.measured())
+              .putObject("predicted_ms"),
+          one.predictedMs());
+    }
+    clients.slowMembers().forEach(node.putArray("slow_members")::add);
+    put(node.putObject("causes"), clients.causes());
+  }
+
+  /** Adds a prediction with its outcome. */
+  static void put(ObjectNode node, PredictionCheck check) {
+    node.put("load", check.load())
+        .put("change", check.change())
+        .put("held", check.held().orElse(null));
+    put(
+        node,
+        check.predicted(),
+        Optional.of(check.measured()).filter(row -> row.verdict().valid()));
+    ArrayNode checks = node.putArray("client_checks");
+    for (PredictionCheck.ClientCheck one : check.clientChecks()) {
+      put(
+          checks
+              .addObject()
+              .put("figure", one.figure().key())
+              .put("measured_ms", one.measuredMs())
+              .put("held", one.held())
+              .putObject("predicted_ms"),
+          one.predictedMs());
+    }
   }
 
   private static void put(ObjectNode node, Forecast.Range range) {

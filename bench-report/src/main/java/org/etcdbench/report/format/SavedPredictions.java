@@ -1,5 +1,7 @@
 package org.etcdbench.report.format;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,14 +10,16 @@ import com.google.common.base.Preconditions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.internal.scaleout.ActualChange;
+import org.etcdbench.report.internal.scaleout.ClientFigure;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
@@ -148,22 +152,17 @@ public final class SavedPredictions {
       for (JsonNode prediction : test.path("predictions")) {
         Forecast.Size size = size(prediction);
         before.scenarios().stream()
-            .filter(
+            .filter(row -> row.scenario().id().equals(test.path("id").asText()))
+            .flatMap(
                 row ->
-                    row.scenario().id().equals(test.path("id").asText())
-                        && size.latencyMs().isPresent())
-            .forEach(
-                row ->
-                    PredictionCheck.sameTest(row, size.members(), after)
-                        .map(
-                            later ->
-                                new PredictionCheck(
-                                    test.path("load").asText(),
-                                    forecast.path("change").asText(),
-                                    size,
-                                    later,
-                                    ActualChange.between(row, later)))
-                        .ifPresent(checks::add));
+                    PredictionCheck.of(
+                        test.path("load").asText(),
+                        forecast.path("change").asText(),
+                        size,
+                        row,
+                        after)
+                        .stream())
+            .forEach(checks::add);
       }
     }
     return checks;
@@ -180,7 +179,36 @@ public final class SavedPredictions {
         range(node.path("predicted_latency_p99_ms")),
         Optional.empty(),
         Optional.of(node.path("assumed")).filter(JsonNode::isObject).map(SavedPredictions::members),
-        causes(node.path("causes")));
+        causes(node.path("causes")),
+        clients(node.path("clients")));
+  }
+
+  private static Optional<Forecast.Clients> clients(JsonNode node) {
+    Map<ClientFigure, Forecast.Figure> figures = new EnumMap<>(ClientFigure.class);
+    for (ClientFigure one : ClientFigure.values()) {
+      figure(node.path(one.key())).ifPresent(figure -> figures.put(one, figure));
+    }
+    return causes(node.path("causes"))
+        .filter(any -> figures.size() == ClientFigure.values().length)
+        .map(
+            causes ->
+                new Forecast.Clients(
+                    node.path("writes_per_sec").asDouble(),
+                    requireNonNull(figures.get(ClientFigure.WRITES)),
+                    requireNonNull(figures.get(ClientFigure.SLOWEST_WRITES)),
+                    requireNonNull(figures.get(ClientFigure.READS)),
+                    requireNonNull(figures.get(ClientFigure.SLOWEST_READS)),
+                    node.path("slow_members").valueStream().map(JsonNode::asText).toList(),
+                    causes));
+  }
+
+  private static Optional<Forecast.Figure> figure(JsonNode node) {
+    double currentMs = node.path("current_ms").asDouble();
+    return range(node.path("predicted_ms"))
+        .filter(any -> currentMs > 0 && Double.isFinite(currentMs))
+        .map(
+            range ->
+                new Forecast.Figure(currentMs, node.path("current_measured").asBoolean(), range));
   }
 
   private static Optional<Forecast.Causes> causes(JsonNode node) {

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.DoubleFunction;
+import java.util.function.Function;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -22,14 +24,11 @@ import org.etcdbench.core.result.member.Quorum;
  * Simulates how long writes wait for a cluster's disks and round trips. Each member syncs all
  * entries that arrived during its previous sync together. The leader applies nothing while it
  * commits its database, and its raft loop hands over no committed entry while it syncs later ones
- * ({@code raftNode.start} in etcd).
+ * ({@code raftNode.start} in etcd). {@link ClientSimulation} continues to the other members.
  */
 final class CommitSimulation {
   private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
   private static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
-
-  /** The default of etcd's {@code --backend-batch-interval}. */
-  private static final double BATCH_INTERVAL_MS = 100;
 
   /** Longer pauses and higher rates hardly change the waits, but would take long to simulate. */
   private static final double MAX_PAUSE_MS = 100;
@@ -45,12 +44,9 @@ final class CommitSimulation {
   private final Quorum cluster;
   private final long writesPerRun;
   private final List<MemberTiming> members;
-  private final List<DiskDistribution> syncs;
-  private final DiskDistribution commits;
-  private final double[] syncStartMs;
-  private final double[] syncEndMs;
-  private double commitStartMs;
-  private double commitEndMs;
+  private final List<SimulatedLog> logs;
+  private final List<SimulatedDatabase> databases;
+  private int entries;
 
   /** The timed writes that a further sync of the leader may still delay, the oldest first. */
   private final Deque<Write> pending = new ArrayDeque<>();
@@ -89,24 +85,50 @@ final class CommitSimulation {
     this.cluster = cluster;
     this.writesPerRun = run.run().ok().count();
     this.members = cluster.inOrder();
-    this.syncs = members.stream().map(one -> disks.syncs().apply(one.syncMs())).toList();
-    this.commits = disks.commits().apply(cluster.leader().backendCommitMs());
-    this.syncStartMs = new double[members.size()];
-    this.syncEndMs = new double[members.size()];
+    this.logs =
+        members.stream()
+            .map(one -> new SimulatedLog(disks.syncs().apply(one.syncMs()), random))
+            .toList();
+    this.databases =
+        members.stream()
+            .map(one -> new SimulatedDatabase(disks.commits().apply(one.backendCommitMs()), random))
+            .toList();
+  }
+
+  /** Creates simulations of any cluster, and fits the distributions of a run only once. */
+  static Function<Quorum, CommitSimulation> like(QuorumRun run) {
+    Disks disks = Disks.of(run);
+    return cluster -> new CommitSimulation(run, disks, cluster);
   }
 
   /** The mean wait in any cluster, with the distributions of a run. Each is simulated only once. */
   static ToDoubleFunction<Quorum> meanWaitMs(QuorumRun run, boolean oneClient) {
-    Disks disks = Disks.of(run);
+    Function<Quorum, CommitSimulation> simulations = like(run);
     Map<Quorum, Double> known = new HashMap<>();
     return cluster ->
-        known.computeIfAbsent(
-            cluster, any -> new CommitSimulation(run, disks, cluster).meanMs(oneClient));
+        known.computeIfAbsent(cluster, any -> simulations.apply(cluster).meanMs(oneClient));
   }
 
   private double meanMs(boolean oneClient) {
     int count = (int) (WRITES_FOR_MEAN / Math.max(1, othersPerSec() / LIGHT_OTHERS_PER_SEC));
     return DoubleStream.of(waitsMs(count, oneClient)).average().orElseThrow();
+  }
+
+  Quorum cluster() {
+    return cluster;
+  }
+
+  /** The log of a member, by its position in {@link Quorum#inOrder}. */
+  SimulatedLog log(int member) {
+    return logs.get(member);
+  }
+
+  int randomMember() {
+    return random.nextInt(members.size());
+  }
+
+  SimulatedDatabase database(int member) {
+    return databases.get(member);
   }
 
   private double othersPerSec() {
@@ -121,7 +143,11 @@ final class CommitSimulation {
   double[] waitsMs(int count, boolean oneClient) {
     for (long left = count; left > 0; left -= writesPerRun) {
       // each run finds the members idle, so followers begin to sync in step
-      double startMs = Math.max(commitEndMs, DoubleStream.of(syncEndMs).max().orElseThrow()) + 1;
+      double startMs =
+          1
+              + logs.stream()
+                  .mapToDouble(log -> log.last().endMs())
+                  .reduce(database(0).committedMs(), Math::max);
       if (oneClient) {
         sendInTurn(startMs, Math.min(left, writesPerRun));
       } else {
@@ -173,49 +199,41 @@ final class CommitSimulation {
     return atMs;
   }
 
-  private double gapMs(double perSec) {
+  /** The random time until the next of several independent requests. */
+  double gapMs(double perSec) {
     return perSec > 0 ? random.nextExponential() * MS_PER_S / perSec : Double.POSITIVE_INFINITY;
   }
 
   /** Returns the time at which the leader and a quorum have synced a write. */
-  private double write(double arrivalMs) {
-    boolean newSync = arrivalMs > syncStartMs[0];
-    double leaderMs = sync(0, arrivalMs);
-    if (newSync) {
+  double write(double arrivalMs) {
+    int entry = entries++;
+    SimulatedLog.Sync ofLeader = log(0).append(entry, arrivalMs);
+    if (ofLeader.firstEntry() == entry) {
       for (Write earlier : pending) {
-        if (earlier.committedMs > syncStartMs[0]) {
-          earlier.committedMs = Math.max(earlier.committedMs, leaderMs);
+        if (earlier.committedMs > ofLeader.startMs()) {
+          earlier.committedMs = Math.max(earlier.committedMs, ofLeader.endMs());
         }
       }
     }
     // the leader sends its entries when it starts to sync them
-    double[] acknowledgedMs = new double[members.size() - 1];
-    for (int i = 1; i < members.size(); i++) {
-      acknowledgedMs[i - 1] = sync(i, syncStartMs[0]) + members.get(i).roundTripMs();
-    }
-    Arrays.sort(acknowledgedMs);
-    return cluster.size() == 1 ? leaderMs : Math.max(leaderMs, acknowledgedMs[cluster.size() - 2]);
+    return quorumMs(
+        ofLeader.endMs(),
+        one -> log(one).append(entry, ofLeader.startMs()).endMs() + members.get(one).roundTripMs());
+  }
+
+  /** The time at which the leader and enough followers have responded. */
+  double quorumMs(double leaderMs, IntToDoubleFunction followerMs) {
+    double[] respondedMs = new double[members.size() - 1];
+    Arrays.setAll(respondedMs, i -> followerMs.applyAsDouble(i + 1));
+    Arrays.sort(respondedMs);
+    return cluster.size() == 1 ? leaderMs : Math.max(leaderMs, respondedMs[cluster.size() - 2]);
   }
 
   /** Records the wait of the oldest pending write, and returns the time at which it is applied. */
   private double applyOldest() {
     Write oldest = pending.remove();
-    while (commitEndMs < oldest.committedMs) {
-      // the jitter keeps evenly spaced writes from locking to the commits
-      commitStartMs = commitEndMs + BATCH_INTERVAL_MS + random.nextDouble();
-      commitEndMs = commitStartMs + commits.drawMs(random);
-    }
-    double appliedMs = commitStartMs < oldest.committedMs ? commitEndMs : oldest.committedMs;
+    double appliedMs = database(0).apply(oldest.committedMs);
     waitsMs.add(appliedMs - oldest.arrivalMs);
     return appliedMs;
-  }
-
-  /** Returns the time at which a member has synced an entry. */
-  private double sync(int member, double arrivalMs) {
-    if (arrivalMs > syncStartMs[member]) {
-      syncStartMs[member] = Math.max(arrivalMs, syncEndMs[member]);
-      syncEndMs[member] = syncStartMs[member] + syncs.get(member).drawMs(random);
-    }
-    return syncEndMs[member];
   }
 }

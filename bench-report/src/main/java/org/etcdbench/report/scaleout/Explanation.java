@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.PlainTable;
@@ -32,6 +33,9 @@ import org.etcdbench.report.table.PlainTable;
 public record Explanation(List<Size> sizes, List<String> doubts) {
   /** A slowdown is suspicious if it exceeds the growth in follower count by this factor. */
   private static final double DOUBTFUL_FACTOR = 1.25;
+
+  /** If a change in size explains less of the slow members' cost, the smaller size had them too. */
+  private static final double EXPLAINED_SHARE = 0.8;
 
   /**
    * One cluster size.
@@ -48,11 +52,6 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
       List<QuorumRun> delayed = test.delayedRuns();
       QuorumRun run = test.typicalRun();
       SlowMembers slow = test.slow();
-      String equal =
-          slow.distant().isEmpty()
-              ? "equal disks"
-              : slow.disks().isEmpty() ? "all members close together" : "equal members";
-      double expectedMs = test.mean(one -> one.latencyMs() - slow.costMs(one.quorum()));
       return run.text(slow)
           .cause()
           .map(
@@ -65,25 +64,59 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
                               + " runs, "
                               + RowWords.uncapitalized(text)
                           : text)
-                      + " With "
-                      + equal
-                      + ", expect about "
-                      + QuorumText.ms(expectedMs)
-                      + ".");
+                      + " "
+                      + run.text(slow).ownClients()
+                      + " "
+                      + withEqualMembers());
     }
 
-    /** The delay that slow members would add after a failure or election; empty if none. */
+    /** Without a faster cluster to start from, only the modeled part of the latency is known. */
+    private String withEqualMembers() {
+      SlowMembers slow = test.slow();
+      String equal =
+          slow.distant().isEmpty()
+              ? "equal disks"
+              : slow.disks().isEmpty() ? "all members close together" : "equal members";
+      double costMs = test.mean(run -> slow.costMs(run.quorum()));
+      double waitMs = test.mean(run -> run.quorum().commitMs()) - costMs;
+      return "With "
+          + equal
+          + ", "
+          + split
+              .filter(
+                  parts -> parts.disksMs() + parts.networkMs().orElse(0) > EXPLAINED_SHARE * costMs)
+              .map(parts -> Math.max(waitMs, parts.toMs() - parts.unexplainedMs() - costMs))
+              .map(ms -> "expect about " + QuorumText.ms(ms) + " for " + subject())
+              .orElse("the quorum would take about " + QuorumText.ms(waitMs))
+          + ".";
+    }
+
+    private String subject() {
+      return MeasuredWrites.writesToLeader(test.row()) ? "writes to the leader" : "writes";
+    }
+
+    /**
+     * Names slow members that the leader does not wait for, and the delay that they would add after
+     * a failure or election; empty if there are none.
+     */
     public Optional<String> risk() {
-      QuorumText text = test.typicalRun().text(test.slow());
-      return text.delaysWrites()
-          ? Optional.empty()
-          : text.risk()
-              .map(
-                  risk ->
-                      "No write to the leader waits for a slow member, but "
-                          + String.join(", and ", text.clauses())
-                          + ". "
-                          + risk);
+      QuorumRun run = test.typicalRun();
+      if (test.slow().isEmpty() || run.text(test.slow()).delaysWrites()) {
+        return Optional.empty();
+      }
+      double toLeaderMs =
+          MeasuredWrites.writesToLeader(test.row())
+              ? run.latencyMs()
+              : run.clientRoundTripMs() + run.quorum().commitMs();
+      QuorumText text = new QuorumText(run.quorum(), test.slow(), toLeaderMs);
+      return Optional.of(
+          Texts.join(
+              " ",
+              "No write to the leader waits for a slow member, but "
+                  + String.join(", and ", text.clauses())
+                  + ".",
+              text.ownClients(),
+              text.risk().orElse("")));
     }
 
     /** A sentence that breaks the latency change down by cause. */
@@ -91,7 +124,9 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
       String load = RowWords.of(List.of(test.row()), Set.of()).loadAlone(test.row());
       return split.map(
           parts ->
-              "Mean latency ("
+              "The mean latency of "
+                  + subject()
+                  + " ("
                   + load
                   + ") went from "
                   + Units.fixed(parts.fromMs(), 1)

@@ -80,6 +80,9 @@ public record Forecast(
    * @param assumed empty for a prediction that was saved without it
    * @param causes empty if the mean is withheld, for all tests but the lightest, and for a
    *     prediction that was saved without them
+   * @param clients what the clients of all members would see, whereas the other figures are about
+   *     writes to the leader; empty if it is withheld, for all tests but the lightest, for
+   *     concurrent clients, and for a prediction that was saved without it
    */
   public record Size(
       int members,
@@ -91,7 +94,34 @@ public record Forecast(
       Optional<Range> p99Ms,
       Optional<ScenarioResult> measured,
       Optional<Members> assumed,
-      Optional<Causes> causes) {
+      Optional<Causes> causes,
+      Optional<Clients> clients) {
+
+    /** Creates a prediction for the leader's clients only. */
+    public Size(
+        int members,
+        Optional<Range> latencyMs,
+        Optional<Range> perSec,
+        Optional<String> withheld,
+        Optional<String> limit,
+        String newMembers,
+        Optional<Range> p99Ms,
+        Optional<ScenarioResult> measured,
+        Optional<Members> assumed,
+        Optional<Causes> causes) {
+      this(
+          members,
+          latencyMs,
+          perSec,
+          withheld,
+          limit,
+          newMembers,
+          p99Ms,
+          measured,
+          assumed,
+          causes,
+          Optional.empty());
+    }
 
     /** Creates a prediction without causes. */
     public Size(
@@ -138,6 +168,36 @@ public record Forecast(
   }
 
   /**
+   * The mean latencies if each member serves the same share of the requests, to clients near it.
+   * The reads are linearizable, and are sent during the writes.
+   *
+   * @param writesPerSec the assumed rate, in addition to that of any other clients
+   * @param slowestWrites through the member where they take longest
+   * @param slowMembers the members through which writes would take much longer than through the
+   *     best one, sorted by name
+   * @param causes of the change in {@code writes}
+   */
+  public record Clients(
+      double writesPerSec,
+      Figure writes,
+      Figure slowestWrites,
+      Figure reads,
+      Figure slowestReads,
+      List<String> slowMembers,
+      Causes causes) {
+    public Clients {
+      slowMembers = List.copyOf(slowMembers);
+    }
+  }
+
+  /**
+   * A mean latency before and after the change.
+   *
+   * @param measured whether {@code currentMs} was measured; otherwise it comes from the model
+   */
+  public record Figure(double currentMs, boolean measured, Range predictedMs) {}
+
+  /**
    * Why the mean latency would change. The three parts add up to the change, and may be negative.
    *
    * @param slowQuorum whether writes would wait for slow members, because they are a majority or
@@ -146,7 +206,8 @@ public record Forecast(
    *     none is much slower than the others
    * @param reason a clause such as {@code the new disks are slow}; empty if the change is small, or
    *     no part causes most of it
-   * @param remedy a sentence; empty if no step would help much
+   * @param remedy a sentence, about writes over all members if they are predicted; empty if no step
+   *     would help much
    */
   public record Causes(
       double memberCountMs,
@@ -178,6 +239,6 @@ public record Forecast(
   public boolean predictsAnything() {
     return tests.stream()
         .flatMap(test -> test.sizes().stream())
-        .anyMatch(size -> size.latencyMs().isPresent());
+        .anyMatch(size -> size.latencyMs().isPresent() || size.clients().isPresent());
   }
 }

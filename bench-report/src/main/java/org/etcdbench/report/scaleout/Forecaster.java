@@ -27,7 +27,7 @@ import org.etcdbench.report.internal.LeaderLink;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 
-/** Predicts writes after a change of membership. It reads nothing but a result. */
+/** Predicts latencies after a change of membership. It reads nothing but a result. */
 public final class Forecaster {
   /** Traffic below this many Mbit/s fits any server link, so it is not reported. */
   private static final double NOTABLE_MEGABITS = 50;
@@ -45,6 +45,9 @@ public final class Forecaster {
 
   /** The lightest load is first. */
   private final List<WriteModel> models;
+
+  /** For the representative test; empty if it has concurrent clients. */
+  private final Optional<ClientForecaster> clients;
 
   private Forecaster(BenchResult result, MembershipPlan plan) {
     this.result = result;
@@ -68,6 +71,10 @@ public final class Forecaster {
         .flatMap(model -> model.runs().stream())
         .forEach(
             run -> plan.check(run.timings().inOrder().stream().map(MemberTiming::name).toList()));
+    this.clients =
+        representative()
+            .filter(model -> !model.typical().concurrent())
+            .map(model -> new ClientForecaster(model, result));
   }
 
   /**
@@ -185,16 +192,28 @@ public final class Forecaster {
     List<MemberTiming> learners = learners();
     Outcome fast = new Outcome(plan, size, Outcome.Like.FASTEST, learners);
     Outcome slow = new Outcome(plan, size, Outcome.Like.SLOWEST, learners);
-    Predicate<RunModel> differ =
-        run ->
-            run.predictedMs(slow.of(run.timings()))
-                > SAME_OUTCOME_MS
-                    + (1 + WriteModel.MODEL_ERROR) * run.predictedMs(fast.of(run.timings()));
+    Predicate<WriteLatency> differ =
+        latency ->
+            latency.model().runs().stream()
+                .allMatch(
+                    run ->
+                        latency.ms(run, slow::of)
+                            > SAME_OUTCOME_MS
+                                + (1 + WriteModel.MODEL_ERROR) * latency.ms(run, fast::of));
+    // a slow member that joins a fast quorum delays only its own clients
     return representative()
-            .filter(model -> model.steady().runs().stream().allMatch(differ))
+            .filter(
+                model ->
+                    differ.test(WriteLatency.toLeader(model.steady()))
+                        || (!model.test().slow().isEmpty() && differ.test(remedied(model))))
             .isPresent()
         ? Stream.of(fast, slow)
         : Stream.of(new Outcome(plan, size, Outcome.Like.TYPICAL, learners));
+  }
+
+  /** The writes that a remedy is for: those over all members, if they can be predicted. */
+  private WriteLatency remedied(WriteModel model) {
+    return clients.map(ClientForecaster::writes).orElseGet(() -> WriteLatency.toLeader(model));
   }
 
   /** The learners to promote; none if the plan describes the new members, or lets one lead. */
@@ -225,7 +244,8 @@ public final class Forecaster {
                         PredictionCheck.sameTest(row, outcome.members(), result)
                             .filter(any -> !plan.namesMembers()),
                         tail,
-                        explained))
+                        Optional.of(remedied(model)).filter(any -> explained),
+                        clients.filter(any -> explained).flatMap(all -> all.predict(outcome))))
             .toList());
   }
 
@@ -246,14 +266,12 @@ public final class Forecaster {
     representative()
         .ifPresent(
             model -> {
-              OutcomeRemarks about = new OutcomeRemarks(model, outcomes);
+              OutcomeRemarks about = new OutcomeRemarks(model, remedied(model), outcomes);
               List<Forecast.Size> sizes = tests.get(models.indexOf(model)).sizes();
               Streams.forEachPair(
                   outcomes.stream(),
                   sizes.stream(),
-                  (outcome, size) ->
-                      size.causes()
-                          .ifPresent(causes -> remarks.addAll(about.about(outcome, causes))));
+                  (outcome, size) -> remarks.addAll(about.about(outcome, size)));
               about.aboutCurrent().filter(any -> model.misfit().isEmpty()).ifPresent(remarks::add);
               remarks.add(String.join(" ", about.assumptions()));
             });

@@ -48,12 +48,16 @@ record Outcome(MembershipPlan plan, int members, Like like, List<MemberTiming> l
     return learners.stream().limit(plan.added(current.voters(), members)).toList();
   }
 
-  /** The members that do not exist yet. */
+  /** The members that do not exist yet. None has the name of a current one. */
   List<MemberTiming> fresh(Quorum current) {
-    return plan.joining()
-        .first(
-            plan.added(current.voters(), members) - promoted(current).size(),
-            like.in(current.plus(learners)));
+    Quorum existing = current.plus(learners);
+    List<String> taken = existing.inOrder().stream().map(MemberTiming::name).toList();
+    return plan
+        .joining()
+        .first(plan.added(current.voters(), members) - promoted(current).size(), like.in(existing))
+        .stream()
+        .map(one -> taken.contains(one.name()) ? one.named(one.name() + " (new)") : one)
+        .toList();
   }
 
   private List<MemberTiming> joining(Quorum current) {

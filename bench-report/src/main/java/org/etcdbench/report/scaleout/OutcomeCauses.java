@@ -1,7 +1,6 @@
 package org.etcdbench.report.scaleout;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
@@ -15,7 +14,7 @@ import org.etcdbench.core.result.member.SlowMembers;
  * Finds why an outcome changes the mean latency, by changing one thing at a time as {@link
  * LatencySplit} does for measurements.
  */
-record OutcomeCauses(WriteModel model, Outcome outcome) {
+record OutcomeCauses(WriteLatency latency, Outcome outcome) {
   /** A change of the mean latency by this factor is explained. */
   private static final double LARGE_FACTOR = 1.25;
 
@@ -23,19 +22,18 @@ record OutcomeCauses(WriteModel model, Outcome outcome) {
     return Math.abs(Math.log(predictedMs / measuredMs)) >= Math.log(LARGE_FACTOR);
   }
 
-  Forecast.Causes find() {
-    double latencyMs = model.predictedMs(outcome::of);
+  /** Finds the causes, and a remedy for the given writes. */
+  Forecast.Causes find(WriteLatency remedied) {
+    WriteModel model = latency.model();
+    double currentMs = latency.meanMs(UnaryOperator.identity());
+    double latencyMs = latency.meanMs(outcome::of);
     double countMs = changeMs((typical, member) -> typical);
     double disksMs =
         changeMs((typical, member) -> member.withRoundTrip(typical.roundTripMs())) - countMs;
-    double networkMs = latencyMs - model.measuredMs() - countMs - disksMs;
+    double networkMs = latencyMs - currentMs - countMs - disksMs;
     Quorum after = outcome.of(model.typical().timings());
     SlowMembers slow = SlowMembers.in(List.of(after));
-    boolean slowQuorum = new QuorumText(after, slow, latencyMs).delaysWrites();
-    Optional<String> remedy =
-        new Remedies(model, outcome::of)
-            .sentence()
-            .or(() -> slowQuorum ? withEqualMembers(slow, latencyMs) : Optional.empty());
+    boolean slowQuorum = new QuorumText(after, slow, model.predictedMs(outcome::of)).delaysWrites();
     return new Forecast.Causes(
         countMs,
         disksMs,
@@ -45,19 +43,21 @@ record OutcomeCauses(WriteModel model, Outcome outcome) {
             .filter(slow::includes)
             .mapToDouble(MemberTiming::acknowledgementMs)
             .max(),
-        isLarge(model.measuredMs(), latencyMs) ? reason(countMs, disksMs, networkMs, slow) : "",
-        remedy.orElse(""));
+        isLarge(currentMs, latencyMs) ? reason(countMs, disksMs, networkMs, slow) : "",
+        new Remedies(remedied, outcome::of).sentence().orElse(""));
   }
 
   /** The change in latency if each member were replaced, given the typical current member. */
   private double changeMs(BinaryOperator<MemberTiming> replacement) {
-    return model.mean(
-        run -> {
-          UnaryOperator<MemberTiming> replace =
-              member -> replacement.apply(run.timings().typical(), member);
-          return run.predictedMs(outcome.of(run.timings()).map(replace))
-              - run.predictedMs(run.timings().map(replace));
-        });
+    return latency
+        .model()
+        .mean(
+            run -> {
+              UnaryOperator<MemberTiming> replace =
+                  member -> replacement.apply(run.timings().typical(), member);
+              return latency.ms(run, current -> outcome.of(current).map(replace))
+                  - latency.ms(run, current -> current.map(replace));
+            });
   }
 
   /** Names the part that exceeds the others together, of those that point the way of the change. */
@@ -80,28 +80,8 @@ record OutcomeCauses(WriteModel model, Outcome outcome) {
 
   private boolean areNew(Set<String> names) {
     return !names.isEmpty()
-        && model.typical().timings().inOrder().stream()
+        && latency.model().typical().timings().inOrder().stream()
             .map(MemberTiming::name)
             .noneMatch(names::contains);
-  }
-
-  /** The remedy where no single step is enough. */
-  private Optional<String> withEqualMembers(SlowMembers slow, double latencyMs) {
-    double equalMs =
-        model.predictedMs(
-            current -> slow.withEqualDistances(slow.withEqualDisks(outcome.of(current))));
-    String condition =
-        slow.distant().isEmpty()
-            ? "had fast disks"
-            : slow.disks().isEmpty()
-                ? "were close together"
-                : "had fast disks and were close together";
-    return Optional.of(
-            "Writes would take about "
-                + QuorumText.ms(equalMs)
-                + " if all members "
-                + condition
-                + ".")
-        .filter(any -> LARGE_FACTOR * equalMs <= latencyMs);
   }
 }

@@ -16,7 +16,7 @@ import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.compare.RowWords;
 
 /** Explains the outcomes of a plan, from the test that best reflects the members' timings. */
-record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
+record OutcomeRemarks(WriteModel model, WriteLatency remedied, List<Outcome> outcomes) {
 
   /** Uneven syncs are named if they cause this share of a slowdown. */
   private static final double UNEVEN_SHARE = 0.5;
@@ -27,7 +27,7 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
 
   /** Suggests a single change that would speed up the measured cluster. */
   Optional<String> aboutCurrent() {
-    return new Remedies(model, UnaryOperator.identity())
+    return new Remedies(remedied, UnaryOperator.identity())
         .sentence()
         .map(
             text ->
@@ -38,56 +38,53 @@ record OutcomeRemarks(WriteModel model, List<Outcome> outcomes) {
   }
 
   /**
-   * A remark on the causes and risks of an outcome, and one on its remedy, as far as it has them.
+   * A remark on writes to the leader in an outcome, and one on its remedy, as far as it has them.
    */
-  List<String> about(Outcome outcome, Forecast.Causes causes) {
+  List<String> about(Outcome outcome, Forecast.Size size) {
+    return Stream.of(
+            size.causes().map(causes -> aboutLeader(outcome, causes)),
+            size.clients()
+                .map(Forecast.Clients::causes)
+                .or(size::causes)
+                .map(Forecast.Causes::remedy))
+        .flatMap(Optional::stream)
+        .filter(remark -> !remark.isEmpty())
+        .map(remark -> name(outcome) + ": " + remark)
+        .toList();
+  }
+
+  private String aboutLeader(Outcome outcome, Forecast.Causes causes) {
     Quorum after = outcome.of(current());
     SlowMembers slow = SlowMembers.in(List.of(after));
     double latencyMs = model.predictedMs(outcome::of);
     QuorumText text = new QuorumText(after, slow, latencyMs);
     boolean large = OutcomeCauses.isLarge(model.measuredMs(), latencyMs);
     List<String> sentences = new ArrayList<>();
-    if (large) {
-      sentences.add(parts(causes));
-      double unevenMs = latencyMs - model.steady().predictedMs(outcome::of);
-      double addedMs = latencyMs - model.measuredMs();
-      // overlapping writes wait in ways that the steady model omits, even if syncs are even
-      boolean overlap = after.traffic().evenPerSec() * after.commitMs() > Units.MS_PER_S;
-      if (!overlap && addedMs > 0 && unevenMs >= UNEVEN_SHARE * addedMs) {
-        sentences.add(
-            "Syncs that take much longer than their mean cause "
-                + QuorumText.ms(Math.min(unevenMs, addedMs))
-                + " of it.");
-      }
-    }
     if (text.delaysWrites() && !slow.includes(after.leader())) {
-      sentences.add(text.cause().orElseThrow());
-    } else if (large || text.delaysWrites()) {
+      sentences.add(text.quorumShortage());
+    } else if (text.delaysWrites()
+        || (large && causes.disksMs() + causes.networkMs() > Math.abs(causes.memberCountMs()))) {
       sentences.add(waitsFor(after));
     }
     if (!text.delaysWrites()) {
-      text.risk().ifPresent(risk -> sentences.add(text.evidence() + " " + risk));
+      text.risk().ifPresent(sentences::add);
     }
-
-    return Stream.of(String.join(" ", sentences), causes.remedy())
-        .filter(remark -> !remark.isEmpty())
-        .map(remark -> name(outcome) + ": " + remark)
-        .toList();
+    double unevenMs = latencyMs - model.steady().predictedMs(outcome::of);
+    double addedMs = latencyMs - model.measuredMs();
+    // overlapping writes wait in ways that the steady model omits, even if syncs are even
+    boolean overlap = after.traffic().evenPerSec() * after.commitMs() > Units.MS_PER_S;
+    if (large && !overlap && addedMs > 0 && unevenMs >= UNEVEN_SHARE * addedMs) {
+      sentences.add(
+          "Syncs that take much longer than their mean add "
+              + QuorumText.ms(Math.min(unevenMs, addedMs))
+              + " to writes to the leader.");
+    }
+    return String.join(" ", sentences);
   }
 
   private static String name(Outcome outcome) {
     return Units.count(outcome.members(), "member")
         + (outcome.label().isEmpty() ? "" : ", if new ones are " + outcome.label());
-  }
-
-  private static String parts(Forecast.Causes causes) {
-    return "The change comes from the member count ("
-        + Units.signed(causes.memberCountMs(), 1)
-        + " ms), disks ("
-        + Units.signed(causes.disksMs(), 1)
-        + " ms) and the network ("
-        + Units.signed(causes.networkMs(), 1)
-        + " ms).";
   }
 
   private static String waitsFor(Quorum cluster) {

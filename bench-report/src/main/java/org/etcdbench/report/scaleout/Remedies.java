@@ -1,5 +1,6 @@
 package org.etcdbench.report.scaleout;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +15,8 @@ import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
 
-/**
- * Finds single steps that would shorten writes much: another leader, one disk, or fewer members.
- */
-record Remedies(WriteModel model, UnaryOperator<Quorum> cluster) {
+/** Finds steps that would shorten writes much: equal members, fewer members, or another leader. */
+record Remedies(WriteLatency latency, UnaryOperator<Quorum> cluster) {
   /** A step must save this share of the latency in every run, and at least the margin. */
   private static final double MIN_SAVING = 0.25;
 
@@ -29,18 +28,27 @@ record Remedies(WriteModel model, UnaryOperator<Quorum> cluster) {
 
   /** A sentence with the best step of each kind; empty if none helps. */
   Optional<String> sentence() {
-    Quorum typical = cluster.apply(model.typical().timings());
+    Quorum typical = cluster.apply(current());
+    SlowMembers slow = SlowMembers.in(List.of(typical));
     List<String> clauses =
         Stream.of(
-                names(typical.followers()).map(Remedies::moveLeader),
-                names(typical.inOrder()).map(Remedies::replaceDisk),
-                removeSlow(typical).stream())
+                // a slow member that is left out would still delay its own clients
+                slow.isEmpty()
+                    ? names(typical.inOrder()).map(Remedies::replaceDisk)
+                    : Stream.of(makeEqual(slow)),
+                removeSlow(typical, slow).stream(),
+                names(typical.followers().stream().filter(one -> !slow.includes(one)).toList())
+                    .map(Remedies::moveLeader))
             .flatMap(steps -> best(steps.filter(this::helps).toList()).stream())
             .map(step -> "about " + QuorumText.ms(latencyMs(step)) + " if you " + step.text())
             .toList();
     return clauses.isEmpty()
         ? Optional.empty()
-        : Optional.of("Writes would take " + String.join(", or ", clauses) + ".");
+        : Optional.of(latency.subject() + " would take " + String.join(", or ", clauses) + ".");
+  }
+
+  private Quorum current() {
+    return latency.model().typical().timings();
   }
 
   /** Current members come first, because their timings are measured, not assumed. */
@@ -52,7 +60,7 @@ record Remedies(WriteModel model, UnaryOperator<Quorum> cluster) {
   }
 
   private boolean isCurrent(String name) {
-    return model.typical().timings().inOrder().stream().anyMatch(one -> one.name().equals(name));
+    return current().inOrder().stream().anyMatch(one -> one.name().equals(name));
   }
 
   /** The first of the steps that are about as good as the best. */
@@ -83,9 +91,25 @@ record Remedies(WriteModel model, UnaryOperator<Quorum> cluster) {
                         : one));
   }
 
+  private static Step makeEqual(SlowMembers slow) {
+    List<String> parts = new ArrayList<>();
+    if (!slow.disks().isEmpty()) {
+      parts.add(
+          "give "
+              + Words.list(slow.disks())
+              + (slow.disks().size() == 1 ? " a disk" : " disks")
+              + " like the others");
+    }
+    if (!slow.distant().isEmpty()) {
+      parts.add("place " + Words.list(slow.distant()) + " near the leader");
+    }
+    return new Step(
+        String.join(" and ", parts),
+        quorum -> slow.withEqualDistances(slow.withEqualDisks(quorum)));
+  }
+
   /** Empty if only new members are slow, because that step would just cancel the plan. */
-  private Optional<Step> removeSlow(Quorum typical) {
-    SlowMembers slow = SlowMembers.in(List.of(typical));
+  private Optional<Step> removeSlow(Quorum typical, SlowMembers slow) {
     Set<String> names =
         typical.followers().stream()
             .filter(slow::includes)
@@ -97,25 +121,21 @@ record Remedies(WriteModel model, UnaryOperator<Quorum> cluster) {
         : Optional.of(new Step("do without " + Words.list(names), quorum -> quorum.without(names)));
   }
 
-  /** Unless syncs vary much, the steady model spares the simulation of most steps. */
   private boolean helps(Step step) {
-    RunModel typical = model.typical();
-    Quorum start = cluster.apply(typical.timings());
-    double simulatedMs = typical.modelMs(start);
-    boolean uneven =
-        Math.abs(simulatedMs - typical.steady().modelMs(start)) >= SAME_SHARE * simulatedMs;
-    return (uneven ? Stream.of(model) : Stream.of(model.steady(), model))
-        .flatMap(one -> one.runs().stream())
+    return latency.model().runs().stream()
         .allMatch(
             run -> {
-              Quorum before = cluster.apply(run.timings());
-              double beforeMs = run.predictedMs(before);
-              double savedMs = beforeMs - run.predictedMs(step.change().apply(before));
+              double beforeMs = latency.ms(run, cluster);
+              double savedMs = beforeMs - latency.ms(run, after(step));
               return savedMs >= Math.max(MARGIN_MS, MIN_SAVING * beforeMs);
             });
   }
 
   private double latencyMs(Step step) {
-    return model.predictedMs(quorum -> step.change().apply(cluster.apply(quorum)));
+    return latency.meanMs(after(step));
+  }
+
+  private UnaryOperator<Quorum> after(Step step) {
+    return quorum -> step.change().apply(cluster.apply(quorum));
   }
 }

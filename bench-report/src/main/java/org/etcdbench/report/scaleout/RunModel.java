@@ -57,19 +57,26 @@ record RunModel(
 
   /** The mean latency that the model gives without looking at the measured one. */
   double modelMs(Quorum cluster) {
-    int members = cluster.voters();
-    // etcd's apply time includes waiting for the database, which the commit time has already
-    double applyMs = Math.max(0, run.applyMs() - timings.blockedMs());
-    double waitMs = run.clientRoundTripMs() + commitMs.applyAsDouble(cluster) + applyMs;
     if (!concurrent()) {
-      return waitMs + linkMs(current()) + addedWorkMs(members);
+      return commitMs.applyAsDouble(cluster) + workMs(cluster);
     }
+    int members = cluster.voters();
     return ClosedQueue.responseMs(
         row.clients().orElseThrow(),
-        waitMs,
+        commitMs.applyAsDouble(cluster) + servingMs(),
         cpus.isPresent() ? leaderCpuMs(members) / cpus.getAsDouble() : 0,
         linkMs(members),
         machineMs(members));
+  }
+
+  /** The time that a single write needs, apart from waiting for disks and other members. */
+  double workMs(Quorum cluster) {
+    return servingMs() + linkMs(current()) + addedWorkMs(cluster.voters());
+  }
+
+  private double servingMs() {
+    // etcd's apply time includes waiting for the database, which the commit time has already
+    return run.clientRoundTripMs() + Math.max(0, run.applyMs() - timings.blockedMs());
   }
 
   /** The time that a single write needs for further members, apart from waiting for them. */
@@ -129,7 +136,7 @@ record RunModel(
     return omittedShare(modelMs(cluster) / modelMs(timings));
   }
 
-  private static double omittedShare(double modeledRatio) {
+  static double omittedShare(double modeledRatio) {
     return Math.sqrt(Math.min(1, modeledRatio));
   }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.Quorum;
@@ -75,8 +76,10 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
     double measuredMs = measuredMs();
     double modelMs = modelMs();
     double referenceMs = concurrent ? measuredMs : Math.max(measuredMs, predictedMs);
+    double allowedMs =
+        modelMs > measuredMs ? test.mean(WriteModel::excessRoundTripMs) : UNMODELED_MS;
     if (Math.abs(modelMs - measuredMs)
-        <= MODEL_ERROR * referenceMs + (concurrent || modelMs > measuredMs ? 0 : UNMODELED_MS)) {
+        <= MODEL_ERROR * referenceMs + (concurrent ? 0 : allowedMs)) {
       return Optional.empty();
     }
     boolean cpusMayExplain = concurrent && modelMs < measuredMs && runs.get(0).cpus().isEmpty();
@@ -91,6 +94,20 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
             + (cpusMayExplain
                 ? "; if the leader's CPUs are the limit, give their number with --cpus."
                 : ", so it does not describe this test."));
+  }
+
+  /**
+   * The round trip to the leader is timed with a client that has not warmed up. It is too long by
+   * at least as much as it exceeds the probe's fastest read.
+   */
+  private static double excessRoundTripMs(QuorumRun run) {
+    return run.run()
+        .observations()
+        .map(Observations::probeReads)
+        .map(
+            reads ->
+                Math.max(0, run.clientRoundTripMs() - (double) reads.minNs() / Units.NS_PER_MS))
+        .orElse(0.0);
   }
 
   /** The resource that is saturated in most runs; empty if there is none. */
@@ -115,21 +132,26 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
         : Optional.empty();
   }
 
+  /** Why a latency that was predicted for an outcome must be withheld; empty if it need not be. */
+  Optional<String> withheld(Outcome outcome, double predictedMs) {
+    return misfit(predictedMs).or(() -> limit(outcome).flatMap(this::obstacle));
+  }
+
   /**
    * Predicts an outcome.
    *
    * @param measured the same test at the outcome's size, if the result has it
    * @param tail from {@link #tail}
-   * @param explained whether to find the causes
+   * @param remedied the writes that a remedy is for; empty to find no causes
    */
   Forecast.Size predict(
       Outcome outcome,
       Optional<ScenarioResult> measured,
       Optional<TailModel> tail,
-      boolean explained) {
+      Optional<WriteLatency> remedied,
+      Optional<Forecast.Clients> clients) {
     Optional<Resource> limit = limit(outcome);
-    Optional<String> withheld =
-        misfit(predictedMs(outcome::of)).or(() -> limit.flatMap(this::obstacle));
+    Optional<String> withheld = withheld(outcome, predictedMs(outcome::of));
     Optional<Forecast.Members> assumed = Optional.of(outcome.assumed(typical.timings()));
     if (withheld.isPresent()) {
       return new Forecast.Size(
@@ -142,7 +164,8 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
           Optional.empty(),
           measured,
           assumed,
-          Optional.empty());
+          Optional.empty(),
+          clients);
     }
     Range latency = latencyMs(outcome, limit);
     // Little's law, scaled to the measured throughput
@@ -166,7 +189,8 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
         tail.flatMap(model -> p99Ms(model, outcome, latency)),
         measured,
         assumed,
-        explained ? Optional.of(new OutcomeCauses(this, outcome).find()) : Optional.empty());
+        remedied.map(new OutcomeCauses(WriteLatency.toLeader(this), outcome)::find),
+        clients);
   }
 
   private Range latencyMs(Outcome outcome, Optional<Resource> limit) {
@@ -207,7 +231,7 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
   }
 
   /** Half of the 95% interval over runs, on a log scale. */
-  private static double runError(double[] ofRuns) {
+  static double runError(double[] ofRuns) {
     // the t interval of two runs is 13 standard errors wide, so their own distance stands in for it
     return ofRuns.length < MIN_RUNS_FOR_INTERVAL
         ? Math.abs(Math.log(ofRuns[0] / ofRuns[ofRuns.length - 1]))

@@ -39,7 +39,9 @@ record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanati
 
   /** Results from before and after a scale-out get estimated causes even if no member is slow. */
   List<String> sentences() {
-    List<String> sentences = new ArrayList<>(slowMembers());
+    List<String> sentences = new ArrayList<>();
+    new ClientRemarks(comparison).sentence().ifPresent(sentences::add);
+    sentences.addAll(slowMembers());
     if (sentences.isEmpty() && results.size() > 1) {
       explanation.sizes().stream()
           .reduce((smaller, larger) -> larger)

@@ -184,6 +184,11 @@ public final class ResultCommand {
                     .anyMatch(key -> String.valueOf(argument.value()).startsWith(key + "=")));
   }
 
+  /** Returns a copy with a {@code -p} option, which replaces any earlier one for that key. */
+  public ResultCommand withOverride(String key, String value) {
+    return withoutOverrides(key).plus(List.of(new Argument("-p", key + "=" + value)));
+  }
+
   /** Returns a copy for other cluster sizes, however the present ones were given. */
   public ResultCommand withSizes(List<Integer> sizes) {
     return value("--cluster")

@@ -150,6 +150,7 @@ final class Summarizer {
     SlowWatchers.sentence(results).ifPresent(sentences::add);
     sentences.addAll(FailedCalls.sentences(results));
     otherClients.sentence().ifPresent(sentences::add);
+
     sentences.addAll(members.sentences());
     return sentences;
   }

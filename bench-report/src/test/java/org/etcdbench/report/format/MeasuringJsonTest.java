@@ -120,7 +120,8 @@ class MeasuringJsonTest {
     BenchResult sizes = ResultStore.load(REFERENCE);
     Forecast.Test test = Forecaster.predict(sizes, List.of(5), NewMembers.EQUAL).tests().get(0);
     PredictionCheck check =
-        new PredictionCheck("", "", test.sizes().get(0), test.row(), Optional.empty());
+        new PredictionCheck(
+            "", "", test.sizes().get(0), test.row(), Optional.empty(), Optional.empty());
     Comparison comparison = Comparison.by(ScenarioKey.MEMBERS, sizes);
 
     String json =

@@ -54,10 +54,14 @@ class CommitSimulationTest {
   void hidesTheSlowSyncsOfAFollowerButNotThoseOfTheLeader() {
     QuorumRun run = uneven(0.1, 10.8, 10.8);
     Quorum cluster = spaced(run);
-    ToDoubleFunction<Quorum> meanMs = CommitSimulation.meanWaitMs(run, false);
+    ToDoubleFunction<Quorum> meanMs =
+        one ->
+            DoubleStream.of(new CommitSimulation(run, one).waitsMs(WRITES, false))
+                .average()
+                .orElseThrow();
 
     // 4% of the writes wait 43 ms for the faster of two slow syncs, and the others about 1.6 ms
-    assertThat(meanMs.applyAsDouble(cluster)).isCloseTo(3.2, withinPercentage(15));
+    assertThat(meanMs.applyAsDouble(cluster)).isCloseTo(3.2, withinPercentage(10));
     assertThat(meanMs.applyAsDouble(cluster.ledBy(cluster.followers().get(0))))
         .isCloseTo(10.8, withinPercentage(10));
   }

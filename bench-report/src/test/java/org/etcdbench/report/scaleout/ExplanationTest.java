@@ -38,13 +38,20 @@ class ExplanationTest {
 
     assertThat(explanation.answer().get(0))
         .matches(
-            "With 7 members, writes wait for a quorum of 4, but only 3 members have fast disks\\. m4, m5, m6 and m7 take 28 ms to sync, against 3\\.0 ms\\. With equal disks, expect about [56]\\.\\d ms\\.");
+            "With 7 members, writes wait for a quorum of 4, but only 3 members have fast disks\\. m4, m5, m6 and m7 take 28 ms to sync, against 3\\.0 ms\\. Every client .* With equal disks, expect about 4\\.[01] ms .*");
     assertThat(split.disksMs()).isCloseTo(25, within(1e-6));
     assertThat(split.networkMs().orElseThrow()).isCloseTo(0, within(1e-6));
     // four followers at a quarter of 0.1 ms each, on two CPUs
     assertThat(split.memberCountMs()).isCloseTo(0.05, within(1e-6));
     assertThat(split.memberCountMs() + split.disksMs() + split.unexplainedMs())
         .isCloseTo(split.toMs() - split.fromMs(), within(1e-6));
+  }
+
+  @Test
+  void expectsOnlyTheModeledWaitFromEqualDisksWithoutAFasterClusterToStartFrom() {
+    Explanation explanation = of(new WriteSamples().row(ONE, 35, 3, 3, 3, 28, 28, 28, 28).build());
+
+    assertThat(explanation.answer().get(0)).endsWith(" 3.2 ms.");
   }
 
   @Test
@@ -64,7 +71,7 @@ class ExplanationTest {
 
     assertThat(explanation.answer()).isEmpty();
     assertThat(explanation.risk().orElseThrow())
-        .contains("m4 and m5 take 28 ms to sync")
+        .contains("m4 and m5 take 28 ms to sync", "Every client")
         .containsPattern("about 29 ms if a fast member fails");
   }
 

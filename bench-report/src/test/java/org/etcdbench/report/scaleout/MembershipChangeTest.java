@@ -129,7 +129,7 @@ class MembershipChangeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"mean<40ms, MET", "mean<29ms, UNKNOWN", "mean<10ms, MISSED", "qps>500, MISSED"})
+  @CsvSource({"mean<120ms, MET", "mean<55ms, UNKNOWN", "mean<10ms, MISSED", "qps>500, MISSED"})
   void judgesATargetByTheIntervalOfTheWorstOutcome(String target, Objective.Verdict verdict) {
     assertThat(TargetCheck.verdict(predict(SLOW_MINORITY, 7), List.of(Slo.parse(target))))
         .isEqualTo(verdict);

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Request;
@@ -150,8 +152,16 @@ public final class LatencyProbe implements AutoCloseable {
    * counts with its time so far, and one that a member refused does not count. Thread-safe.
    */
   public Optional<Latency> latency(LongPredicate selected) {
-    return Probe.latency(
-        all.stream().filter(probe -> selected.test(probe.sentNs())).toList(), time.nanoTime());
+    return Probe.latency(sentAt(selected), time.nanoTime());
+  }
+
+  /** Like {@link #latency}, for each member that has one. Thread-safe. */
+  public Map<String, MemberLatency> latencyByMember(LongPredicate selected) {
+    return Probe.latencyByMember(sentAt(selected), time.nanoTime());
+  }
+
+  private List<Probe> sentAt(LongPredicate selected) {
+    return all.stream().filter(probe -> selected.test(probe.sentNs())).toList();
   }
 
   /** Reports the first exceeded limit, and returns whether there was one. */

@@ -1,10 +1,12 @@
 package org.etcdbench.core.observe.probe;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.result.internal.Timeouts;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.time.Time;
@@ -48,6 +50,15 @@ final class Probe implements Completion {
             .mapToLong(probe -> probe.tookNs(nowNs))
             .toArray();
     return tookNs.length == 0 ? Optional.empty() : Optional.of(Latency.ofValues(tookNs));
+  }
+
+  /** Like {@link #latency}, for each member. */
+  static Map<String, MemberLatency> latencyByMember(List<Probe> probes, long nowNs) {
+    return MemberLatency.merge(
+        probes.stream()
+            .filter(probe -> !probe.refused)
+            .map(probe -> Map.of(probe.member, new MemberLatency(1, probe.tookNs(nowNs))))
+            .toList());
   }
 
   @Override

@@ -17,7 +17,7 @@ import org.etcdbench.core.internal.Words;
 /**
  * Explains which members determine write latency, now or after a failure.
  *
- * @param latencyMs the mean write latency of this cluster
+ * @param latencyMs the mean latency of writes to the leader of this cluster
  */
 public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
   /** Slow members are named as a cause if they account for this share of the latency. */
@@ -31,7 +31,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
   /** Times within this factor are shown as their mean instead of a range. */
   private static final double SIMILARITY_FACTOR = 1.25;
 
-  private static final double WHOLE_FROM_MS = 10;
+  private static final double WHOLE_FROM_MS = 9.95;
 
   /** Whether the slow members delay writes now. */
   public boolean delaysWrites() {
@@ -51,21 +51,39 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
               + evidence()
               + betterLeader().map(" "::concat).orElse(""));
     }
+    return Optional.of(quorumShortage() + " " + evidence());
+  }
+
+  /** Says that the quorum needs more members than are fast. */
+  public String quorumShortage() {
     long fast = quorum.inOrder().stream().filter(one -> !slow.includes(one)).count();
     String quality =
         slow.distant().isEmpty()
             ? (fast == 1 ? " has a fast disk" : " have fast disks")
             : (fast == 1 ? " is" : " are")
                 + (slow.disks().isEmpty() ? " close together" : " both fast and close");
-    return Optional.of(
-        "Writes wait for a quorum of "
-            + quorum.size()
-            + (fast < quorum.size() ? ", but only " : ", and only ")
-            + fast
-            + (fast == 1 ? " member" : " members")
-            + quality
-            + ". "
-            + evidence());
+    return "Writes wait for a quorum of "
+        + quorum.size()
+        + (fast < quorum.size() ? ", but only " : ", and only ")
+        + fast
+        + (fast == 1 ? " member" : " members")
+        + quality
+        + ".";
+  }
+
+  /** Says that slow members delay their own clients, whichever members form the quorum. */
+  public String ownClients() {
+    List<String> sentences = new ArrayList<>();
+    if (!slow.disks().isEmpty()) {
+      sentences.add(
+          "Every client of a slow member waits for its disk, so "
+              + (slow.disks().size() == 1 ? "that member needs" : "each of these members needs")
+              + " a faster one.");
+    }
+    if (!slow.distant().isEmpty()) {
+      sentences.add("Every client of a distant member waits for its round trip.");
+    }
+    return String.join(" ", sentences);
   }
 
   /** Suggests a faster leader; empty if writes would wait for slow members under any leader. */
@@ -78,7 +96,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
             best ->
                 "Move the leadership to "
                     + best.name()
-                    + " with etcdctl move-leader, for about "
+                    + " with etcdctl move-leader, and writes to the leader will take about "
                     + ms(latencyWith(quorum.ledBy(best)))
                     + ".");
   }
@@ -122,7 +140,7 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
         Stream.of(afterFailures(), afterElection()).flatMap(Optional::stream).toList();
     return cases.isEmpty()
         ? Optional.empty()
-        : Optional.of("Writes would take " + String.join(", and ", cases) + ".");
+        : Optional.of("Writes to the leader would take " + String.join(", and ", cases) + ".");
   }
 
   private Optional<String> afterFailures() {
@@ -187,7 +205,8 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
     return number(ms) + " ms";
   }
 
-  private static String number(double ms) {
+  /** Like {@link #ms}, without the unit. */
+  public static String number(double ms) {
     return Units.fixed(ms, ms < WHOLE_FROM_MS ? 1 : 0);
   }
 }

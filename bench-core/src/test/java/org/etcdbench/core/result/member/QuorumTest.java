@@ -90,7 +90,7 @@ class QuorumTest {
   void namesASlowLeader() {
     assertThat(text(withSyncs(28, 3, 3)).cause())
         .contains(
-            "Every write waits for the disk of the leader, m1. m1 takes 28 ms to sync, against 3.0 ms. Move the leadership to m2 with etcdctl move-leader, for about 4.0 ms.");
+            "Every write waits for the disk of the leader, m1. m1 takes 28 ms to sync, against 3.0 ms. Move the leadership to m2 with etcdctl move-leader, and writes to the leader will take about 4.0 ms.");
   }
 
   @Test
@@ -110,10 +110,10 @@ class QuorumTest {
     assertThat(two.cause()).isEmpty();
     assertThat(two.risk())
         .contains(
-            "Writes would take about 29 ms if a fast member fails, and about 29 ms if a slow member becomes the leader.");
+            "Writes to the leader would take about 29 ms if a fast member fails, and about 29 ms if a slow member becomes the leader.");
     assertThat(text(withSyncs(3, 3, 3, 3, 28)).risk())
         .contains(
-            "Writes would take about 29 ms if 2 fast members fail, and about 29 ms if m5 becomes the leader.");
+            "Writes to the leader would take about 29 ms if 2 fast members fail, and about 29 ms if m5 becomes the leader.");
   }
 
   @Test

@@ -1,7 +1,10 @@
 package org.etcdbench.report.internal.scaleout;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
@@ -14,17 +17,52 @@ import org.etcdbench.report.summary.HeadlineChange.Side;
 public final class ForecastHeadline {
   private ForecastHeadline() {}
 
-  /** One change for each prediction that is not withheld. */
+  /**
+   * One change for each prediction of writes to the leader that is not withheld, and then one for
+   * each prediction of writes over all members.
+   */
   public static List<HeadlineChange> of(Forecast forecast) {
-    return forecast.tests().stream()
-        .flatMap(test -> test.sizes().stream().flatMap(size -> of(forecast, test, size).stream()))
-        .toList();
+    List<HeadlineChange> toLeader = new ArrayList<>();
+    List<HeadlineChange> overAll = new ArrayList<>();
+    for (Forecast.Test test : forecast.tests()) {
+      for (Forecast.Size size : test.sizes()) {
+        of(forecast, test, size).ifPresent(toLeader::add);
+        size.clients()
+            .ifPresent(
+                clients ->
+                    overAll.add(
+                        change(
+                            forecast,
+                            test,
+                            size,
+                            new Writes(
+                                ClientFigure.WRITES.subject(),
+                                load(clients),
+                                clients.writes().currentMs(),
+                                clients.writes().predictedMs()))));
+      }
+    }
+    return Stream.concat(toLeader.stream(), overAll.stream()).toList();
+  }
+
+  private record Writes(String name, String load, double currentMs, Forecast.Range predictedMs) {}
+
+  /** Such as {@code 50/s}. */
+  public static String load(Forecast.Clients clients) {
+    return Units.number(Math.round(clients.writesPerSec())) + "/s";
   }
 
   /** Empty if the prediction is withheld. */
   public static Optional<HeadlineChange> of(
       Forecast forecast, Forecast.Test test, Forecast.Size size) {
-    return size.latencyMs().map(latencyMs -> change(forecast, test, size, latencyMs));
+    return size.latencyMs()
+        .map(
+            ms ->
+                change(
+                    forecast,
+                    test,
+                    size,
+                    new Writes("Writes to the leader", test.load(), test.measuredMs(), ms)));
   }
 
   /** Whether a test is about throughput rather than latency. */
@@ -33,14 +71,15 @@ public final class ForecastHeadline {
   }
 
   private static HeadlineChange change(
-      Forecast forecast, Forecast.Test test, Forecast.Size size, Forecast.Range latencyMs) {
-    double measuredMs = test.measuredMs();
+      Forecast forecast, Forecast.Test test, Forecast.Size size, Writes writes) {
+    double measuredMs = writes.currentMs();
+    Forecast.Range latencyMs = writes.predictedMs();
     // with a fixed number of clients, throughput is inversely proportional to the mean latency
     boolean concurrent = concurrent(test.row());
     return new HeadlineChange(
-        "Writes to the leader"
+        writes.name()
             + (size.newMembers().isEmpty() ? "" : ", if new members are " + size.newMembers()),
-        test.load(),
+        writes.load(),
         test.row().scenario(),
         concurrent ? Metrics.QPS : Metrics.LATENCY_MEAN,
         concurrent ? measuredMs / latencyMs.value() : latencyMs.value() / measuredMs,

@@ -19,14 +19,17 @@ import org.etcdbench.report.scaleout.Forecast;
  *
  * @param load the label of the test
  * @param change see {@link Forecast#change}
+ * @param measured the same test after the change; may be invalid if {@code clients} is present
  * @param actual empty if the results do not show it
+ * @param clients the same load over all members; empty if the later result does not have it
  */
 public record PredictionCheck(
     String load,
     String change,
     Forecast.Size predicted,
     ScenarioResult measured,
-    Optional<ActualChange> actual) {
+    Optional<ActualChange> actual,
+    Optional<MeasuredClients> clients) {
   /** How close the predicted change is to the one that was made, the closest first. */
   public enum Resemblance {
     SAME,
@@ -41,14 +44,47 @@ public record PredictionCheck(
    */
   public record Checked(Metric metric, Forecast.Range predicted, double measured) {
     public boolean held() {
-      return predicted.low() <= measured && measured <= predicted.high();
+      return contains(predicted, measured);
     }
   }
 
+  /** A mean latency of the members' clients that was both predicted and measured. */
+  public record ClientCheck(ClientFigure figure, Forecast.Range predictedMs, double measuredMs) {
+    public boolean held() {
+      return contains(predictedMs, measuredMs);
+    }
+  }
+
+  private static boolean contains(Forecast.Range range, double value) {
+    return range.low() <= value && value <= range.high();
+  }
+
+  /** Includes the slowest member if any was predicted or measured to be slow. */
+  public List<ClientCheck> clientChecks() {
+    if (predicted.clients().isEmpty() || clients.isEmpty()) {
+      return List.of();
+    }
+    Forecast.Clients expected = predicted.clients().get();
+    boolean slow = !expected.slowMembers().isEmpty() || !clients.get().slowMembers().isEmpty();
+    List<ClientCheck> checks = new ArrayList<>();
+    for (ClientFigure figure : ClientFigure.shown(slow)) {
+      clients
+          .get()
+          .ms(figure)
+          .ifPresent(
+              ms -> checks.add(new ClientCheck(figure, figure.in(expected).predictedMs(), ms)));
+    }
+    return checks;
+  }
+
   /**
-   * The mean, and the throughput of concurrent clients or else the p99, as far as they are known.
+   * For writes to the leader: the mean, and the throughput of concurrent clients or else the p99,
+   * as far as they are known.
    */
   public List<Checked> figures() {
+    if (!measured.verdict().valid()) {
+      return List.of();
+    }
     List<Checked> figures = new ArrayList<>();
     if (!measured.verdict().withholds(Slo.Figure.MEAN)) {
       double meanMs = measured.ok().meanNs() / Units.NS_PER_MS;
@@ -90,17 +126,39 @@ public record PredictionCheck(
   /** The valid test of a result that has the load and data of another, at this size. */
   public static Optional<ScenarioResult> sameTest(
       ScenarioResult row, int members, BenchResult result) {
-    return result.scenarios().stream()
-        .filter(other -> other.voters() == members && other.verdict().valid())
-        .filter(other -> describe(other).equals(describe(row)))
-        .findFirst();
+    return sameTests(row, members, result).filter(other -> other.verdict().valid()).findFirst();
   }
 
-  /** A gentle load has one connection for each member, so connections are left out. */
-  private static List<Optional<String>> describe(ScenarioResult row) {
+  /** Empty unless the later result has a valid test to check a prediction from this row against. */
+  public static Optional<PredictionCheck> of(
+      String load, String change, Forecast.Size predicted, ScenarioResult row, BenchResult after) {
+    Optional<MeasuredClients> clients =
+        predicted
+            .clients()
+            .flatMap(any -> MeasuredClients.spreading(row, predicted.members(), after));
+    return sameTest(row, predicted.members(), after)
+        .or(() -> clients.flatMap(any -> sameTests(row, predicted.members(), after).findFirst()))
+        .filter(any -> predicted.latencyMs().isPresent() || clients.isPresent())
+        .map(
+            later ->
+                new PredictionCheck(
+                    load, change, predicted, later, ActualChange.between(row, later), clients));
+  }
+
+  private static Stream<ScenarioResult> sameTests(
+      ScenarioResult row, int members, BenchResult result) {
+    return result.scenarios().stream()
+        .filter(other -> other.voters() == members && alike(row, other));
+  }
+
+  /**
+   * Whether two tests differ only in size, and in these keys. A gentle load has one connection for
+   * each member, so connections are left out too.
+   */
+  static boolean alike(ScenarioResult row, ScenarioResult other, ScenarioKey... ignored) {
     return Stream.of(ScenarioKey.values())
         .filter(key -> key != ScenarioKey.MEMBERS && key != ScenarioKey.CONNS)
-        .map(row::key)
-        .toList();
+        .filter(key -> !List.of(ignored).contains(key))
+        .allMatch(key -> row.key(key).equals(other.key(key)));
   }
 }

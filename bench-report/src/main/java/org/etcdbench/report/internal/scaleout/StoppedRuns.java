@@ -35,6 +35,6 @@ public final class StoppedRuns {
       return Optional.empty();
     }
     QuorumText text = runs.get(runs.size() - 1).text(slow);
-    return Optional.of(text.cause().orElseGet(text::evidence));
+    return Optional.of(text.cause().orElseGet(text::evidence) + " " + text.ownClients());
   }
 }

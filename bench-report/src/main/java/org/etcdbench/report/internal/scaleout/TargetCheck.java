@@ -19,24 +19,53 @@ public record TargetCheck(Slo slo, Optional<Forecast.Range> figure) {
   private static final Set<Slo.Figure> PREDICTED =
       Set.of(Slo.Figure.MEAN, Slo.Figure.P99, Slo.Figure.QPS);
 
+  /** The p99 through a slow member stays below this multiple of its mean, plus the leader's p99. */
+  private static final double SLOW_MEMBER_TAIL = 2;
+
   /** Checks a prediction against a target. */
   public static TargetCheck of(Slo slo, Forecast.Size size) {
-    return of(slo, size.latencyMs(), size.p99Ms(), size.perSec());
+    return of(slo, size.latencyMs(), size.p99Ms(), size.perSec(), size.clients());
   }
 
-  /** Checks predicted figures against a target. */
+  /**
+   * Checks predicted figures against a target. A latency must meet it for writes to the leader, and
+   * for those over all members if they are predicted.
+   */
   public static TargetCheck of(
       Slo slo,
       Optional<Forecast.Range> meanMs,
       Optional<Forecast.Range> p99Ms,
-      Optional<Forecast.Range> perSec) {
+      Optional<Forecast.Range> perSec,
+      Optional<Forecast.Clients> clients) {
     return new TargetCheck(
         slo,
         switch (predictable(slo).figure()) {
-          case MEAN -> meanMs;
-          case P99 -> p99Ms;
+          case MEAN ->
+              clients.map(all -> greater(all.writes().predictedMs(), meanMs)).or(() -> meanMs);
+          case P99 ->
+              clients
+                  .filter(all -> !all.slowMembers().isEmpty())
+                  .map(all -> p99Bounds(all.slowestWrites().predictedMs(), p99Ms))
+                  .or(() -> p99Ms);
           default -> perSec;
         });
+  }
+
+  /** A member serves far more than 1% of the writes, so its mean is below their p99. */
+  private static Forecast.Range p99Bounds(
+      Forecast.Range slowestMs, Optional<Forecast.Range> toLeaderMs) {
+    double highMs =
+        SLOW_MEMBER_TAIL * slowestMs.high()
+            + toLeaderMs.map(Forecast.Range::high).orElse(Double.POSITIVE_INFINITY);
+    return greater(new Forecast.Range(slowestMs.value(), slowestMs.low(), highMs), toLeaderMs);
+  }
+
+  private static Forecast.Range greater(Forecast.Range one, Optional<Forecast.Range> other) {
+    Forecast.Range second = other.orElse(one);
+    return new Forecast.Range(
+        Math.max(one.value(), second.value()),
+        Math.max(one.low(), second.low()),
+        Math.max(one.high(), second.high()));
   }
 
   /**

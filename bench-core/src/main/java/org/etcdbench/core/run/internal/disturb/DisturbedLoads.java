@@ -178,6 +178,7 @@ public final class DisturbedLoads implements AutoCloseable {
             loop.recording().errorTexts(),
             0,
             loop.generator(),
+            null,
             null);
     row.iterations.add(iteration);
     row.series.addAll(LoadSeries.of(iteration, loop.recording().intervals()));

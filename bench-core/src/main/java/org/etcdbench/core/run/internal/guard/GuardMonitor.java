@@ -3,6 +3,7 @@ package org.etcdbench.core.run.internal.guard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.observe.probe.LatencyProbe;
 import org.etcdbench.core.quota.WriteRoom;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -123,6 +125,11 @@ public final class GuardMonitor implements AutoCloseable {
   /** The latency of the probes sent at these clock readings; empty if none was. */
   public Optional<Latency> probeLatency(LongPredicate underLoad) {
     return Optional.ofNullable(probe).flatMap(running -> running.latency(underLoad));
+  }
+
+  /** Like {@link #probeLatency}, for each member. */
+  public Map<String, MemberLatency> probeLatencyByMember(LongPredicate underLoad) {
+    return probe == null ? Map.of() : probe.latencyByMember(underLoad);
   }
 
   /** The probe's reads so far, if members count them under one of these gRPC methods. */

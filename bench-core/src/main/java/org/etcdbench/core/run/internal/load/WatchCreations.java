@@ -72,6 +72,7 @@ public record WatchCreations(IterationResult iteration, List<IntervalRecording> 
             all.errorTexts(),
             0,
             null,
+            null,
             null),
         all.intervals());
   }

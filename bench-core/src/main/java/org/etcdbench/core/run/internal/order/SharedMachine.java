@@ -90,7 +90,8 @@ final class SharedMachine {
         iteration.errorTexts(),
         iteration.trimmedNs(),
         own,
-        iteration.sliceOkPerSec());
+        iteration.sliceOkPerSec(),
+        iteration.okByMember());
   }
 
   private static Observations withOtherRuns(Observations seen, double otherRunsPct) {
@@ -110,7 +111,8 @@ final class SharedMachine {
         seen.membersHere(),
         seen.roundTrips(),
         seen.calls(),
-        seen.probeReads());
+        seen.probeReads(),
+        seen.probeReadsByMember());
   }
 
   private static Optional<Finding> interference(RunResult run) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.etcdbench.core.cluster.Cluster;
@@ -22,6 +23,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberHost;
+import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RoundTrips;
@@ -120,7 +122,7 @@ final class RunObservation implements AutoCloseable {
    * @param sent requests that were sent so far
    * @param probeReads the latency of the probe during the measured iterations
    */
-  void end(long sent, Optional<Latency> probeReads) {
+  void end(long sent, Optional<Latency> probeReads, Map<String, MemberLatency> probeReadsByMember) {
     RunObserver running = observer;
     if (running == null || observed != null) {
       return;
@@ -140,7 +142,8 @@ final class RunObservation implements AutoCloseable {
             cluster.sharedHost().map(SharedHost::membersHere).orElse(List.of()),
             roundTrips,
             onlyCpuTime || (seen.whole() && scenario.custom()) ? sent - sentBefore : null,
-            probeReads.orElse(null));
+            probeReads.orElse(null),
+            probeReadsByMember);
   }
 
   /** What was observed; empty if nothing was measured. */

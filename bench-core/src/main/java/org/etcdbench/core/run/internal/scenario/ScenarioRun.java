@@ -232,7 +232,10 @@ final class ScenarioRun {
       iterateAll(leadership, load, monitor);
       LongPredicate measured = sentNs -> measuredNs.contains(sentNs - createdNs);
       monitor.probeSummary(measured).ifPresent(listener::otherClients);
-      open.end(sent(load, monitor), monitor.probeLatency(measured));
+      open.end(
+          sent(load, monitor),
+          monitor.probeLatency(measured),
+          monitor.probeLatencyByMember(measured));
       findings.addAll(clusterFindings.silences(monitor.watch(), iterations));
     }
   }
@@ -412,7 +415,13 @@ final class ScenarioRun {
         part.generator(),
         kind == Kind.MEASUREMENT && ThroughputSlices.applyTo(scenario)
             ? ThroughputSlices.okPerSec(part.recording().intervals(), steady.result().windowNs())
-            : null);
+            : null,
+        kind == Kind.MEASUREMENT && usesSeveralMembers() ? part.recording().okByMember() : null);
+  }
+
+  /** Custom code may ignore the member that its connection stands for. */
+  private boolean usesSeveralMembers() {
+    return !scenario.custom() && pinned.stream().map(Endpoint::member).distinct().count() > 1;
   }
 
   private boolean canContinue(Step step, LoopResult result, ClusterWatch watch) {

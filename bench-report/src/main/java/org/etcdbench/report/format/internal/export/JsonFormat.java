@@ -18,6 +18,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.compare.internal.MemberClients;
 import org.etcdbench.report.compare.internal.ProbeReads;
 import org.etcdbench.report.internal.view.run.FindingNotes;
 import org.etcdbench.report.stats.EffectSize;
@@ -75,7 +76,26 @@ public final class JsonFormat {
         .forEach(
             reads ->
                 putReads(object.withArrayProperty("probe_reads").addObject(), comparison, reads));
+    MemberClients.of(comparison).forEach(test -> putClients(object, comparison, test));
     JsonText.write(object, out);
+  }
+
+  private static void putClients(ObjectNode object, Comparison comparison, MemberClients test) {
+    test.writes()
+        .ms()
+        .forEach(
+            (member, ms) ->
+                object
+                    .withArrayProperty("member_clients")
+                    .addObject()
+                    .put("group", comparison.groups().get(test.group()).label())
+                    .put("value", test.row().value())
+                    .put("member", member)
+                    .put("write_latency_mean_ms", ms)
+                    .put(
+                        "read_latency_mean_ms",
+                        test.reads().map(all -> all.ms().get(member)).orElse(null))
+                    .put("slow", test.slowMembers().contains(member)));
   }
 
   private static void putReads(ObjectNode node, Comparison comparison, ProbeReads reads) {

@@ -11,12 +11,16 @@ import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.TextBars;
+import org.etcdbench.report.internal.scaleout.ForecastHeadline;
 import org.etcdbench.report.scaleout.Forecast;
 
 /** Draws each predicted mean latency as the current one, plus what each cause adds. */
 final class CauseChart {
   /** A smaller part would be printed as 0.0 ms. */
   private static final double MIN_PART_MS = 0.05;
+
+  private record Bar(
+      String label, String load, double currentMs, double ms, Forecast.Causes causes) {}
 
   private CauseChart() {}
 
@@ -25,38 +29,57 @@ final class CauseChart {
    * page.
    */
   static Optional<Block> of(Forecast.Test test, String id) {
-    List<Forecast.Size> sizes =
+    boolean overAll = test.sizes().stream().anyMatch(size -> size.clients().isPresent());
+    List<Bar> bars =
         test.sizes().stream()
-            .filter(size -> size.causes().isPresent() && size.latencyMs().isPresent())
+            .flatMap(size -> (overAll ? overAll(size) : toLeader(test, size)).stream())
             .toList();
-    if (sizes.stream().allMatch(size -> latencyMs(size) <= test.measuredMs())) {
+    if (bars.stream().allMatch(bar -> bar.ms() <= bar.currentMs())) {
       return Optional.empty();
     }
     List<SplitBar.Row> rows =
         new ArrayList<>(
-            List.of(row(test.row().voters() + ", measured", test.measuredMs(), List.of())));
-    sizes.forEach(
-        size -> rows.add(row(label(size), latencyMs(size), added(size.causes().orElseThrow()))));
-    SplitBar chart =
-        new SplitBar(
-            "Mean write latency (" + test.load() + "), by members and cause", Unit.MS, rows, null);
+            List.of(row(test.row().voters() + ", now", bars.get(0).currentMs(), List.of())));
+    bars.forEach(bar -> rows.add(row(bar.label(), bar.ms(), added(bar.causes()))));
+    String title =
+        "Mean latency of writes "
+            + (overAll ? "over all members" : "to the leader")
+            + " ("
+            + bars.get(0).load()
+            + ")";
+    SplitBar chart = new SplitBar(title + ", by members and cause", Unit.MS, rows, null);
     Block text =
-        TextBars.of(
-            "Mean write latency in ms (" + test.load() + "), by members",
-            rows.stream().map(CauseChart::text).toList());
+        TextBars.of(title + " in ms, by members", rows.stream().map(CauseChart::text).toList());
     return Optional.of(
         new Block.Graphic(
             () -> List.of(new Block.Plots(List.of(Figure.of(chart, id)))), List.of(text)));
   }
 
-  private static String label(Forecast.Size size) {
-    return size.members()
-        + ", predicted"
-        + (size.newMembers().isEmpty() ? "" : " if " + size.newMembers());
+  private static Optional<Bar> overAll(Forecast.Size size) {
+    return size.clients()
+        .map(
+            all ->
+                new Bar(
+                    ForecastTables.predictedLabel(size),
+                    ForecastHeadline.load(all),
+                    all.writes().currentMs(),
+                    all.writes().predictedMs().value(),
+                    all.causes()));
   }
 
-  private static double latencyMs(Forecast.Size size) {
-    return size.latencyMs().orElseThrow().value();
+  private static Optional<Bar> toLeader(Forecast.Test test, Forecast.Size size) {
+    return size.latencyMs()
+        .flatMap(
+            ms ->
+                size.causes()
+                    .map(
+                        causes ->
+                            new Bar(
+                                ForecastTables.predictedLabel(size),
+                                test.load(),
+                                test.measuredMs(),
+                                ms.value(),
+                                causes)));
   }
 
   private static List<SplitBar.Part> added(Forecast.Causes causes) {

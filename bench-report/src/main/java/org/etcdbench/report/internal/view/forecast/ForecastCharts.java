@@ -37,12 +37,20 @@ final class ForecastCharts {
     BarChart chart =
         concurrent
             ? new BarChart(
-                "Write throughput" + load, Unit.PER_SEC, groups, BarChart.Scaling.TOGETHER)
-            : new BarChart("Write latency" + load, Unit.MS, groups, BarChart.Scaling.TOGETHER);
+                "Throughput of writes to the leader" + load,
+                Unit.PER_SEC,
+                groups,
+                BarChart.Scaling.TOGETHER)
+            : new BarChart(
+                "Latency of writes to the leader" + load,
+                Unit.MS,
+                groups,
+                BarChart.Scaling.TOGETHER);
     Block text =
         concurrent
-            ? TextBars.of("Writes per second" + load, text(groups, Units::number))
-            : TextBars.of("Mean write latency in ms" + load, text(groups, Units::ms));
+            ? TextBars.of("Writes to the leader per second" + load, text(groups, Units::number))
+            : TextBars.of(
+                "Mean latency of writes to the leader in ms" + load, text(groups, Units::ms));
     return new Block.Graphic(
         () -> List.of(new Block.Plots(List.of(Figure.of(chart, id)))), List.of(text));
   }

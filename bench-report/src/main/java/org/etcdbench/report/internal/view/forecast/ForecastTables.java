@@ -63,6 +63,13 @@ final class ForecastTables {
         interval(second, digits));
   }
 
+  /** Such as {@code 7, predicted if slow}. */
+  static String predictedLabel(Forecast.Size size) {
+    return size.members()
+        + ", predicted"
+        + (size.newMembers().isEmpty() ? "" : " if " + size.newMembers());
+  }
+
   private static String value(Optional<Range> range, DoubleFunction<String> digits) {
     return range.map(known -> digits.apply(known.value())).orElse("-");
   }

@@ -67,9 +67,13 @@ public final class ForecastView {
           blocks.add(ForecastCharts.of(test, "prediction-" + blocks.size()));
         }
       }
-      blocks.add(table(test));
+      Optional<Table> clients = ClientTable.of(test);
+      clients.ifPresent(blocks::add);
+      if (clients.isEmpty() || !ClientTable.includesLeader(test.row())) {
+        blocks.add(table(test));
+      }
     }
-    remarks().forEach(remark -> blocks.add(new Block.Prose(remark)));
+    remarks(charts).forEach(remark -> blocks.add(new Block.Prose(remark)));
     return Document.of(title(), blocks);
   }
 
@@ -107,13 +111,22 @@ public final class ForecastView {
       lines.add(
           test.sizes().stream()
               .map(size -> words(TargetCheck.of(slo, size)) + " " + ForecastAnswer.name(size))
-              .collect(Collectors.joining(", ", slo.text() + " (" + test.load() + "): ", ".")));
+              .collect(
+                  Collectors.joining(
+                      ", ", slo.text() + " (" + test.load() + scope(test, slo) + "): ", ".")));
     }
     return switch (TargetCheck.verdict(forecast, List.of(slo))) {
       case MET -> Block.Answer.of(Tone.GOOD, "MET", lines, "");
       case MISSED -> Block.Answer.of(Tone.BAD, "MISSED", lines, "");
       case UNKNOWN -> Block.Answer.of(Tone.WARN, "INCONCLUSIVE", lines, "");
     };
+  }
+
+  private static String scope(Forecast.Test test, Slo slo) {
+    return slo.figure() != Slo.Figure.QPS
+            && test.sizes().stream().allMatch(size -> size.clients().isPresent())
+        ? ""
+        : ", to the leader";
   }
 
   private static String words(TargetCheck check) {
@@ -140,17 +153,28 @@ public final class ForecastView {
     return ForecastTables.table("Writes to the leader, " + test.load(), test.row(), lines);
   }
 
-  private List<String> remarks() {
+  /** The answer has the main remedy. A summary explains a missing figure only if it is needed. */
+  private List<String> remarks(boolean full) {
     List<String> remarks = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     for (Forecast.Test test : forecast.tests()) {
       String load = " (" + test.load() + "): ";
       for (Forecast.Size size : test.sizes()) {
         if (size.latencyMs().isEmpty()) {
-          size.withheld().ifPresent(reason -> remarks.add("Not predicted" + load + reason));
+          String which =
+              test.sizes().stream().allMatch(one -> one.latencyMs().isEmpty())
+                  ? ""
+                  : " " + ForecastAnswer.name(size);
+          size.withheld()
+              .ifPresent(
+                  reason ->
+                      remarks.add(
+                          "Writes to the leader are not predicted" + which + load + reason));
         } else {
-          size.withheld().ifPresent(missing::add);
+          size.withheld().filter(any -> full || asks(Slo.Figure.QPS)).ifPresent(missing::add);
           missingP99(test, size)
+              .filter(
+                  any -> full || asks(Slo.Figure.P99) || !ClientTable.includesLeader(test.row()))
               .ifPresent(reason -> missing.add("The p99 is not predicted" + load + reason));
         }
         size.limit()
@@ -158,13 +182,22 @@ public final class ForecastView {
             .ifPresent(limit -> remarks.add("Predicted bottleneck" + load + limit + "."));
       }
     }
-    // the answer already has the remedies
-    List<String> answer = answer();
+    List<String> remedies =
+        forecast.tests().stream()
+            .flatMap(test -> test.sizes().stream())
+            .flatMap(size -> size.clients().map(Forecast.Clients::causes).or(size::causes).stream())
+            .map(Forecast.Causes::remedy)
+            .filter(remedy -> !remedy.isEmpty())
+            .toList();
     return Stream.of(remarks, forecast.remarks(), missing)
         .flatMap(List::stream)
-        .filter(remark -> answer.stream().noneMatch(remark::endsWith))
+        .filter(remark -> remedies.stream().noneMatch(remark::endsWith))
         .distinct()
         .toList();
+  }
+
+  private boolean asks(Slo.Figure figure) {
+    return slos.stream().anyMatch(slo -> slo.figure() == figure);
   }
 
   private Optional<String> missingP99(Forecast.Test test, Forecast.Size size) {
@@ -173,7 +206,7 @@ public final class ForecastView {
     }
     if (ForecastHeadline.concurrent(test.row())) {
       return Optional.of("the model covers only one client or a fixed rate.")
-          .filter(any -> slos.stream().anyMatch(slo -> slo.figure() == Slo.Figure.P99));
+          .filter(any -> asks(Slo.Figure.P99));
     }
     return Optional.of(
         Forecast.p99Ms(test.row()).isEmpty()

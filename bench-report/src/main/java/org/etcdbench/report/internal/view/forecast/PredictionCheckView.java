@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.scaleout.ActualChange;
+import org.etcdbench.report.internal.scaleout.MeasuredClients;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
@@ -49,9 +52,19 @@ public final class PredictionCheckView {
       List<Table.Line> lines = new ArrayList<>();
       same.forEach(check -> lines.add(ForecastTables.predicted(row, check.predicted())));
       lines.add(ForecastTables.measured(row));
-      blocks.add(ForecastTables.table("Writes to the leader, " + same.get(0).load(), row, lines));
+      Optional<Table> clients = ClientTable.of(same);
+      clients.ifPresent(blocks::add);
+      if (clients.isEmpty() || !ClientTable.includesLeader(row)) {
+        blocks.add(ForecastTables.table("Writes to the leader, " + same.get(0).load(), row, lines));
+      }
     }
-    List<String> differences = differences(checks.get(0));
+    List<String> differences = new ArrayList<>(differences(checks.get(0)));
+    if (checks.stream()
+        .flatMap(check -> check.clients().stream())
+        .anyMatch(MeasuredClients::correctsDistance)) {
+      differences.add(
+          "In these figures, each member counts as being as far from the load generator as the leader.");
+    }
     if (!differences.isEmpty()) {
       blocks.add(new Block.Prose(String.join(" ", differences)));
     }
@@ -78,9 +91,11 @@ public final class PredictionCheckView {
 
   /** Selects the nearer prediction if there is one for fast and one for slow new members. */
   private static double logDistance(PredictionCheck check) {
-    return check.figures().stream()
+    return Stream.concat(
+            check.clientChecks().stream().map(one -> one.measuredMs() / one.predictedMs().value()),
+            check.figures().stream().map(one -> one.measured() / one.predicted().value()))
         .limit(1)
-        .mapToDouble(one -> Math.abs(Math.log(one.measured() / one.predicted().value())))
+        .mapToDouble(ratio -> Math.abs(Math.log(ratio)))
         .sum();
   }
 
@@ -90,25 +105,48 @@ public final class PredictionCheckView {
         "The prediction"
             + (members.isEmpty() ? "" : " for " + members + " new members")
             + (namesLoad ? " (" + check.load() + ")" : "");
-    List<PredictionCheck.Checked> figures = check.figures();
-    if (figures.isEmpty()) {
+    int all = check.clientChecks().size() + check.figures().size();
+    if (all == 0) {
       return subject + " cannot be checked, because the measured latency was withheld.";
     }
-    List<String> held =
-        figures.stream()
-            .filter(PredictionCheck.Checked::held)
-            .map(one -> "the " + one.metric().title())
-            .toList();
     List<String> missed =
-        figures.stream().filter(one -> !one.held()).map(PredictionCheckView::miss).toList();
-    if (held.isEmpty()) {
-      return subject + " did not hold: " + String.join(", and ", missed) + ".";
+        Stream.concat(
+                check.clientChecks().stream()
+                    .filter(one -> !one.held())
+                    .map(PredictionCheckView::miss),
+                check.figures().stream().filter(one -> !one.held()).map(PredictionCheckView::miss))
+            .toList();
+    if (missed.isEmpty()) {
+      return subject + " held for " + scope(check) + ".";
+    }
+    if (!check.clientChecks().isEmpty()
+        && check.clientChecks().stream().allMatch(PredictionCheck.ClientCheck::held)) {
+      return subject + " held for " + scope(check) + ", but " + String.join(", and ", missed) + ".";
     }
     return subject
-        + " held for "
-        + Words.list(held)
-        + (missed.isEmpty() ? "" : ", but " + Words.list(missed))
+        + (missed.size() == all ? " did not hold: " : " held only in part: ")
+        + String.join(", and ", missed)
         + ".";
+  }
+
+  private static String scope(PredictionCheck check) {
+    if (!check.clientChecks().isEmpty()) {
+      return "the clients of all members";
+    }
+    return "writes to the leader"
+        + (check.predicted().clients().isEmpty()
+            ? ""
+            : ", but those over all members were not measured");
+  }
+
+  private static String miss(PredictionCheck.ClientCheck check) {
+    return RowWords.uncapitalized(check.figure().subject())
+        + " took "
+        + Units.ms(check.measuredMs())
+        + " ms instead of "
+        + QuorumText.number(check.predictedMs().low())
+        + " to "
+        + QuorumText.number(check.predictedMs().high());
   }
 
   private static String miss(PredictionCheck.Checked figure) {
@@ -116,7 +154,7 @@ public final class PredictionCheckView {
     DoubleFunction<String> digits = throughput ? Units::number : Units::ms;
     return "the "
         + figure.metric().title()
-        + " was "
+        + " of writes to the leader was "
         + digits.apply(figure.measured())
         + (throughput ? "/s" : " ms")
         + " instead of "

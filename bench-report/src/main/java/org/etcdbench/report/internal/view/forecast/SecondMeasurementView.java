@@ -11,6 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.scaleout.SpreadWrites;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
@@ -22,6 +23,9 @@ public final class SecondMeasurementView {
    * write.
    */
   private static final int READ_FACTOR = 5;
+
+  /** The slowest reads through a member take about this multiple of their mean. */
+  private static final int TAIL_FACTOR = 2;
 
   private static final int HEADROOM = 2;
 
@@ -42,7 +46,8 @@ public final class SecondMeasurementView {
     }
     List<Forecast.Size> sizes =
         forecast.tests().stream().flatMap(test -> test.sizes().stream()).toList();
-    ResultCommand command = ResultCommand.of(result).with("--cluster-members");
+    ResultCommand command =
+        overAllMembers(result, ResultCommand.of(result).with("--cluster-members"));
     List<String> notes = new ArrayList<>();
     Optional<Duration> limit = higherLimit(result, sizes);
     if (limit.isPresent()) {
@@ -70,6 +75,16 @@ public final class SecondMeasurementView {
                 new Block.Prose(String.join(" ", notes)))));
   }
 
+  /** Adds writes over all members if the first measurement lacks them, to check the prediction. */
+  private static ResultCommand overAllMembers(BenchResult result, ResultCommand command) {
+    boolean gentle =
+        result.profile().name().equals("writes")
+            && !command.has("--saturate")
+            && command.equals(
+                command.withoutOverrides(SpreadWrites.OVERRULED_BY.toArray(String[]::new)));
+    return gentle ? command.withOverride(SpreadWrites.KEY, SpreadWrites.VALUE) : command;
+  }
+
   private static String comparison(BenchResult result, Path directory, String program) {
     String out =
         Stream.ofNullable(result.profile().invocation())
@@ -84,11 +99,20 @@ public final class SecondMeasurementView {
   }
 
   private static Optional<Duration> higherLimit(BenchResult result, List<Forecast.Size> sizes) {
-    List<Forecast.Causes> causes = sizes.stream().flatMap(size -> size.causes().stream()).toList();
+    List<Forecast.Causes> causes =
+        sizes.stream()
+            .flatMap(size -> size.clients().map(Forecast.Clients::causes).or(size::causes).stream())
+            .toList();
+    double readMs =
+        sizes.stream()
+            .flatMap(size -> size.clients().stream())
+            .mapToDouble(clients -> TAIL_FACTOR * clients.slowestReads().predictedMs().value())
+            .max()
+            .orElse(0);
     double memberMs =
         causes.stream().flatMapToDouble(one -> one.slowMemberMs().stream()).max().orElse(0);
     if (causes.stream().noneMatch(Forecast.Causes::slowQuorum)
-        && READ_FACTOR * memberMs < EarlyStop.DEFAULT_LIMIT.toMillis()) {
+        && Math.max(readMs, READ_FACTOR * memberMs) < EarlyStop.DEFAULT_LIMIT.toMillis()) {
       return Optional.empty();
     }
     double slowestMs =
@@ -97,6 +121,6 @@ public final class SecondMeasurementView {
             .mapToDouble(Forecast.Range::value)
             .reduce(memberMs, Math::max);
     return new EarlyStop(result)
-        .limitAllowing(HEADROOM * READ_FACTOR * slowestMs * Units.NS_PER_MS);
+        .limitAllowing(HEADROOM * Math.max(readMs, READ_FACTOR * slowestMs) * Units.NS_PER_MS);
   }
 }

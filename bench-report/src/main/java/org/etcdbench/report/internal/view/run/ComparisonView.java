@@ -117,6 +117,7 @@ public final class ComparisonView {
     }
     sections.add(CheckSection.findings(findings));
     QuorumSection.of(context).ifPresent(sections::add);
+    ClientSection.of(context).ifPresent(sections::add);
     ProbeSection.of(context).ifPresent(sections::add);
     CostSection.of(context).ifPresent(sections::add);
     BottleneckSection.of(context).ifPresent(sections::add);

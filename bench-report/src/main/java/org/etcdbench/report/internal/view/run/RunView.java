@@ -64,6 +64,7 @@ public final class RunView {
     }
     sections.add(CheckSection.findings(notes.findings()));
     QuorumSection.of(context).ifPresent(sections::add);
+    ClientSection.of(context).ifPresent(sections::add);
     ProbeSection.of(context).ifPresent(sections::add);
     if (!result.scenarios().isEmpty()) {
       sections.addAll(measurements);

@@ -94,6 +94,7 @@ public final class TargetLatencies {
             Map.of(),
             0,
             null,
+            null,
             null));
   }
 

@@ -1,0 +1,120 @@
+package org.etcdbench.report.scaleout;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.UnaryOperator;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.member.Quorum;
+import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.text.BuiltInProfiles;
+import org.etcdbench.report.internal.scaleout.ClientFigure;
+import org.etcdbench.report.internal.scaleout.MeasuredClients;
+import org.etcdbench.report.scaleout.Forecast.Range;
+
+/** Predicts what the clients of all members will see, from a light test of writes to the leader. */
+final class ClientForecaster {
+  /** The model's errors, and the least one in milliseconds; see docs/reference/validation.md. */
+  private static final double WRITE_ERROR = 0.25;
+
+  private static final double READ_ERROR = 0.35;
+  private static final double ERROR_MS = 2;
+
+  /**
+   * Latency jumps once a member needs longer for a sync than the next write takes to arrive, so an
+   * interval also covers syncs that are this much slower or faster than assumed.
+   */
+  private static final double SYNC_FACTOR = 1.1;
+
+  private final WriteModel model;
+  private final double writesPerSec;
+  private final Optional<MeasuredClients> measured;
+  private final Map<RunModel, ClientModel> runs = new IdentityHashMap<>();
+
+  /** One client has no rate that would stay the same, so it is replaced by the gentle load. */
+  ClientForecaster(WriteModel model, BenchResult result) {
+    ScenarioResult row = model.test().row();
+    boolean oneClient = row.clients().isPresent();
+    this.model = model;
+    this.writesPerSec = oneClient ? BuiltInProfiles.GENTLE_REQUESTS_PER_SEC : row.okPerSec();
+    this.measured =
+        MeasuredClients.spreading(row, row.voters(), result).or(() -> MeasuredClients.of(row));
+    for (RunModel run : model.runs()) {
+      Quorum.Traffic traffic = run.timings().traffic();
+      runs.put(
+          run,
+          new ClientModel(
+              run,
+              oneClient ? new Quorum.Traffic(traffic.randomPerSec(), writesPerSec) : traffic,
+              measured.map(all -> all.inRun(run.run().run().run())),
+              result.environment().etcdVersion()));
+    }
+  }
+
+  /** The mean latency of writes over all members. */
+  WriteLatency writes() {
+    return new WriteLatency(
+        model, "Writes", (run, cluster) -> predictedMs(ClientFigure.WRITES, run, cluster));
+  }
+
+  private double predictedMs(ClientFigure figure, RunModel run, Quorum cluster) {
+    return Objects.requireNonNull(runs.get(run)).predictedMs(figure, cluster);
+  }
+
+  /** Empty if the model does not describe the measured cluster well enough for this outcome. */
+  Optional<Forecast.Clients> predict(Outcome outcome) {
+    if (model.withheld(outcome, writes().meanMs(outcome::of)).isPresent()) {
+      return Optional.empty();
+    }
+    Quorum after = outcome.of(model.typical().timings());
+    List<String> slowMembers =
+        Objects.requireNonNull(runs.get(model.typical()))
+            .modeledWrites(after)
+            .muchWorse(SlowMembers.in(List.of(after)));
+    return Optional.of(
+        new Forecast.Clients(
+            writesPerSec,
+            figure(ClientFigure.WRITES, outcome),
+            figure(ClientFigure.SLOWEST_WRITES, outcome),
+            figure(ClientFigure.READS, outcome),
+            figure(ClientFigure.SLOWEST_READS, outcome),
+            slowMembers,
+            new OutcomeCauses(writes(), outcome).find(writes())));
+  }
+
+  private Forecast.Figure figure(ClientFigure figure, Outcome outcome) {
+    OptionalDouble measuredMs =
+        measured.stream().flatMapToDouble(all -> all.ms(figure).stream()).findFirst();
+    return new Forecast.Figure(
+        measuredMs.orElseGet(() -> model.mean(run -> predictedMs(figure, run, run.timings()))),
+        measuredMs.isPresent(),
+        range(figure, outcome));
+  }
+
+  private Range range(ClientFigure figure, Outcome outcome) {
+    double ms = model.mean(run -> predictedMs(figure, run, outcome.of(run.timings())));
+    double[] ofRuns =
+        model.runs().stream()
+            .mapToDouble(run -> predictedMs(figure, run, outcome.of(run.timings())))
+            .toArray();
+    double modelError = Math.max(figure.isOfWrites() ? WRITE_ERROR : READ_ERROR, ERROR_MS / ms);
+    double logError = Math.hypot(Math.log1p(modelError), WriteModel.runError(ofRuns));
+    return new Range(
+        ms,
+        ms / Math.exp(Math.hypot(logError, syncError(figure, outcome, 1 / SYNC_FACTOR))),
+        ms * Math.exp(Math.hypot(logError, syncError(figure, outcome, SYNC_FACTOR))));
+  }
+
+  /** The change on a log scale if all syncs took this multiple of their time. */
+  private double syncError(ClientFigure figure, Outcome outcome, double factor) {
+    RunModel run = model.typical();
+    Quorum after = outcome.of(run.timings());
+    UnaryOperator<Quorum> scaled = all -> all.map(one -> one.withSync(factor * one.syncMs()));
+    return Math.log(
+        predictedMs(figure, run, scaled.apply(after)) / predictedMs(figure, run, after));
+  }
+}

@@ -1,0 +1,39 @@
+package org.etcdbench.report.summary;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.internal.Words;
+import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.MemberClients;
+import org.etcdbench.report.summary.internal.run.Title;
+
+/** Names the members through which requests took much longer than through the others. */
+record ClientRemarks(Comparison comparison) {
+  /** A sentence on the test with the slowest such members; empty if no test has any. */
+  Optional<String> sentence() {
+    return MemberClients.of(comparison).stream()
+        .filter(test -> !test.slowMembers().isEmpty())
+        .max(Comparator.comparingDouble(test -> test.writes().slowestMs()))
+        .map(this::sentence);
+  }
+
+  private String sentence(MemberClients test) {
+    List<String> slow = test.slowMembers();
+    return (comparison.values().size() == 1 ? "Writes" : side(test) + ", writes")
+        + " through "
+        + Words.list(slow)
+        + " took "
+        + QuorumText.ms(test.writes().meanMs(slow::contains))
+        + ", against "
+        + QuorumText.ms(test.writes().meanMs(name -> !slow.contains(name)))
+        + " through the other members.";
+  }
+
+  private String side(MemberClients test) {
+    return (comparison.key() instanceof ComparedKey.OfResult ? "In " : "With ")
+        + Title.named(comparison.key(), test.row().value());
+  }
+}
