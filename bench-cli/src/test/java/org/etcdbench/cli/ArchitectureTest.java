@@ -81,7 +81,7 @@ class ArchitectureTest {
                             "org.etcdbench.core.result.log",
                             "org.etcdbench.core.result.member",
                             "org.etcdbench.core.text",
-                            "org.etcdbench.core.scenario")
+                            "org.etcdbench.core.scenario..")
                         .negate()))
         .check(CLASSES);
   }

@@ -508,6 +508,7 @@ class ArchitectureTest {
           ".text",
           ".access",
           ".scenario",
+          ".scenario.internal",
           ".schedule",
           ".steady",
           ".capacity",

@@ -2,7 +2,6 @@ package org.etcdbench.report.scaleout;
 
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -33,7 +32,7 @@ final class ClientForecaster {
   private final WriteModel model;
   private final double writesPerSec;
   private final Optional<MeasuredClients> measured;
-  private final Map<RunModel, ClientModel> runs = new IdentityHashMap<>();
+  private final IdentityHashMap<RunModel, ClientModel> runs = new IdentityHashMap<>();
 
   /** One client has no rate that would stay the same, so it is replaced by the gentle load. */
   ClientForecaster(WriteModel model, BenchResult result) {

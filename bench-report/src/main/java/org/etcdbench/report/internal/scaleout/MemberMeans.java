@@ -44,12 +44,18 @@ public record MemberMeans(Map<String, Double> ms) {
   public List<String> muchWorse(SlowMembers slow) {
     double bestMs = Collections.min(ms.values());
     return ms.entrySet().stream()
-        .filter(
-            one ->
-                slow.disks().contains(one.getKey()) || slow.distant().contains(one.getKey())
-                    ? one.getValue() > EXPLAINED_FACTOR * bestMs + MARGIN_MS
-                    : SlowMembers.standsOut(one.getValue(), bestMs))
+        .filter(one -> standsOut(one.getValue(), bestMs, isExplained(one.getKey(), slow)))
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  private static boolean isExplained(String member, SlowMembers slow) {
+    return slow.disks().contains(member) || slow.distant().contains(member);
+  }
+
+  private static boolean standsOut(double ms, double bestMs, boolean explained) {
+    return explained
+        ? ms > EXPLAINED_FACTOR * bestMs + MARGIN_MS
+        : SlowMembers.standsOut(ms, bestMs);
   }
 }
