@@ -170,7 +170,8 @@ class ScaleOutIT {
       // linearizable reads wait for the syncs
       CliRun stopped = predict(cluster, "--members 7 -p measurement.time=60s --stop-if p99>1ms");
 
-      assertThat(stopped.endsWith(ExitCode.INVALID).err())
+      // the stop leaves the second test unmeasured
+      assertThat(stopped.endsWith(ExitCode.FAILED).err())
           .containsPattern("etcd-bench predict .*--members 7 .*--stop-if 'p99>\\d+m?s'");
     }
   }

@@ -18,6 +18,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -25,6 +26,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.scaleout.SpreadWrites;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
@@ -139,7 +141,11 @@ public final class WriteMeasurement {
    * machine may withhold. It does not need the test over all members.
    */
   private static int code(BenchResult result) {
-    if (result.status() != BenchResult.Status.COMPLETE) {
+    boolean stopped =
+        result.scenarios().stream()
+            .flatMap(Results::findings)
+            .anyMatch(finding -> finding.code() == Finding.Code.PROBE_LATENCY);
+    if (stopped || result.status() != BenchResult.Status.COMPLETE) {
       return RunCommand.code(result);
     }
     List<Verdict> needed =
