@@ -97,17 +97,11 @@ public record Prediction(
             range(meanLatencyMs),
             range(p99LatencyMs),
             range(throughputPerSec),
-            clients);
+            clients,
+            from.isOfStoppedResult());
     if (check.verdict() == Objective.Verdict.UNKNOWN) {
       throw new InconclusiveException(
-          "cannot tell whether "
-              + members
-              + " members meet "
-              + target
-              + ": "
-              + (check.figure().isEmpty()
-                  ? "the figure was not predicted"
-                  : "the interval includes the limit"));
+          "cannot tell whether " + members + " members meet " + target + ": " + whyUnknown(check));
     }
     return check.verdict() == Objective.Verdict.MET;
   }
@@ -136,6 +130,15 @@ public record Prediction(
                                 forecast.remarks(),
                                 size.clients())))
         .toList();
+  }
+
+  private static String whyUnknown(TargetCheck check) {
+    if (check.metButForStop()) {
+      return "the measurement was stopped to protect other clients";
+    }
+    return check.figure().isEmpty()
+        ? "the figure was not predicted"
+        : "the interval includes the limit";
   }
 
   private static Estimate estimate(Forecast.Range range) {

@@ -20,6 +20,7 @@ import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -327,5 +328,10 @@ public final class Row {
   /** The settings that identify the test. */
   String label() {
     return custom() ? RowLabels.ofAllKeys().of(details) : details.scenario().id();
+  }
+
+  /** Whether a run of the result was stopped to protect other clients. */
+  boolean isOfStoppedResult() {
+    return CompletedRuns.stoppedRun(result).isPresent();
   }
 }

@@ -67,6 +67,9 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideInAPackage(REPORT)
+        // it judges a test again, without its stopped run
+        .and()
+        .doNotHaveSimpleName("CompletedRuns")
         .should()
         .dependOnClassesThat(
             resideInAPackage("org.etcdbench..")

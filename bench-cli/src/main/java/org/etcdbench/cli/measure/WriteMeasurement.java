@@ -26,9 +26,11 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.scaleout.SpreadWrites;
 import org.etcdbench.report.summary.ResultCommand;
+import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
 import picocli.CommandLine.Mixin;
@@ -68,7 +70,7 @@ public final class WriteMeasurement {
    * Measures all members, and saves the result.
    *
    * @param voters receives the voting members' names before any load, and may refuse them
-   * @param then continues with a complete result and its directory, and returns the exit code
+   * @param then continues with a usable result and its directory, and returns the exit code
    */
   public int run(Surroundings surroundings, Consumer<List<String>> voters, Continuation then)
       throws ClusterException, InterruptedException {
@@ -114,6 +116,10 @@ public final class WriteMeasurement {
             "WARNING: the test over all members is invalid, so compare cannot use it; measure again before the change");
       }
       code = then.with(outcome.result(), outcome.directory().get());
+    } else if (outcome.directory().isPresent()
+        && CompletedRuns.shortenedTest(outcome.result()).isPresent()) {
+      continueAfterStop(
+          outcome.result(), outcome.directory().get(), then, session, surroundings.screen());
     } else if (outcome.measured()) {
       // the summary says why the measurement is unusable, and how to repeat it
       new SummaryOutput(surroundings.screen(), session.err())
@@ -123,6 +129,22 @@ public final class WriteMeasurement {
               outcome.directory().stream().toList());
     }
     return session.end(outcome, code);
+  }
+
+  /** Predicts from the completed runs. The exit code remains that of the stop. */
+  private void continueAfterStop(
+      BenchResult result, Path directory, Continuation then, RunSession session, Screen screen)
+      throws ClusterException, InterruptedException {
+    try {
+      then.with(result, directory);
+    } catch (UsageException e) {
+      session.say("WARNING: " + e.getMessage());
+    }
+    Standing standing = suggestingThisCommand(result).standing();
+    session.say(standing.reason());
+    Optional.ofNullable(standing.suggestion())
+        .ifPresent(
+            next -> session.say("For a reliable prediction, run: " + next.text(screen.program())));
   }
 
   /** The override for writes over all members; empty unless the load is the gentle one. */

@@ -159,10 +159,13 @@ public final class CompareCommand implements Callable<Integer> {
     List<PredictionCheck> checks =
         results.size() == 2
             ? PredictionStore.check(
-                ResultLocation.of(paths.get(0)).directory(),
-                results.get(0),
-                results.get(1),
-                this::warn)
+                    ResultLocation.of(paths.get(0)).directory(),
+                    results.get(0),
+                    results.get(1),
+                    this::warn)
+                .stream()
+                .map(check -> check.in(comparison))
+                .toList()
             : List.of();
     if (!format.isText()) {
       CommandOutput.print(

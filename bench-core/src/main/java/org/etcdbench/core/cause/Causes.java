@@ -22,8 +22,8 @@ import org.etcdbench.core.scenario.OpenLoad;
  * cause, and later matches are listed with it.
  *
  * <p>Slow syncs and commits also occur on a busy machine, so they count only if nothing else
- * matches. A throttled leader's timings are ignored, because throttling looks like a slow disk or
- * network.
+ * matches, and their p99 does not count for a rate that was sustained. A throttled leader's timings
+ * are ignored, because throttling looks like a slow disk or network.
  */
 public final class Causes {
 
@@ -75,8 +75,9 @@ public final class Causes {
     boolean longEnough = evidence.longEnough();
     if (longEnough) {
       check(RESOURCES, evidence, kinds, texts);
-      // if a cause was found, hints are mentioned but not counted as causes
-      check(HINTS, evidence, kinds.isEmpty() ? kinds : new ArrayList<>(), texts);
+      // hints that are not counted as causes are still mentioned
+      boolean counted = kinds.isEmpty() && !evidence.servedWithoutStalls();
+      check(HINTS, evidence, counted ? kinds : new ArrayList<>(), texts);
     }
     if (kinds.isEmpty() && !evidence.watchedMembers()) {
       kinds.add(Kind.UNKNOWN);
@@ -84,6 +85,7 @@ public final class Causes {
     } else if (kinds.isEmpty()) {
       kinds.add(longEnough ? Kind.NONE : Kind.UNKNOWN);
       texts.add(
+          0,
           longEnough ? nothing(result, evidence) : "the test was too short to find a bottleneck");
     }
     double responseMs = result.ok().meanNs() / NS_PER_MS;

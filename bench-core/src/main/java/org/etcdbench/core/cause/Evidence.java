@@ -43,6 +43,7 @@ import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.scenario.OpenLoad;
 import org.jspecify.annotations.Nullable;
 
 /** The checks for each cause. Each returns its evidence, or empty if the cause is absent. */
@@ -316,6 +317,14 @@ final class Evidence {
 
   private double responseMs() {
     return result.ok().meanNs() / NS_PER_MS;
+  }
+
+  /** Whether a fixed rate was sustained, and no member logged a stalled sync. */
+  boolean servedWithoutStalls() {
+    return result.scenario().load() instanceof OpenLoad
+        && result.measuredRuns().stream().noneMatch(RunResult::fellBehind)
+        && finding(Set.of(Code.OVERLOADED)).isEmpty()
+        && Logged.of(result, LogEvents.Kind.SLOW_FDATASYNC).isEmpty();
   }
 
   /** Only a hint, because a CPU shortage also slows syncs. */

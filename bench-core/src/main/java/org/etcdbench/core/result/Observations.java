@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param calls the calls in that time, even outside the windows, of custom code or of an extra run
  *     on one CPU; otherwise null
  * @param probeReads the latency of the probe's linearizable reads during the measured iterations,
- *     which stand for those of other clients; null if there were none
+ *     which stand for those of other clients; null if there were none. For a run without
+ *     iterations, the reads that kept its load from starting
  * @param probeReadsByMember the same reads by the name of the member; null if there were none, and
  *     in older results
  */

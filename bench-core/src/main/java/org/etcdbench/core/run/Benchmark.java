@@ -395,7 +395,8 @@ public final class Benchmark {
       }
       Optional<String> harm = RunGuards.harmToOtherClients(run, plan.stopRules());
       if (harm.isPresent() && next.isPresent()) {
-        String stopped = "stopped after run " + position + " of " + totalRuns;
+        String when = run.iterations().isEmpty() ? "before" : "after";
+        String stopped = "stopped " + when + " run " + position + " of " + totalRuns;
         end = new End(result(startedAt, Status.FAILED), stopped + harm.get());
         return;
       }

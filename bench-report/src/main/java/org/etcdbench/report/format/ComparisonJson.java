@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
@@ -13,6 +14,8 @@ import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.Omission;
 import org.etcdbench.report.format.internal.export.AnswerJson;
 import org.etcdbench.report.format.internal.export.JsonFormat;
+import org.etcdbench.report.internal.CompletedRuns;
+import org.etcdbench.report.internal.OtherWrites;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.summary.Summary;
 
@@ -35,11 +38,31 @@ public final class ComparisonJson {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", JsonFormat.VERSION);
     results.stream().map(BenchResult::id).forEach(object.putArray("results")::add);
-    Summary summary = Summary.of(results.size() > 1 ? comparison.shared() : comparison, results);
+    Comparison compared = results.size() > 1 ? comparison.shared() : comparison;
+    Summary summary = Summary.of(compared, results);
     AnswerJson.putHeadline(object, summary.headline().changes());
     if (InvocationSpread.appliesTo(comparison)) {
       object.put("start_spread", InvocationSpread.isAssumed(comparison) ? "assumed" : "given");
     }
+    ArrayNode omitted = object.putArray("omitted_runs");
+    for (BenchResult result : results) {
+      CompletedRuns.shortenedTest(result)
+          .ifPresent(
+              test ->
+                  omitted
+                      .addObject()
+                      .put("result", result.id())
+                      .put("id", test.scenario().id())
+                      .put("run", CompletedRuns.stoppedRun(result).orElseThrow().run()));
+    }
+    List<Optional<OtherWrites>> others =
+        OtherWrites.of(
+            results.stream().map(CompletedRuns::of).toList(), CompletedRuns.of(compared, results));
+    ArrayNode rates = object.putArray("other_writes_per_sec");
+    others.forEach(writes -> rates.add(writes.map(OtherWrites::perSec).orElse(null)));
+    object.put(
+        "other_writes_differ",
+        OtherWrites.differ(others.stream().flatMap(Optional::stream).toList()));
     for (PredictionCheck check : checks) {
       ForecastJson.put(object.withArrayProperty("predictions").addObject(), check);
     }

@@ -45,7 +45,8 @@ public final class ForecastJson {
         .put("kind", "prediction")
         .put("result", forecast.resultId())
         .put("measured_members", forecast.members())
-        .put("change", forecast.change());
+        .put("change", forecast.change())
+        .put("preliminary", forecast.preliminary());
     ArrayNode tests = root.putArray("tests");
     for (Forecast.Test test : forecast.tests()) {
       ArrayNode sizes =
@@ -65,7 +66,9 @@ public final class ForecastJson {
           targets
               .addObject()
               .put("target", slo.text())
-              .put("verdict", TargetCheck.of(slo, size).verdict().name().toLowerCase(Locale.ROOT));
+              .put(
+                  "verdict",
+                  TargetCheck.of(slo, forecast, size).verdict().name().toLowerCase(Locale.ROOT));
         }
       }
     }
@@ -119,7 +122,8 @@ public final class ForecastJson {
   static void put(ObjectNode node, PredictionCheck check) {
     node.put("load", check.load())
         .put("change", check.change())
-        .put("held", check.held().orElse(null));
+        .put("held", check.held().orElse(null))
+        .put("within_noise", check.withinNoise().orElse(null));
     put(
         node,
         check.predicted(),
@@ -132,6 +136,7 @@ public final class ForecastJson {
               .put("figure", one.figure().key())
               .put("measured_ms", one.measuredMs())
               .put("held", one.held())
+              .put("within_noise", one.withinNoise())
               .putObject("predicted_ms"),
           one.predictedMs());
     }

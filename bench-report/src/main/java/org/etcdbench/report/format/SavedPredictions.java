@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.scaleout.ClientFigure;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.SavedForecast;
@@ -88,7 +89,8 @@ public final class SavedPredictions {
     return forecasts.valueStream().filter(node -> node.path("result").asText().equals(result.id()));
   }
 
-  private static SavedForecast forecast(JsonNode node, BenchResult result) {
+  private static SavedForecast forecast(JsonNode node, BenchResult stored) {
+    BenchResult result = CompletedRuns.of(stored);
     String change = node.path("change").asText();
     List<Forecast.Test> tests =
         node.path("tests").valueStream().map(test -> test(test, result)).toList();
@@ -100,7 +102,8 @@ public final class SavedPredictions {
             tests.get(0).row().voters(),
             tests,
             node.path("remarks").valueStream().map(JsonNode::asText).toList(),
-            change),
+            change,
+            CompletedRuns.stoppedRun(stored).isPresent()),
         node.at("/tests/0/predictions/0/targets")
             .valueStream()
             .map(target -> TargetCheck.predictable(Slo.parse(target.path("target").asText())))
@@ -138,8 +141,10 @@ public final class SavedPredictions {
    * the newest of the forecasts that are closest to the change that was made.
    */
   public List<PredictionCheck> check(BenchResult before, BenchResult after) {
+    BenchResult earlier = CompletedRuns.of(before);
+    BenchResult later = CompletedRuns.of(after);
     return of(before)
-        .map(forecast -> check(forecast, before, after))
+        .map(forecast -> check(forecast, earlier, later))
         .filter(checks -> !checks.isEmpty())
         .min(Comparator.comparing(checks -> checks.get(0).resemblance()))
         .orElse(List.of());

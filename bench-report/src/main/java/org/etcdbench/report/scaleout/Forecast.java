@@ -17,6 +17,8 @@ import org.etcdbench.report.metric.Metrics;
  * @param tests at least one
  * @param remarks causes, risks and assumptions, as sentences
  * @param change the changes to particular members, such as {@code without m4}; empty if none
+ * @param preliminary whether the measurement was stopped to protect other clients. The forecast
+ *     then rests on its completed runs, may be too good, and meets no target
  */
 public record Forecast(
     String resultId,
@@ -24,13 +26,25 @@ public record Forecast(
     int members,
     List<Test> tests,
     List<String> remarks,
-    String change) {
+    String change,
+    boolean preliminary) {
   /** The {@link Size#limit} of a cluster in which no resource is saturated. */
   public static final String NO_LIMIT = "disks and round trips";
 
   public Forecast {
     tests = List.copyOf(tests);
     remarks = List.copyOf(remarks);
+  }
+
+  /** Creates a forecast from a measurement that was not stopped. */
+  public Forecast(
+      String resultId,
+      String etcdVersion,
+      int members,
+      List<Test> tests,
+      List<String> remarks,
+      String change) {
+    this(resultId, etcdVersion, members, tests, remarks, change, false);
   }
 
   /** Creates a forecast for other sizes only. */

@@ -23,7 +23,9 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.LeaderLink;
+import org.etcdbench.report.internal.OtherWrites;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 
@@ -39,6 +41,7 @@ public final class Forecaster {
   private static final double NOTABLE_STEAL_PCT = 5;
 
   private final BenchResult result;
+  private final boolean stopped;
   private final MembershipPlan plan;
   private final int current;
   private final Optional<MeasuredWrites> unthrottled;
@@ -49,8 +52,9 @@ public final class Forecaster {
   /** For the representative test; empty if it has concurrent clients. */
   private final Optional<ClientForecaster> clients;
 
-  private Forecaster(BenchResult result, MembershipPlan plan) {
-    this.result = result;
+  private Forecaster(BenchResult stored, MembershipPlan plan) {
+    this.result = CompletedRuns.of(stored);
+    this.stopped = CompletedRuns.stoppedRun(stored).isPresent();
     this.plan = plan;
     this.current = currentSize(result, plan);
     List<ScenarioResult> rows =
@@ -184,7 +188,8 @@ public final class Forecaster {
         current,
         tests,
         remarks(tests, outcomes),
-        change());
+        change(),
+        stopped);
   }
 
   /** Two outcomes if it matters in every run which of the current members the new ones resemble. */
@@ -295,6 +300,7 @@ public final class Forecaster {
       remarks.add(
           "The measured members shared a machine, so the prediction is for members on that machine.");
     }
+    OtherWrites.of(result).ifPresent(others -> remarks.add(others.sentence()));
     steal().ifPresent(remarks::add);
     return remarks;
   }

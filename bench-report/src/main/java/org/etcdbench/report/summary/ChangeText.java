@@ -76,6 +76,11 @@ final class ChangeText {
     return " (" + from + " to " + to + ")";
   }
 
+  /** Such as {@code 6.3 ms instead of 4.4}. */
+  static String instead(double ms, double baseMs) {
+    return Units.ms(ms) + " ms instead of " + Units.ms(baseMs);
+  }
+
   static String percent(double ratio) {
     double pct = 100 * Math.abs(ratio - 1);
     return Units.percent(pct, pct < 0.95 || ratio < 0.01 ? 1 : 0);

@@ -16,7 +16,7 @@ import org.etcdbench.report.internal.Texts;
  * @param changes the values behind the lines, including those for which the lines had no room
  * @param conclusion the answer in plain words, which reports show instead of the heading; empty if
  *     the lines are the whole answer
- * @param conditions sentences on when the answer holds for other machines
+ * @param conditions sentences on what limits the answer, such as when it holds for other machines
  */
 public record Headline(
     String heading,
@@ -83,6 +83,16 @@ public record Headline(
 
   Headline withConclusion(String other) {
     return new Headline(heading, lines, remarks, changes, other, conditions);
+  }
+
+  Headline withFirstCondition(String first) {
+    return new Headline(
+        heading,
+        lines,
+        remarks,
+        changes,
+        conclusion,
+        Stream.concat(Stream.of(first), conditions.stream()).toList());
   }
 
   /** The whole headline as one paragraph. */

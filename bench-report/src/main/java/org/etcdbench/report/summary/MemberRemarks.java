@@ -37,8 +37,12 @@ record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanati
         .filter(any -> halfMs > 0 && Math.max(split.disksMs(), networkMs) > halfMs);
   }
 
-  /** Results from before and after a scale-out get estimated causes even if no member is slow. */
-  List<String> sentences() {
+  /**
+   * Results from before and after a scale-out get estimated causes even if no member is slow.
+   *
+   * @param withCauses false if the change may be noise, or have a cause besides the members
+   */
+  List<String> sentences(boolean withCauses) {
     List<String> sentences = new ArrayList<>();
     new ClientRemarks(comparison).sentence().ifPresent(sentences::add);
     sentences.addAll(slowMembers());
@@ -47,6 +51,9 @@ record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanati
           .reduce((smaller, larger) -> larger)
           .flatMap(Explanation.Size::change)
           .ifPresent(sentences::add);
+    }
+    if (!withCauses) {
+      explanation.sizes().forEach(size -> size.change().ifPresent(sentences::remove));
     }
     // the explanation of results with equal sizes names the leaders if slow members mattered
     if (!(comparison.key() instanceof ComparedKey.OfResult) || explanation.doubts().isEmpty()) {

@@ -13,6 +13,7 @@ import org.etcdbench.core.result.internal.AuditRow;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -52,9 +53,24 @@ final class Objectives {
               // the audit also writes to members that the user's tests avoid
               .filter(row -> !AuditRow.is(results.get(row.source()), row.result().scenario()))
               .toList();
-      outcomes.add(withoutQuota(slo, value, rows, results, words));
+      Outcome outcome = withoutQuota(slo, value, rows, results, words);
+      boolean stopped =
+          rows.stream()
+              .anyMatch(row -> CompletedRuns.stoppedRun(results.get(row.source())).isPresent());
+      outcomes.add(stopped ? afterStop(outcome) : outcome);
     }
     return new Objective(slo, outcomes, false);
+  }
+
+  /** A load that was stopped to protect other clients can miss a target, but cannot meet one. */
+  private static Outcome afterStop(Outcome outcome) {
+    return new Outcome(
+        outcome.value(),
+        outcome.verdict() == Verdict.MET ? Verdict.UNKNOWN : outcome.verdict(),
+        outcome.worst(),
+        outcome.test().isEmpty() ? "" : outcome.test() + ", until the load was stopped",
+        outcome.skipped(),
+        outcome.skippedTests());
   }
 
   /**

@@ -54,23 +54,24 @@ final class OtherClients {
         HeadlineChange.Basis.MEASURED);
   }
 
-  /**
-   * A sentence for the conclusion about two sizes; empty unless the reads became significantly
-   * slower.
-   */
+  /** Whether a line of the headline compares the reads of two sides. */
+  boolean comparesTwo() {
+    return comparison.values().size() == 2
+        && reads.stream().anyMatch(one -> one.difference().isPresent());
+  }
+
+  /** A sentence for the conclusion; empty unless the reads became significantly slower. */
   Optional<String> loss() {
     return reads.stream()
         .flatMap(one -> one.difference().stream())
-        .map(Change::of)
-        .filter(change -> change.kind() == Change.Kind.WORSE && comparison.values().size() == 2)
-        .map(change -> "Other clients' reads took " + longer(change.ratio()) + ".")
+        .filter(one -> Change.of(one).kind() == Change.Kind.WORSE && comparesTwo())
+        .map(
+            one ->
+                "Other clients' reads took "
+                    + ChangeText.instead(
+                        one.other() / Units.NS_PER_MS, one.base() / Units.NS_PER_MS)
+                    + ".")
         .findFirst();
-  }
-
-  private static String longer(double ratio) {
-    return ratio >= ChangeText.MANY_TIMES
-        ? ChangeText.times(ratio) + " as long"
-        : ChangeText.percent(ratio) + " longer";
   }
 
   /** Empty if no probe ran. */

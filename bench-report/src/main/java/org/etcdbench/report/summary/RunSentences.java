@@ -188,12 +188,22 @@ final class RunSentences {
             .toList();
     Map<String, List<Rate>> byValue = Groups.by(all, rate -> rate.figures().value());
     List<String> sentences = new ArrayList<>(List.of(DurationSentence.sentence(timed)));
+    List<String> troubled = new ArrayList<>();
     byValue.forEach(
         (value, rates) -> {
           String subject = byValue.size() == 1 ? members : subject(value);
-          sentences.add(handled(subject, rates));
-          sentences.add(sustained(subject, rates));
+          String text = Texts.join(" ", handled(subject, rates), sustained(subject, rates));
+          if (byValue.size() == 1 || rates.stream().anyMatch(rate -> rate.figures().usable())) {
+            sentences.add(text);
+          } else {
+            troubled.add(text.isEmpty() ? subject + " had no valid measurement." : text);
+          }
         });
+    if (troubled.size() < byValue.size()
+        || all.stream().anyMatch(rate -> rate.figures().fellBehind())) {
+      // good news about one side must not be read as the answer of a comparison
+      sentences.addAll(0, troubled);
+    }
     return Texts.join(" ", sentences.toArray(String[]::new));
   }
 

@@ -16,6 +16,7 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
@@ -83,6 +84,10 @@ final class Standings {
     BenchResult partial =
         results.stream()
             .filter(result -> result.status() != BenchResult.Status.COMPLETE)
+            .filter(
+                result ->
+                    result.status() != BenchResult.Status.FAILED
+                        || new EarlyStop(result).omission().isEmpty())
             .findFirst()
             .orElse(null);
     if (partial != null) {
@@ -96,6 +101,9 @@ final class Standings {
     }
     if (tests.stream().anyMatch(test -> !bad(test).isEmpty())) {
       return invalidStanding(results, tests);
+    }
+    if (!omissions(results).isEmpty()) {
+      return Standing.of(Badge.PRELIMINARY, omissions(results), repeatingStopped(results));
     }
     if (results.size() == 1 && GentleRun.skipsTargets(last)) {
       return Standing.of(
@@ -120,6 +128,28 @@ final class Standings {
             runs + "; a reliable result needs at least " + ReliableResult.MIN_RUNS + "." + workers,
             common(results, NextRun::forReliableResult))
         : Standing.of(Badge.RESULT, runs + ".");
+  }
+
+  /** Sentences on the stopped runs that the figures leave out; may be empty. */
+  private static String omissions(List<BenchResult> results) {
+    return results.stream()
+        .flatMap(
+            result ->
+                new EarlyStop(result)
+                        .omission()
+                        .map(
+                            text ->
+                                results.size() > 1
+                                    ? "In " + result.id() + ", " + RowWords.uncapitalized(text)
+                                    : text)
+                        .stream())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static Optional<ResultCommand> repeatingStopped(List<BenchResult> results) {
+    return common(
+        results.stream().filter(result -> CompletedRuns.stoppedRun(result).isPresent()).toList(),
+        NextRun::resumeOrRepeat);
   }
 
   /** Suggests more runs for a result that has the usual number, but still no answer. */
@@ -189,7 +219,10 @@ final class Standings {
                 Stream.of(new RateAdvice(last).text()).filter(advice -> overloaded && !kubernetes),
                 blocked(results).stream(),
                 overhead.stream(),
-                new EarlyStop(last).limitAdvice().stream(),
+                Optional.of(omissions(results))
+                    .filter(text -> !text.isEmpty())
+                    .or(new EarlyStop(last)::limitAdvice)
+                    .stream(),
                 steal(results).stream())
             .flatMap(sentences -> sentences)
             .collect(Collectors.joining(" ")),

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
@@ -30,6 +31,7 @@ import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.QuotaBoundary;
 import org.etcdbench.report.compare.internal.SweptSetting;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.Texts;
@@ -50,6 +52,11 @@ final class Summarizer {
   /** The share of requests that a brief stall may delay beyond the window of a valid test. */
   private static final double STALL_SHARE = 0.1;
 
+  /** With any run that was stopped to protect other clients, which the other fields leave out. */
+  private final List<BenchResult> stored;
+
+  private final Comparison ofStored;
+
   private final List<BenchResult> results;
   private final Comparison comparison;
   private final List<Slo> slos;
@@ -58,20 +65,24 @@ final class Summarizer {
   private final Metric latency;
   private final MachineEffects effects;
   private final OtherClients otherClients;
+  private final OtherTraffic traffic;
   private final MemberRemarks members;
   private final KeyFigures keyFigures;
   private final List<KeyFigure> figures;
 
   /** Creates a summarizer for a comparison of one or more results. */
-  Summarizer(List<BenchResult> results, Comparison comparison, List<Slo> slos) {
-    this.results = List.copyOf(results);
-    this.comparison = comparison;
+  Summarizer(List<BenchResult> stored, Comparison ofStored, List<Slo> slos) {
+    this.stored = List.copyOf(stored);
+    this.ofStored = ofStored;
+    this.results = stored.stream().map(CompletedRuns::of).toList();
+    this.comparison = CompletedRuns.of(ofStored, stored);
     this.slos = List.copyOf(slos);
     this.differences = Differences.of(comparison);
     List<ScenarioResult> rows = ImportMatching.naming(comparison);
     this.words = RowWords.without(comparison.key(), rows);
     this.effects = new MachineEffects(results, comparison);
     this.otherClients = new OtherClients(comparison, words);
+    this.traffic = new OtherTraffic(results, comparison);
     this.members = new MemberRemarks(results, comparison, Explanation.of(comparison));
     this.keyFigures = new KeyFigures(results, comparison);
     this.figures = keyFigures.all();
@@ -107,7 +118,10 @@ final class Summarizer {
         headlines.headline(
             List.of(onlyMeasured, sufficient, uncompared(headlineTests)), findings());
     Standing standing = standing(tests, wholes, headlines);
-    Headline headline = results.size() > 1 ? acrossResults(key, test, standing, headlines) : key;
+    LargestChanges largest = new LargestChanges(comparison, effects, words, latency, test);
+    Headline ofTests = results.size() > 1 ? largest.addTo(key) : key;
+    Optional<String> undecided = undecided(ofTests, largest, standing);
+    Headline headline = results.size() > 1 ? acrossResults(ofTests, undecided, headlines) : key;
     RunSentences answer =
         new RunSentences(
             comparison.key(),
@@ -122,7 +136,7 @@ final class Summarizer {
     if (headline.isEmpty() && !remarks.isEmpty()) {
       text = Texts.join(" ", remarks.remove(0), text);
     }
-    remarks.addAll(explanation());
+    remarks.addAll(explanation(headline, undecided.isEmpty() && !traffic.differs()));
 
     List<String> warnings = new Warnings(results, answerRows(headline)).all();
     return new Summary(
@@ -134,7 +148,7 @@ final class Summarizer {
         comparison.values(),
         latency,
         tests,
-        slos.stream().map(slo -> Objectives.of(slo, results, comparison, words)).toList(),
+        slos.stream().map(slo -> Objectives.of(slo, stored, ofStored, words)).toList(),
         FaultTolerance.of(rows().toList()),
         effects.limitedByOwnQuota() ? "" : bottleneck(wholes),
         caveats(warnings),
@@ -144,14 +158,25 @@ final class Summarizer {
         warnings);
   }
 
-  private List<String> explanation() {
+  /**
+   * The sentences that follow the headline.
+   *
+   * @param dueToMembers whether a change can be attributed to the members
+   */
+  private List<String> explanation(Headline headline, boolean dueToMembers) {
     List<String> sentences = new ArrayList<>();
     QuotaBoundary.explanation(comparison).ifPresent(sentences::add);
     SlowWatchers.sentence(results).ifPresent(sentences::add);
     sentences.addAll(FailedCalls.sentences(results));
-    otherClients.sentence().ifPresent(sentences::add);
-
-    sentences.addAll(members.sentences());
+    otherClients
+        .sentence()
+        .filter(any -> headline.conclusion().isEmpty() || !otherClients.comparesTwo())
+        .ifPresent(sentences::add);
+    sentences.addAll(members.sentences(dueToMembers));
+    traffic
+        .sentence()
+        .filter(text -> !headline.conditions().contains(text))
+        .ifPresent(sentences::add);
     return sentences;
   }
 
@@ -179,7 +204,7 @@ final class Summarizer {
   private Standing standing(List<TestRow> tests, List<TestRow> wholes, Headlines headlines) {
     // parts repeat the problems of their test, but can also have their own
     boolean onlyPartsInvalid = usable(wholes) && !rows().allMatch(row -> row.verdict().valid());
-    Standing standing = Standings.of(results, onlyPartsInvalid ? tests : wholes, headlineRuns());
+    Standing standing = Standings.of(stored, onlyPartsInvalid ? tests : wholes, headlineRuns());
     if (results.size() == 1 && headlines.needsMoreRuns()) {
       return Standings.withMoreRuns(standing, results.get(0), headlineRuns().orElseThrow());
     }
@@ -190,33 +215,42 @@ final class Summarizer {
   private String findings() {
     return results.size() == 1
         ? ""
-        : Texts.join(" ", members.mainCause().orElse(""), otherClients.loss().orElse(""));
+        : Texts.join(
+            " ",
+            members.mainCause().filter(any -> !traffic.differs()).orElse(""),
+            otherClients.loss().orElse(""));
   }
 
   private static boolean usable(List<TestRow> tests) {
     return tests.stream().flatMap(test -> test.figures().stream()).allMatch(Figures::usable);
   }
 
-  /** Adds the largest changes, and the answer if separate invocations have no significant one. */
-  private Headline acrossResults(
-      Headline key,
-      Function<Comparison.Group, TestRow> test,
-      Standing standing,
-      Headlines headlines) {
-    LargestChanges largest = new LargestChanges(comparison, effects, words, latency, test);
-    Headline headline = otherClients.addTo(largest.addTo(key));
+  /** The answer if separate invocations have no significant change in any test. */
+  private Optional<String> undecided(Headline headline, LargestChanges largest, Standing standing) {
     boolean complete =
         standing.badge() == Standing.Badge.RESULT || standing.badge() == Standing.Badge.PRELIMINARY;
-    if (!complete || !InvocationSpread.appliesTo(comparison)) {
-      return headline;
-    }
+    return complete && InvocationSpread.appliesTo(comparison)
+        ? new UndecidedConclusion(comparison, differences, largest.ofAllTests()).sentence(headline)
+        : Optional.empty();
+  }
+
+  /** Adds the reads and the traffic of other clients, and any undecided answer. */
+  private Headline acrossResults(
+      Headline ofTests, Optional<String> undecided, Headlines headlines) {
     // a conclusion about sizes ends with their fault tolerance
     String tolerance =
-        key.conclusion().isEmpty() ? "" : FaultTolerance.conclusion(headlines.voters());
-    return new UndecidedConclusion(comparison, differences, largest.ofAllTests())
-        .sentence(headline)
-        .map(sentence -> headline.withConclusion(Texts.join(" ", sentence, tolerance)))
-        .orElse(headline);
+        ofTests.conclusion().isEmpty() ? "" : FaultTolerance.conclusion(headlines.voters());
+    Headline headline =
+        otherClients.addTo(
+            undecided
+                .map(
+                    sentence ->
+                        Texts.join(" ", sentence, otherClients.loss().orElse(""), tolerance))
+                .map(ofTests::withConclusion)
+                .orElse(ofTests));
+    return traffic.differs() && !headline.isEmpty()
+        ? headline.withFirstCondition(traffic.sentence().orElseThrow())
+        : headline;
   }
 
   /** The fewest runs behind the headline of a comparison of sizes; empty for other summaries. */
@@ -454,7 +488,8 @@ final class Summarizer {
 
   private int notes() {
     return (int)
-        rows()
+        Results.rows(ofStored)
+            .map(Comparison.Row::result)
             .flatMap(Results::findings)
             .filter(finding -> !finding.invalidates())
             .map(Finding::code)

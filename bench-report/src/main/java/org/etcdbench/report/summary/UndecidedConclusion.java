@@ -10,6 +10,7 @@ import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /**
@@ -57,15 +58,26 @@ record UndecidedConclusion(
     double worst = ChangeText.worstRatio(change.change(), change.metric());
     String test =
         change.scenario().custom() ? change.test() : RowWords.uncapitalized(change.test());
-    return "Undecided: "
-        + side(change)
-        + "the "
-        + change.metric().title()
-        + " of "
-        + test
-        + " was "
-        + amount(change.ratio())
-        + ", which may be noise. At worst, it is "
+    String opening = "Undecided: " + side(change);
+    String subject = "the " + change.metric().title() + " of " + test + " was ";
+    if (change.quantity() != HeadlineChange.Quantity.LATENCY_MS
+        || change.metric().equals(Metrics.QPS)) {
+      return opening
+          + subject
+          + amount(change.ratio())
+          + ", which may be noise. At worst, it is "
+          + amount(worst)
+          + ".";
+    }
+    // other tests have names that are no plural, such as those of a mix or of custom code
+    boolean plural =
+        change.metric().equals(Metrics.LATENCY_MEAN)
+            && !change.scenario().custom()
+            && change.scenario().mixed().isEmpty();
+    return opening
+        + (plural ? test + " took " : subject)
+        + ChangeText.instead(change.other().figure(), change.base().figure())
+        + ", which may be noise. At worst, the latency is "
         + amount(worst)
         + ".";
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.result.BenchResult;
@@ -121,7 +122,7 @@ class MeasuringJsonTest {
     Forecast.Test test = Forecaster.predict(sizes, List.of(5), NewMembers.EQUAL).tests().get(0);
     PredictionCheck check =
         new PredictionCheck(
-            "", "", test.sizes().get(0), test.row(), Optional.empty(), Optional.empty());
+            "", "", test.sizes().get(0), test.row(), Optional.empty(), Optional.empty(), Map.of());
     Comparison comparison = Comparison.by(ScenarioKey.MEMBERS, sizes);
 
     String json =

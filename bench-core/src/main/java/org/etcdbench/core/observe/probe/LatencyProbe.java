@@ -4,6 +4,7 @@ import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.driver.Connection;
@@ -42,7 +44,11 @@ public final class LatencyProbe implements AutoCloseable {
   /** Matches the timeout of etcd's own clients. A pending probe counts as slow much earlier. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  /** A member is named if it had at least this share of the slowest member's slow reads. */
+  private static final double NAMED_SHARE = 0.25;
+
   private final List<LatencyLimit> limits;
+  private final Duration period;
   private final Time time;
   private final Consumer<String> exceeded;
   private final Request request;
@@ -55,10 +61,12 @@ public final class LatencyProbe implements AutoCloseable {
   private LatencyProbe(
       Cluster cluster,
       List<Endpoint> members,
+      Duration period,
       List<LatencyLimit> limits,
       Time time,
       Consumer<String> exceeded) {
     this.limits = List.copyOf(limits);
+    this.period = period;
     this.time = time;
     this.exceeded = exceeded;
     this.request = Request.linearizableRange(cluster.probeKey().getBytes(StandardCharsets.UTF_8));
@@ -93,9 +101,19 @@ public final class LatencyProbe implements AutoCloseable {
       List<LatencyLimit> limits,
       Time time,
       Consumer<String> exceeded) {
-    LatencyProbe probe = new LatencyProbe(cluster, members, limits, time, exceeded);
-    probe.thread.start();
-    return probe;
+    return new LatencyProbe(cluster, members, PERIOD, limits, time, exceeded).started();
+  }
+
+  /** Starts reading from each of these members about five times a second, without a limit. */
+  public static LatencyProbe startOnEach(Cluster cluster, List<Endpoint> members, Time time) {
+    return new LatencyProbe(
+            cluster, members, PERIOD.dividedBy(members.size()), List.of(), time, violation -> {})
+        .started();
+  }
+
+  private LatencyProbe started() {
+    thread.start();
+    return this;
   }
 
   private void run() {
@@ -103,10 +121,10 @@ public final class LatencyProbe implements AutoCloseable {
       long dueNs = time.nanoTime();
       for (int turn = 0; !reportViolation(); turn++) {
         send(connections.get(turn % connections.size()));
-        dueNs += PERIOD.toNanos();
+        dueNs += period.toNanos();
         time.sleepUntil(dueNs);
         // Skip the probes that were missed while this process was paused.
-        dueNs = time.nanoTime() - dueNs > PERIOD.toNanos() ? time.nanoTime() : dueNs;
+        dueNs = time.nanoTime() - dueNs > period.toNanos() ? time.nanoTime() : dueNs;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -158,6 +176,20 @@ public final class LatencyProbe implements AutoCloseable {
   /** Like {@link #latency}, for each member that has one. Thread-safe. */
   public Map<String, MemberLatency> latencyByMember(LongPredicate selected) {
     return Probe.latencyByMember(sentAt(selected), time.nanoTime());
+  }
+
+  /** The members whose reads so far exceed a limit, by name; empty if it is kept. Thread-safe. */
+  public List<String> membersExceeding(LatencyLimit limit) {
+    long nowNs = time.nanoTime();
+    List<Probe> probes = List.copyOf(all);
+    Map<String, Long> slow =
+        RecentProbes.exceeding(limit, probes, nowNs).stream()
+            .collect(Collectors.groupingBy(Probe::member, Collectors.counting()));
+    return slow.entrySet().stream()
+        .filter(member -> member.getValue() >= NAMED_SHARE * Collections.max(slow.values()))
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
   }
 
   private List<Probe> sentAt(LongPredicate selected) {

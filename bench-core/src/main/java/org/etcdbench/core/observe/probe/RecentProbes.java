@@ -3,6 +3,7 @@ package org.etcdbench.core.observe.probe;
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -34,6 +35,12 @@ final class RecentProbes {
    * Describes how the limit is exceeded, if it is. Pending probes count with their elapsed time.
    */
   Optional<String> violation(LatencyLimit limit, long nowNs) {
+    List<Probe> slow = exceeding(limit, probes, nowNs);
+    return slow.isEmpty() ? Optional.empty() : Optional.of(sentence(limit, slow, nowNs));
+  }
+
+  /** The probes that were slower than the limit; empty if it tolerates that many. */
+  static List<Probe> exceeding(LatencyLimit limit, Collection<Probe> probes, long nowNs) {
     long limitNs = limit.limit().toNanos();
     List<Probe> slow = probes.stream().filter(probe -> probe.tookNs(nowNs) > limitNs).toList();
     int percentile = limit.percentile();
@@ -42,9 +49,7 @@ final class RecentProbes {
             * (LatencyLimit.MAX - percentile)
             / (double) WINDOW_SIZE;
     int minSlow = percentile == LatencyLimit.MAX ? 1 : MIN_SLOW;
-    return slow.size() > tolerated && slow.size() >= minSlow
-        ? Optional.of(sentence(limit, slow, nowNs))
-        : Optional.empty();
+    return slow.size() > tolerated && slow.size() >= minSlow ? slow : List.of();
   }
 
   private String sentence(LatencyLimit limit, List<Probe> slow, long nowNs) {

@@ -108,13 +108,18 @@ public final class InvocationSpread {
     if (SIZES.contains(metric)) {
       return Math.sqrt(2) * other.startSpreads().getOrDefault(metric.name(), 0.0);
     }
-    double deviation = other.startSpreads().getOrDefault(metric.name(), LOG_DEVIATION);
+    double deviation = ofOne(other.startSpreads(), metric);
     double stealPoints = stealPct(other.result()) - stealPct(base.result());
     return Math.hypot(
         Math.sqrt(2) * deviation,
         Math.hypot(
             LOG_DEVIATION_PER_STEAL_POINT * stealPoints,
             otherProcessesLogError(base.result(), other.result())));
+  }
+
+  /** The standard deviation of one invocation's logarithm, for a rate or a time. */
+  public static double ofOne(Map<String, Double> given, Metric metric) {
+    return given.getOrDefault(metric.name(), LOG_DEVIATION);
   }
 
   /** Busy members are as fast as the share of the CPUs that other processes leave them. */

@@ -33,7 +33,8 @@ public record ProbeReads(
 
   /**
    * The reads of each group that has any, in the order of its rows. Their differences are adjusted
-   * as a family of their own.
+   * together with those of the tests, so that equal evidence gets an equal verdict. The tests' own
+   * verdicts do not depend on them.
    */
   public static List<List<ProbeReads>> of(Comparison comparison) {
     List<List<Difference>> differences = new ArrayList<>();
@@ -42,6 +43,9 @@ public record ProbeReads(
       group.rows().stream()
           .skip(1)
           .forEach(row -> differences.add(difference(group.rows().get(0), row).stream().toList()));
+    }
+    if (differences.stream().anyMatch(one -> !one.isEmpty())) {
+      comparison.groups().forEach(group -> differences.add(ofTests(group)));
     }
     Iterator<List<Difference>> adjusted = Differences.together(differences).iterator();
     List<List<ProbeReads>> groups = new ArrayList<>();
@@ -68,6 +72,16 @@ public record ProbeReads(
         .orElse(List.of());
   }
 
+  private static List<Difference> ofTests(Comparison.Group group) {
+    return group.rows().stream()
+        .skip(1)
+        .flatMap(
+            row ->
+                Differences.COMPARED.stream()
+                    .map(metric -> row.differenceTo(group.rows().get(0), metric)))
+        .toList();
+  }
+
   private static Comparator<ProbeReads> byHarm() {
     return Comparator.comparing(
             (ProbeReads reads) ->
@@ -83,7 +97,7 @@ public record ProbeReads(
   }
 
   private static List<Latency> runs(Comparison.Row row) {
-    return row.result().runs().stream()
+    return row.result().measuredRuns().stream()
         .flatMap(run -> run.observations().map(Observations::probeReads).stream())
         .filter(reads -> reads.meanNs() > 0)
         .toList();

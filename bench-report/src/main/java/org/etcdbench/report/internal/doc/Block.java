@@ -54,6 +54,12 @@ public sealed interface Block
           "");
     }
 
+    /** Moves the reason from beside the status word to the end. */
+    public Answer withReasonAsRemark() {
+      return new Answer(tone, word, text, conditions, figures, evidence, remarks, "", command)
+          .withRemarks(List.of(reason));
+    }
+
     Answer withRemarks(List<String> more) {
       return new Answer(
           tone,

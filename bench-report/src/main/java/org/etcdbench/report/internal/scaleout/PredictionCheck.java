@@ -2,17 +2,25 @@ package org.etcdbench.report.internal.scaleout;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.stats.LogEstimate;
 
 /**
  * An earlier prediction beside the measurement after the change.
@@ -22,6 +30,7 @@ import org.etcdbench.report.scaleout.Forecast;
  * @param measured the same test after the change; may be invalid if {@code clients} is present
  * @param actual empty if the results do not show it
  * @param clients the same load over all members; empty if the later result does not have it
+ * @param startSpreads the user's variation between invocations; see {@link Comparison.Row}
  */
 public record PredictionCheck(
     String load,
@@ -29,7 +38,9 @@ public record PredictionCheck(
     Forecast.Size predicted,
     ScenarioResult measured,
     Optional<ActualChange> actual,
-    Optional<MeasuredClients> clients) {
+    Optional<MeasuredClients> clients,
+    Map<String, Double> startSpreads) {
+
   /** How close the predicted change is to the one that was made, the closest first. */
   public enum Resemblance {
     SAME,
@@ -41,15 +52,18 @@ public record PredictionCheck(
    * A figure that was both predicted and measured.
    *
    * @param measured in milliseconds, or writes per second
+   * @param withinNoise whether the measurement's own interval reaches that of the prediction
    */
-  public record Checked(Metric metric, Forecast.Range predicted, double measured) {
+  public record Checked(
+      Metric metric, Forecast.Range predicted, double measured, boolean withinNoise) {
     public boolean held() {
       return contains(predicted, measured);
     }
   }
 
   /** A mean latency of the members' clients that was both predicted and measured. */
-  public record ClientCheck(ClientFigure figure, Forecast.Range predictedMs, double measuredMs) {
+  public record ClientCheck(
+      ClientFigure figure, Forecast.Range predictedMs, double measuredMs, boolean withinNoise) {
     public boolean held() {
       return contains(predictedMs, measuredMs);
     }
@@ -57,6 +71,40 @@ public record PredictionCheck(
 
   private static boolean contains(Forecast.Range range, double value) {
     return range.low() <= value && value <= range.high();
+  }
+
+  /** Returns a copy that allows for the variation that a comparison was given. */
+  public PredictionCheck in(Comparison comparison) {
+    Map<String, Double> given =
+        Results.rows(comparison).map(Comparison.Row::startSpreads).findFirst().orElse(Map.of());
+    return new PredictionCheck(load, change, predicted, measured, actual, clients, given);
+  }
+
+  /** The interval covers the variation between runs, and that between invocations. */
+  private boolean reaches(Forecast.Range range, Metric metric, double value, DoubleStream runs) {
+    return contains(range, value)
+        || LogEstimate.of(runs.filter(score -> score > 0).toArray())
+            .map(
+                estimate ->
+                    estimate
+                        .withError(InvocationSpread.ofOne(startSpreads, metric))
+                        .interval95(value))
+            .filter(own -> own.low() <= range.high() && range.low() <= own.high())
+            .isPresent();
+  }
+
+  private ClientCheck check(ClientFigure figure, Forecast.Range predictedMs, double ms) {
+    MeasuredClients all = clients.orElseThrow();
+    DoubleStream runsMs =
+        all.runs().stream().flatMapToDouble(run -> all.inRun(run.run()).ms(figure).stream());
+    return new ClientCheck(
+        figure, predictedMs, ms, reaches(predictedMs, Metrics.LATENCY_MEAN, ms, runsMs));
+  }
+
+  private Checked check(
+      Metric metric, Forecast.Range range, double value, ToDoubleFunction<RunResult> ofRun) {
+    DoubleStream runs = measured.measuredRuns().stream().mapToDouble(ofRun);
+    return new Checked(metric, range, value, reaches(range, metric, value, runs));
   }
 
   /** Includes the slowest member if any was predicted or measured to be slow. */
@@ -71,8 +119,7 @@ public record PredictionCheck(
       clients
           .get()
           .ms(figure)
-          .ifPresent(
-              ms -> checks.add(new ClientCheck(figure, figure.in(expected).predictedMs(), ms)));
+          .ifPresent(ms -> checks.add(check(figure, figure.in(expected).predictedMs(), ms)));
     }
     return checks;
   }
@@ -90,18 +137,33 @@ public record PredictionCheck(
       double meanMs = measured.ok().meanNs() / Units.NS_PER_MS;
       predicted
           .latencyMs()
-          .ifPresent(range -> figures.add(new Checked(Metrics.LATENCY_MEAN, range, meanMs)));
+          .ifPresent(
+              range ->
+                  figures.add(
+                      check(
+                          Metrics.LATENCY_MEAN,
+                          range,
+                          meanMs,
+                          run -> run.ok().meanNs() / Units.NS_PER_MS)));
     }
     OptionalDouble p99Ms = Forecast.p99Ms(measured);
     if (ForecastHeadline.concurrent(measured)) {
       predicted
           .perSec()
-          .ifPresent(range -> figures.add(new Checked(Metrics.QPS, range, measured.okPerSec())));
+          .ifPresent(
+              range ->
+                  figures.add(check(Metrics.QPS, range, measured.okPerSec(), RunResult::okPerSec)));
     } else if (p99Ms.isPresent()) {
       predicted
           .p99Ms()
           .ifPresent(
-              range -> figures.add(new Checked(Metrics.LATENCY_P99, range, p99Ms.getAsDouble())));
+              range ->
+                  figures.add(
+                      check(
+                          Metrics.LATENCY_P99,
+                          range,
+                          p99Ms.getAsDouble(),
+                          run -> run.ok().percentileNs(99) / Units.NS_PER_MS)));
     }
     return figures;
   }
@@ -109,6 +171,11 @@ public record PredictionCheck(
   /** Whether all of the {@link #figures} are within their intervals; empty if there are none. */
   public Optional<Boolean> held() {
     return figures().stream().map(Checked::held).reduce(Boolean::logicalAnd);
+  }
+
+  /** Like {@link #held}, but a figure may miss by as much as its own measurement is uncertain. */
+  public Optional<Boolean> withinNoise() {
+    return figures().stream().map(Checked::withinNoise).reduce(Boolean::logicalAnd);
   }
 
   /** Counts a change that is not known as the same. */
@@ -142,7 +209,13 @@ public record PredictionCheck(
         .map(
             later ->
                 new PredictionCheck(
-                    load, change, predicted, later, ActualChange.between(row, later), clients));
+                    load,
+                    change,
+                    predicted,
+                    later,
+                    ActualChange.between(row, later),
+                    clients,
+                    Map.of()));
   }
 
   private static Stream<ScenarioResult> sameTests(

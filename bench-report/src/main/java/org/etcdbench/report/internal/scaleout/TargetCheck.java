@@ -14,8 +14,9 @@ import org.etcdbench.report.summary.Objective;
  * Whether a predicted cluster meets a target. It is unknown if the interval includes the limit.
  *
  * @param figure the predicted value in the target's unit; empty if it was not predicted
+ * @param preliminary see {@link Forecast#preliminary}
  */
-public record TargetCheck(Slo slo, Optional<Forecast.Range> figure) {
+public record TargetCheck(Slo slo, Optional<Forecast.Range> figure, boolean preliminary) {
   private static final Set<Slo.Figure> PREDICTED =
       Set.of(Slo.Figure.MEAN, Slo.Figure.P99, Slo.Figure.QPS);
 
@@ -23,8 +24,9 @@ public record TargetCheck(Slo slo, Optional<Forecast.Range> figure) {
   private static final double SLOW_MEMBER_TAIL = 2;
 
   /** Checks a prediction against a target. */
-  public static TargetCheck of(Slo slo, Forecast.Size size) {
-    return of(slo, size.latencyMs(), size.p99Ms(), size.perSec(), size.clients());
+  public static TargetCheck of(Slo slo, Forecast forecast, Forecast.Size size) {
+    return of(
+        slo, size.latencyMs(), size.p99Ms(), size.perSec(), size.clients(), forecast.preliminary());
   }
 
   /**
@@ -36,7 +38,8 @@ public record TargetCheck(Slo slo, Optional<Forecast.Range> figure) {
       Optional<Forecast.Range> meanMs,
       Optional<Forecast.Range> p99Ms,
       Optional<Forecast.Range> perSec,
-      Optional<Forecast.Clients> clients) {
+      Optional<Forecast.Clients> clients,
+      boolean preliminary) {
     return new TargetCheck(
         slo,
         switch (predictable(slo).figure()) {
@@ -48,7 +51,8 @@ public record TargetCheck(Slo slo, Optional<Forecast.Range> figure) {
                   .map(all -> p99Bounds(all.slowestWrites().predictedMs(), p99Ms))
                   .or(() -> p99Ms);
           default -> perSec;
-        });
+        },
+        preliminary);
   }
 
   /** A member serves far more than 1% of the writes, so its mean is below their p99. */
@@ -86,7 +90,13 @@ public record TargetCheck(Slo slo, Optional<Forecast.Range> figure) {
     return figure
         .filter(range -> slo.isMetBy(range.low()) == slo.isMetBy(range.high()))
         .map(range -> slo.isMetBy(range.value()) ? Objective.Verdict.MET : Objective.Verdict.MISSED)
+        .filter(verdict -> !preliminary || verdict == Objective.Verdict.MISSED)
         .orElse(Objective.Verdict.UNKNOWN);
+  }
+
+  /** Whether only the stop of the measurement keeps the target from being met. */
+  public boolean metButForStop() {
+    return preliminary && new TargetCheck(slo, figure, false).verdict() == Objective.Verdict.MET;
   }
 
   /** The worst verdict over all targets, tests and outcomes. */
@@ -94,7 +104,7 @@ public record TargetCheck(Slo slo, Optional<Forecast.Range> figure) {
     Set<Objective.Verdict> all =
         forecast.tests().stream()
             .flatMap(test -> test.sizes().stream())
-            .flatMap(size -> slos.stream().map(slo -> of(slo, size).verdict()))
+            .flatMap(size -> slos.stream().map(slo -> of(slo, forecast, size).verdict()))
             .collect(Collectors.toSet());
     return Stream.of(Objective.Verdict.MISSED, Objective.Verdict.UNKNOWN)
         .filter(all::contains)

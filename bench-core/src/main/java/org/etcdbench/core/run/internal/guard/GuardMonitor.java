@@ -48,19 +48,11 @@ public final class GuardMonitor implements AutoCloseable {
                 sentence -> started.report(new Trouble(Trouble.Kind.PROBE_LATENCY, sentence)));
   }
 
-  /** Starts a latency probe of the voters. A learner's quick refusals would hide slow reads. */
+  /** Starts a latency probe of the voters among these members. */
   public static LatencyProbe probe(
       RunGuards guards, List<Endpoint> members, StopRules rules, Consumer<String> exceeded) {
-    Set<String> learners = guards.learners();
-    List<Endpoint> all = guards.cluster().endpoints();
-    List<Endpoint> voters =
-        members.stream().filter(one -> !learners.contains(one.member())).toList();
     return LatencyProbe.start(
-        guards.cluster(),
-        voters.isEmpty() ? all : voters,
-        rules.latencies(),
-        guards.time(),
-        exceeded);
+        guards.cluster(), guards.voters(members), rules.latencies(), guards.time(), exceeded);
   }
 
   public RunGuards guards() {

@@ -1,5 +1,6 @@
 package org.etcdbench.core.run.internal.guard;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -7,6 +8,7 @@ import java.util.Set;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.QuotaLimits;
+import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.quota.Headroom;
 import org.etcdbench.core.quota.WriteRoom;
@@ -57,6 +59,14 @@ public record RunGuards(
   /** The names of the learners, which serve neither writes nor linearizable reads. */
   public Set<String> learners() {
     return LearnerChecks.names(before);
+  }
+
+  /** The members to probe. A learner's quick refusals would hide slow reads. */
+  public List<Endpoint> voters(List<Endpoint> members) {
+    Set<String> learners = learners();
+    List<Endpoint> voters =
+        members.stream().filter(one -> !learners.contains(one.member())).toList();
+    return voters.isEmpty() ? cluster.endpoints() : voters;
   }
 
   /** The database size at which a load must stop, by member name. */

@@ -29,6 +29,7 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.run.ObserveSettings;
+import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.verdict.MemberChecks;
@@ -62,6 +63,30 @@ final class RunObservation implements AutoCloseable {
   /** Leaves out what a run does not need if it serves only to measure the members' CPU time. */
   void limitToCpuTime() {
     onlyCpuTime = true;
+  }
+
+  /** Probes the members without a load. Returns a finding if the load must not start. */
+  Optional<Finding> probeBeforeLoad(RunGuards guards) throws InterruptedException {
+    Optional<PreLoadProbe.SlowReads> slow = PreLoadProbe.run(guards, this::scraper);
+    slow.ifPresent(
+        reads ->
+            observations =
+                new Observations(
+                    List.of(),
+                    List.of(),
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    reads.latency(),
+                    null));
+    return slow.map(PreLoadProbe.SlowReads::finding);
+  }
+
+  private Scraper scraper() {
+    return new Scraper(time, targets, cluster.access().tls().sslContext());
   }
 
   /** Measures the distance between members for a test that waits for them. No load runs yet. */
@@ -146,7 +171,7 @@ final class RunObservation implements AutoCloseable {
             probeReadsByMember);
   }
 
-  /** What was observed; empty if nothing was measured. */
+  /** What was observed; empty if nothing was measured, and the reads before the load were fast. */
   Optional<Observations> observations() {
     return Optional.ofNullable(observations);
   }
@@ -185,8 +210,7 @@ final class RunObservation implements AutoCloseable {
       throttledLatency(observed).ifPresent(findings::add);
     }
     if (known.stream().anyMatch(finding -> finding.code() == Finding.Code.PROBE_LATENCY)) {
-      WatcherSample.take(new Scraper(time, targets, cluster.access().tls().sslContext()), time)
-          .ifPresent(findings::add);
+      WatcherSample.take(scraper(), time).ifPresent(findings::add);
     }
     return findings;
   }

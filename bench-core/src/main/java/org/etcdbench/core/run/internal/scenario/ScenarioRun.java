@@ -155,15 +155,14 @@ final class ScenarioRun {
     LearnerChecks.leftOut(scenario.target(), guards.learners()).ifPresent(findings::add);
     EndpointChecks.leftOut(scenario.target(), before).ifPresent(findings::add);
     DatabaseChecks.size(scenario, before).ifPresent(findings::add);
-    try {
-      held.prefill().prepare(scenario, workload, guards);
-      KeysRead keysRead = KeysRead.before(scenario, cluster.control());
-      measure(guards, held.roundTrips(), context.onlyCpuTime());
-      findings.addAll(keysRead.after());
-    } catch (PrefillStoppedException e) {
-      // a capacity search would blame the finding on its trial's rate
-      findings.add(
-          e.protectiveStop().filter(stop -> followed.equals(LoadWatch.NONE)).orElseThrow(() -> e));
+    Optional<Finding> slowAlready =
+        position == 1 ? observation.probeBeforeLoad(guards) : Optional.empty();
+    if (slowAlready.isEmpty()) {
+      prefillAndMeasure(held, guards, context);
+    } else if (isTrial()) {
+      throw new ClusterException("the search did not start: " + slowAlready.get().message());
+    } else {
+      findings.add(slowAlready.get());
     }
     SpaceFindings.of(iterations).ifPresent(findings::add);
     findings.addAll(observation.findings(findings));
@@ -187,6 +186,23 @@ final class ScenarioRun {
     return new MeasuredRun(
         result(startedAt, before, after, iterations, observed).by(team.results()),
         ofParts.stream().map(part -> result(startedAt, before, after, part, null)).toList());
+  }
+
+  private void prefillAndMeasure(HeldCluster held, RunGuards guards, RunContext context)
+      throws ClusterException, InterruptedException {
+    try {
+      held.prefill().prepare(scenario, workload, guards);
+      KeysRead keysRead = KeysRead.before(scenario, cluster.control());
+      measure(guards, held.roundTrips(), context.onlyCpuTime());
+      findings.addAll(keysRead.after());
+    } catch (PrefillStoppedException e) {
+      findings.add(e.protectiveStop().filter(stop -> !isTrial()).orElseThrow(() -> e));
+    }
+  }
+
+  /** A capacity search would blame a stop before the load on its trial's rate. */
+  private boolean isTrial() {
+    return !followed.equals(LoadWatch.NONE);
   }
 
   private RunResult result(

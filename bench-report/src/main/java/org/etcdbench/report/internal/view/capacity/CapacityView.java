@@ -14,6 +14,7 @@ import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.OtherWrites;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -52,7 +53,7 @@ public final class CapacityView {
   private final List<String> changes;
   private final List<String> mistakes;
 
-  /** The conditions of a Kubernetes answer; empty for other loads. */
+  /** The conditions of a Kubernetes answer, and the traffic of other clients; may be empty. */
   private final String setup;
 
   /** How much a summary shows of each answer, from most to least. */
@@ -67,10 +68,13 @@ public final class CapacityView {
     this.answers = CapacityAnswer.of(result);
     this.mistakes = FailedCalls.ofTrials(result.scenarios());
     this.setup =
-        KubernetesSetup.sentence(
-                result.searches().stream().map(CapacityResult::scenario).toList(),
-                result.environment())
-            .orElse("");
+        Texts.join(
+            " ",
+            KubernetesSetup.sentence(
+                    result.searches().stream().map(CapacityResult::scenario).toList(),
+                    result.environment())
+                .orElse(""),
+            OtherWrites.of(result).map(OtherWrites::sentence).orElse(""));
     this.changes =
         CapacityChange.bySize(result).stream()
             .map(change -> RowWords.capitalized(change.sentence()))

@@ -106,7 +106,7 @@ final class ClientTable {
         !valid || row.verdict().withholds(Slo.Figure.MEAN)
             ? NONE
             : Units.ms(row.ok().meanNs() / Units.NS_PER_MS),
-        valid ? text(Forecast.p99Ms(row)) : NONE);
+        valid ? ForecastTables.p99(row) : NONE);
   }
 
   private static Column predicted(Forecast.Size size) {

@@ -11,6 +11,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecast.Range;
 
@@ -36,7 +37,6 @@ final class ForecastTables {
   }
 
   static Table.Line measured(ScenarioResult row) {
-    OptionalDouble p99Ms = Forecast.p99Ms(row);
     return Table.Line.of(
         Integer.toString(row.voters()),
         "measured",
@@ -44,10 +44,22 @@ final class ForecastTables {
             ? "-"
             : Units.ms(row.ok().meanNs() / Units.NS_PER_MS),
         "",
-        concurrent(row)
-            ? Units.number(row.okPerSec())
-            : p99Ms.isPresent() ? Units.ms(p99Ms.getAsDouble()) : "-",
+        concurrent(row) ? Units.number(row.okPerSec()) : p99(row),
         "");
+  }
+
+  /** A p99 that is withheld is shown as a range, without and with the requests' start delays. */
+  static String p99(ScenarioResult row) {
+    OptionalDouble p99Ms = Forecast.p99Ms(row);
+    if (p99Ms.isPresent()) {
+      return Units.ms(p99Ms.getAsDouble());
+    }
+    return row.ok().count() >= Metrics.LATENCY_P99.leastOk()
+            && row.verdict().withholds(Slo.Figure.P99)
+        ? Units.ms(row.okService().percentileNs(99) / Units.NS_PER_MS)
+            + " to "
+            + Units.ms(row.ok().percentileNs(99) / Units.NS_PER_MS)
+        : "-";
   }
 
   static Table.Line predicted(ScenarioResult row, Forecast.Size size) {

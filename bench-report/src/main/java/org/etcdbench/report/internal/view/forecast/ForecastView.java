@@ -20,6 +20,9 @@ import org.etcdbench.report.summary.internal.run.FaultTolerance;
 
 /** The measured and predicted write figures for each outcome of a plan. */
 public final class ForecastView {
+  private static final String STOPPED =
+      "The measurement was stopped to protect other clients. Its last run was a slow one and is left out, so the prediction may be too good.";
+
   private final Forecast forecast;
   private final List<Slo> slos;
 
@@ -55,9 +58,7 @@ public final class ForecastView {
   }
 
   private Document document(boolean charts) {
-    String status = forecast.predictsAnything() ? "PREDICTED" : "WITHHELD";
-    List<Block> blocks = new ArrayList<>();
-    blocks.add(Block.Answer.of(Tone.NEUTRAL, status, answer(), ""));
+    List<Block> blocks = new ArrayList<>(List.of(opening()));
     slos.forEach(slo -> blocks.add(target(slo)));
     for (Forecast.Test test : forecast.tests()) {
       if (charts) {
@@ -75,6 +76,15 @@ public final class ForecastView {
     }
     remarks(charts).forEach(remark -> blocks.add(new Block.Prose(remark)));
     return Document.of(title(), blocks);
+  }
+
+  private Block opening() {
+    if (!forecast.predictsAnything()) {
+      return Block.Answer.of(Tone.NEUTRAL, "WITHHELD", answer(), "");
+    }
+    return forecast.preliminary()
+        ? Block.Answer.of(Tone.WARN, "PRELIMINARY", answer(), STOPPED)
+        : Block.Answer.of(Tone.NEUTRAL, "PREDICTED", answer(), "");
   }
 
   private List<String> sizes() {
@@ -110,7 +120,9 @@ public final class ForecastView {
     for (Forecast.Test test : forecast.tests()) {
       lines.add(
           test.sizes().stream()
-              .map(size -> words(TargetCheck.of(slo, size)) + " " + ForecastAnswer.name(size))
+              .map(
+                  size ->
+                      words(TargetCheck.of(slo, forecast, size)) + " " + ForecastAnswer.name(size))
               .collect(
                   Collectors.joining(
                       ", ", slo.text() + " (" + test.load() + scope(test, slo) + "): ", ".")));
@@ -133,7 +145,12 @@ public final class ForecastView {
     return switch (check.verdict()) {
       case MET -> "met";
       case MISSED -> "missed";
-      case UNKNOWN -> check.figure().isEmpty() ? "not predicted" : "too close to tell";
+      case UNKNOWN -> {
+        if (check.metButForStop()) {
+          yield "not confirmed";
+        }
+        yield check.figure().isEmpty() ? "not predicted" : "too close to tell";
+      }
     };
   }
 

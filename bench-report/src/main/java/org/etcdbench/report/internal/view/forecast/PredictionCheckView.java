@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
@@ -109,24 +110,44 @@ public final class PredictionCheckView {
     if (all == 0) {
       return subject + " cannot be checked, because the measured latency was withheld.";
     }
-    List<String> missed =
-        Stream.concat(
-                check.clientChecks().stream()
-                    .filter(one -> !one.held())
-                    .map(PredictionCheckView::miss),
-                check.figures().stream().filter(one -> !one.held()).map(PredictionCheckView::miss))
-            .toList();
+    List<Miss> missed = misses(check);
     if (missed.isEmpty()) {
       return subject + " held for " + scope(check) + ".";
     }
+    boolean noise = missed.stream().allMatch(Miss::withinNoise);
+    String figures =
+        missed.stream()
+            .limit(noise ? 1 : all)
+            .map(Miss::text)
+            .collect(Collectors.joining(", and "));
     if (!check.clientChecks().isEmpty()
         && check.clientChecks().stream().allMatch(PredictionCheck.ClientCheck::held)) {
-      return subject + " held for " + scope(check) + ", but " + String.join(", and ", missed) + ".";
+      return subject + " held for " + scope(check) + ", but " + figures + ".";
+    }
+    if (noise) {
+      return subject + " may have held: " + figures + ".";
     }
     return subject
         + (missed.size() == all ? " did not hold: " : " held only in part: ")
-        + String.join(", and ", missed)
+        + figures
         + ".";
+  }
+
+  private record Miss(String figures, boolean withinNoise) {
+    String text() {
+      return figures + (withinNoise ? " (a miss within the measurement's own interval)" : "");
+    }
+  }
+
+  private static List<Miss> misses(PredictionCheck check) {
+    return Stream.concat(
+            check.clientChecks().stream()
+                .filter(one -> !one.held())
+                .map(one -> new Miss(miss(one), one.withinNoise())),
+            check.figures().stream()
+                .filter(one -> !one.held())
+                .map(one -> new Miss(miss(one), one.withinNoise())))
+        .toList();
   }
 
   private static String scope(PredictionCheck check) {

@@ -3,12 +3,14 @@ package org.etcdbench.report.internal.view.forecast;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Invocation;
+import org.etcdbench.core.result.internal.StopLimits;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.scaleout.SpreadWrites;
@@ -49,9 +51,13 @@ public final class SecondMeasurementView {
     ResultCommand command =
         overAllMembers(result, ResultCommand.of(result).with("--cluster-members"));
     List<String> notes = new ArrayList<>();
-    Optional<Duration> limit = higherLimit(result, sizes);
+    Optional<Duration> limit =
+        Stream.concat(
+                higherLimit(result, sizes).stream(),
+                new EarlyStop(result).limitAboveStop().stream())
+            .max(Comparator.naturalOrder());
     if (limit.isPresent()) {
-      command = command.withoutOverrides("stop-if").with("--stop-if", EarlyStop.rule(limit.get()));
+      command = command.withoutOverrides("stop-if").with("--stop-if", StopLimits.rule(limit.get()));
       notes.add(
           "This raises --stop-if, because slow members could otherwise stop the run. Other clients may wait "
               + Units.time((double) limit.get().toMillis())

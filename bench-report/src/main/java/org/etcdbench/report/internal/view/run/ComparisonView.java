@@ -7,6 +7,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.ResultNames;
 import org.etcdbench.report.compare.SizeSentence;
 import org.etcdbench.report.compare.SizeSentences;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -27,7 +28,8 @@ public final class ComparisonView {
 
   public static Document of(Comparison comparison, List<BenchResult> results) {
     boolean several = results.size() > 1;
-    Comparison shown = several ? comparison.shared() : comparison;
+    Comparison compared = several ? comparison.shared() : comparison;
+    Comparison shown = CompletedRuns.of(compared, results);
     List<Block> opening = new ArrayList<>();
     opening.add(
         new Block.Notes(
@@ -35,7 +37,7 @@ public final class ComparisonView {
                 .flatMap(
                     result -> FindingNotes.partial(result, several ? result.id() : "").stream())
                 .toList()));
-    Summary summary = Summary.of(shown, results);
+    Summary summary = Summary.of(compared, results);
     opening.addAll(AnswerView.ofComparison(summary));
     opening.addAll(Groups.map(SizeSentences.of(shown), SizeSentence::step, ComparisonView::step));
     if (shown.groups().isEmpty()) {
@@ -57,8 +59,9 @@ public final class ComparisonView {
       List<BenchResult> results,
       List<PredictionCheck> checks,
       List<String> warnings) {
-    Comparison shown = results.size() > 1 ? comparison.shared() : comparison;
-    Summary summary = Summary.of(shown, results);
+    Comparison compared = results.size() > 1 ? comparison.shared() : comparison;
+    Comparison shown = CompletedRuns.of(compared, results);
+    Summary summary = Summary.of(compared, results);
     List<Block> blocks =
         new ArrayList<>(
             SummaryView.withCharts(summary, shown)

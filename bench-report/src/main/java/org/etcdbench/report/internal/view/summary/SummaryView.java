@@ -63,7 +63,12 @@ public final class SummaryView {
         new Block.Graphic(
             () -> Stream.concat(Stream.of(contrast), tests.blocks(probe.table()).stream()).toList(),
             Stream.concat(tests.text(), probe.text().stream()).toList());
-    return new SummaryView(summary).document(bars, false);
+    Block.Answer answer = AnswerView.of(summary);
+    // a page begins with the reason, which for a reliable result only describes the method
+    boolean reliable =
+        summary.standing().badge() == Standing.Badge.RESULT && !answer.text().isEmpty();
+    return new SummaryView(summary)
+        .document(reliable ? answer.withReasonAsRemark() : answer, bars, false);
   }
 
   /** Summarizes two interleaved variants, with an interval for each change. */
@@ -80,7 +85,9 @@ public final class SummaryView {
     parts.add(environment.existingCluster() ? "existing cluster" : environment.cluster());
     if (!environment.usableCpus().isEmpty()) {
       String model = environment.cpuModel().isBlank() ? "" : " (" + environment.cpuModel() + ")";
-      parts.add(environment.usableCpus() + " CPUs" + model);
+      boolean elsewhere = environment.existingCluster() || environment.hosts() != null;
+      parts.add(
+          (elsewhere ? "load generator with " : "") + environment.usableCpus() + " CPUs" + model);
     }
     List<Integer> sizes =
         result.scenarios().stream()
@@ -118,6 +125,10 @@ public final class SummaryView {
   }
 
   private Document document(Block figures, boolean suggestNextStep) {
+    return document(AnswerView.of(summary), figures, suggestNextStep);
+  }
+
+  private Document document(Block.Answer answer, Block figures, boolean suggestNextStep) {
     List<Block.Note> targets = new ArrayList<>();
     for (Objective target : summary.objectives()) {
       target.outcomes().forEach(outcome -> targets.add(note(target, outcome)));
@@ -128,7 +139,7 @@ public final class SummaryView {
     return Document.of(
         summary.title(),
         List.of(
-            AnswerView.of(summary),
+            answer,
             new Block.Notes(targets),
             figures,
             new Block.Graphic(() -> facts(suggestNextStep), remarks())));

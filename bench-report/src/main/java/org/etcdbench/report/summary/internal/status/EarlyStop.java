@@ -4,15 +4,23 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.StopLimits;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.Results;
 
 /** Infers from its runs why a benchmark stopped early. */
@@ -22,11 +30,6 @@ public record EarlyStop(BenchResult result) {
 
   private static final String STOP_IF = "stop-if=";
   private static final Pattern LIMIT = Pattern.compile(">\\s*([\\w.]+)");
-
-  private static final Duration MAX_LIMIT = Duration.ofMinutes(1);
-
-  /** The margin of a suggested limit. A full benchmark sees slower requests than a short one. */
-  private static final int HEADROOM = 4;
 
   /**
    * The reason and what to do about it.
@@ -57,13 +60,22 @@ public record EarlyStop(BenchResult result) {
 
   /** What to do if the probe exceeded its limit; empty if it did not. */
   public Optional<String> limitAdvice() {
-    return Optional.of(
-            "Reads were slower than --stop-if allows. Lower the load, or raise the limit if other clients tolerate that.")
-        .filter(advice -> exceededLimit());
+    return slowWithoutLoad()
+        .map(finding -> RowWords.sentence(finding.message()))
+        .or(
+            () ->
+                Optional.of(
+                        "Reads were slower than --stop-if allows. Lower the load, or raise the limit if other clients tolerate that.")
+                    .filter(advice -> exceededLimit()));
   }
 
   /** Suggests a {@code --stop-if} limit that would let the stopped load run. */
   public Optional<String> higherLimit() {
+    return limitAboveStop().map(StopLimits::rule);
+  }
+
+  /** Like {@link #higherLimit}, as a time. */
+  public Optional<Duration> limitAboveStop() {
     if (!exceededLimit()) {
       return Optional.empty();
     }
@@ -75,8 +87,56 @@ public record EarlyStop(BenchResult result) {
             .filter(Double::isFinite)
             .max()
             .orElse(0);
-    double neededNs = HEADROOM * Math.max(slowestNs, (double) givenLimit().toNanos());
-    return Optional.of(rule(roundedUp(neededNs)));
+    double readNs = Math.max(slowestReadNs().orElse(0), (double) givenLimit().toNanos());
+    return Optional.of(StopLimits.above(Math.max(slowestNs, readNs)));
+  }
+
+  /** The probe's slowest read in the stopped run; empty if it was stopped during its warm-up. */
+  private OptionalLong slowestReadNs() {
+    return CompletedRuns.stoppedRun(result)
+        .flatMap(RunResult::observations)
+        .map(Observations::probeReads)
+        .stream()
+        .mapToLong(Latency::maxNs)
+        .findFirst();
+  }
+
+  /** Why the stopped run is left out of the figures; empty unless it is. */
+  public Optional<String> omission() {
+    return CompletedRuns.shortenedTest(result)
+        .map(test -> omission(test, CompletedRuns.stoppedRun(result).orElseThrow()));
+  }
+
+  private String omission(ScenarioResult test, RunResult stopped) {
+    List<ScenarioResult> tests =
+        result.scenarios().stream().filter(row -> !row.scenario().partOfAnother()).toList();
+    String run =
+        "Run "
+            + stopped.run()
+            + (tests.size() == 1 ? "" : " of " + RowWords.of(tests, Set.of()).of(test));
+    String reads =
+        slowestReadNs().stream()
+            .mapToObj(ns -> "their reads took up to " + Units.time(ns / Units.NS_PER_MS))
+            .findFirst()
+            .orElse("their reads were slower than --stop-if allows");
+    return run
+        + " was stopped to protect other clients, because "
+        + (exceededLimit() ? reads : "the leader changed")
+        + (CompletedRuns.compacted(stopped) ? " during a compaction" : "")
+        + ". That "
+        + (exceededLimit() ? "slow " : "")
+        + "run is left out, so the figures may be too good.";
+  }
+
+  /** The finding of reads that were too slow before any load; empty if they were not. */
+  private Optional<Finding> slowWithoutLoad() {
+    return CompletedRuns.stoppedRun(result)
+        .filter(run -> run.iterations().isEmpty() && slowestReadNs().isPresent())
+        .flatMap(
+            run ->
+                run.findings().stream()
+                    .filter(finding -> finding.code() == Finding.Code.PROBE_LATENCY)
+                    .findFirst());
   }
 
   /**
@@ -86,21 +146,8 @@ public record EarlyStop(BenchResult result) {
   public Optional<Duration> limitAllowing(double readNs) {
     boolean inProfile =
         result.profile().text().lines().anyMatch(line -> line.startsWith("stop-if:"));
-    return Optional.of(roundedUp(readNs))
+    return Optional.of(StopLimits.atLeast(readNs))
         .filter(limit -> !inProfile && isGuarded() && limit.compareTo(givenLimit()) > 0);
-  }
-
-  /** The value of {@code --stop-if} for a limit. */
-  public static String rule(Duration limit) {
-    return "p99>" + Durations.format(limit);
-  }
-
-  private static Duration roundedUp(double neededNs) {
-    return LongStream.of(500, 1_000, 2_000, 5_000, 10_000, 30_000)
-        .mapToObj(Duration::ofMillis)
-        .filter(round -> round.toNanos() >= neededNs)
-        .findFirst()
-        .orElse(MAX_LIMIT);
   }
 
   /** Whether the benchmark failed on SSH hosts, with no crash in a run that resuming would keep. */
@@ -132,12 +179,7 @@ public record EarlyStop(BenchResult result) {
   }
 
   private boolean stoppedByElection() {
-    return result.environment().existingCluster()
-        && isGuarded()
-        && runs()
-            .max(Comparator.comparingInt(RunResult::position))
-            .filter(last -> Results.has(last.findings(), Finding.Code.LEADER_CHANGED))
-            .isPresent();
+    return !exceededLimit() && CompletedRuns.stoppedRun(result).isPresent();
   }
 
   /** Empty for capacity and disturb results, whose findings do not stop the benchmark. */
