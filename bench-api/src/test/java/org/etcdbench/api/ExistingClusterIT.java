@@ -115,14 +115,14 @@ class ExistingClusterIT {
 
   @Test
   @SystemTest
-  void stopsByDefaultWhenOtherClientsWaitAndStillDeletesItsKeys() throws Exception {
+  void sendsNoLoadByDefaultIfOtherClientsAlreadyWait() throws Exception {
     try (SlowLink link = SlowLink.to(cluster.endpoints().get(0).uri())) {
       // the default limit is 100 ms
       link.delayResponses(Duration.ofMillis(110));
 
       assertThatThrownBy(puts("bench", link.url()).time(Duration.ofSeconds(20)).runs(2)::run)
           .isInstanceOf(BenchException.class)
-          .hasMessageContainingAll("stopped after run 1 of 2", "stop-if p99>100ms");
+          .hasMessageContainingAll("stopped before run 1 of 2", "stop-if p99>100ms");
     }
     assertThat(raw.count()).isEqualTo(1);
   }

@@ -67,6 +67,7 @@ abstract class GuardContract {
     METRICS_URLS,
     PROFILE_ACCESS,
     PREFILL,
+    SLOW_WITHOUT_LOAD,
     SLOW_CLIENTS(Trouble.Kind.PROBE_LATENCY),
     LEADER_CHANGE(Trouble.Kind.LEADER_CHANGED),
     LOST_MEMBER(Trouble.Kind.MEMBER_LOST),
@@ -133,6 +134,7 @@ abstract class GuardContract {
           case METRICS_URLS -> () -> refusesToExceedTheQuota(this::nameTheMetricsUrl);
           case PROFILE_ACCESS -> () -> refusesToExceedTheQuota(this::startWithAUserInTheProfile);
           case PREFILL -> this::stopsThePrefillForSlowClients;
+          case SLOW_WITHOUT_LOAD -> this::sendsNoLoadToSlowClients;
           case SLOW_CLIENTS -> this::yieldsToSlowClients;
           case LEADER_CHANGE -> this::noticesALeaderChange;
           case LOST_MEMBER -> this::noticesALostMember;
@@ -192,35 +194,52 @@ abstract class GuardContract {
 
   private void stopsThePrefillForSlowClients() throws Exception {
     start(1);
-    try (SlowLink link = slowLink()) {
-      long before = raw.revision();
+    long before = raw.revision();
 
-      requireStop(
-          call("operation: range, target: all, key-space: 100_000", 50, ENDLESS),
-          "prefill was stopped");
+    requireStop(
+        slowedDuring("operation: range, target: all, key-space: 100_000"), "prefill was stopped");
 
-      assertThat(raw.revision() - before)
-          .as("transactions of 100 keys via %s", link.url())
-          .isLessThan(500);
-    }
+    assertThat(raw.revision() - before).as("transactions of 100 keys").isLessThan(500);
   }
 
-  private void yieldsToSlowClients() throws Exception {
+  /** An observation starts paused instead. */
+  private void sendsNoLoadToSlowClients() throws Exception {
     start(1);
-    try (SlowLink link = slowLink()) {
-      Duration length = observes ? OBSERVED : ENDLESS;
+    try (SlowLink link = link("max>1ms")) {
+      link.delayResponses(Duration.ofMillis(2));
+      long before = raw.revision();
 
-      EntryPoint.Outcome outcome = call("operation: put, target: all", 50, length);
+      EntryPoint.Outcome outcome =
+          call("operation: put, target: all", 50, observes ? OBSERVED : ENDLESS);
 
       if (observes) {
         assertThat(outcome.codes()).contains(Finding.Code.LOAD_PAUSED);
         assertThat(outcome.saved().orElseThrow().scenarios().get(0).runs().get(0).measured())
-            .as("the load via %s was paused", link.url())
             .singleElement()
-            .matches(iteration -> iteration.windowNs() < length.toNanos() * 2 / 3);
+            .matches(iteration -> iteration.windowNs() < OBSERVED.toNanos() * 2 / 3);
       } else {
-        requireStop(outcome, "stop-if max>1ms");
+        requireStop(outcome, "without the load");
+        assertThat(raw.revision() - before)
+            .as("the run's marker and its deletion")
+            .isLessThanOrEqualTo(2);
       }
+    }
+  }
+
+  private void yieldsToSlowClients() throws Exception {
+    if (observes) {
+      sendsNoLoadToSlowClients();
+      return;
+    }
+    start(1);
+
+    requireStop(slowedDuring("operation: put, target: all"), "stop-if max>500ms");
+  }
+
+  /** Reads become too slow once the writes have begun. */
+  private EntryPoint.Outcome slowedDuring(String test) throws Exception {
+    try (SlowLink link = link("max>500ms")) {
+      return duringTheLoad(test, ENDLESS, () -> link.delayResponses(Duration.ofMillis(600)));
     }
   }
 
@@ -325,11 +344,10 @@ abstract class GuardContract {
   }
 
   /** Routes requests through a link so slow that every probe exceeds the limit. */
-  private SlowLink slowLink() throws IOException {
+  private SlowLink link(String limit) throws IOException {
     SlowLink link = SlowLink.to(urls.get(0));
-    link.delayResponses(Duration.ofMillis(2));
     urls = List.of(link.url());
-    settings = "stop-if: 'max>1ms'";
+    settings = "stop-if: '" + limit + "'";
     return link;
   }
 

@@ -127,7 +127,7 @@ class ScaleOutCommandsTest {
 
     assertThat(compare("after", "-o " + format))
         .containsSubsequence(
-            "RESULT", "18x", "55x", "82.3 ms", "cp-4", "prediction held", " to 45.");
+            "RESULT", "82.3 ms", "18x", "55x", "cp-4", "prediction held", " to 45.");
   }
 
   @ParameterizedTest

@@ -36,6 +36,7 @@ import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.run.internal.scenario.MeasuredRows;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
+import org.etcdbench.core.run.internal.scenario.PreLoadProbe;
 import org.etcdbench.core.run.internal.scenario.RunContext;
 import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.scenario.IterationLength;
@@ -156,6 +157,9 @@ public final class CapacityBenchmark {
       throws ClusterException, InterruptedException {
     Cluster cluster = held.cluster();
     warmUp(cluster, test.members());
+    if (position == 0) {
+      PreLoadProbe.require(cluster, plan, time);
+    }
     RecoveryProbe probe = new RecoveryProbe(session, held, test, plan);
     List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test));
     double mostPerSec = ((OpenLoad) test.load()).warmupPerSec();

@@ -26,8 +26,11 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.result.member.MemberEntry;
+import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -322,6 +325,35 @@ class CausesTest {
 
     assertThat(cause.kind()).isEqualTo(Kind.WAL_FSYNC);
     assertThat(cause.text()).startsWith("slow WAL syncs: fsync p99 12.0 ms");
+  }
+
+  @Test
+  void findsNoBottleneckInThePercentilesOfARateThatWasServed() {
+    Cause cause = ofFixedRate(ObservationsBuilder.members(3).syncs(1, 480, 12).commits(3, 100, 30));
+
+    assertThat(cause.kind()).isEqualTo(Kind.NONE);
+    assertThat(cause.also()).isEmpty();
+    assertThat(cause.text()).containsSubsequence("no bottleneck", "WAL syncs", "backend commits");
+  }
+
+  @Test
+  void blamesSlowSyncsAtAFixedRateIfAMemberLoggedAStall() {
+    ObservationsBuilder stalled =
+        ObservationsBuilder.members(3)
+            .syncs(1, 480, 12)
+            .logged(1, LogEvents.Kind.SLOW_FDATASYNC, 1, 1_200);
+
+    assertThat(ofFixedRate(stalled).kind()).isEqualTo(Kind.WAL_FSYNC);
+  }
+
+  /** Writes at 50/s, which take 30 ms. */
+  private Cause ofFixedRate(ObservationsBuilder watched) {
+    Scenario open =
+        PUT.with(
+            new OpenLoad(1, new Rate.Constant(50), Arrival.CONSTANT, 100),
+            PUT.warmup(),
+            PUT.measurement());
+    return cause(open, observed(samples.run(PUT, 1, 30, 0), watched.observations()));
   }
 
   /** Writes of 100 clients, which take 30 ms. */

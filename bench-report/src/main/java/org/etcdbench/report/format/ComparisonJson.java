@@ -74,7 +74,7 @@ public final class ComparisonJson {
           .put("name", RowLabels.ofAllKeys().of(omission.row()))
           .put("reason", omission.reason().name().toLowerCase(Locale.ROOT));
     }
-    JsonFormat.write(object, comparison, out);
+    JsonFormat.write(object, comparison, results, out);
   }
 
   /** Writes {@code comparison.json}, which compares the rows of a result by the default key. */
@@ -92,6 +92,6 @@ public final class ComparisonJson {
     object.put("etcd_version", result.environment().etcdVersion());
     AnswerJson.put(object, result, Summary.of(result, comparison, result.profile().objectives()));
     StorageJson.put(object, result);
-    JsonFormat.write(object, comparison, out);
+    JsonFormat.write(object, comparison, List.of(result), out);
   }
 }

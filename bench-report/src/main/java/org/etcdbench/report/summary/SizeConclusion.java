@@ -103,6 +103,10 @@ record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String co
                   one -> phrase(one, repeated) + (isEstimate(one) && !allEstimated ? ESTIMATE : ""))
               .collect(Collectors.joining(isStated(ofSize.get(0)) ? " and " : ", and about ")));
     }
+    if (named.size() == 1 && isStated(named.get(0)) && isMeasuredLatency(named.get(0))) {
+      text.append(": ")
+          .append(ChangeText.instead(named.get(0).other().figure(), named.get(0).base().figure()));
+    }
     if (allEstimated) {
       text.append(ESTIMATE);
     } else if (!conditions.isEmpty() && named.stream().noneMatch(SizeConclusion::isEstimate)) {
@@ -200,6 +204,12 @@ record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String co
 
   private static boolean isThroughput(HeadlineChange change) {
     return change.metric().equals(Metrics.QPS);
+  }
+
+  private static boolean isMeasuredLatency(HeadlineChange change) {
+    return !isEstimate(change)
+        && !isThroughput(change)
+        && change.quantity() == HeadlineChange.Quantity.LATENCY_MS;
   }
 
   private static boolean isEstimate(HeadlineChange change) {

@@ -73,7 +73,8 @@ class ComparedCostsTest {
   @Test
   void jsonHasARatioForEachMeasuredCost() throws IOException {
     ObjectNode json = new ObjectMapper().createObjectNode();
-    JsonFormat.write(json, Comparison.by(ScenarioKey.MEMBERS, withCpuTime()), new StringBuilder());
+    JsonFormat.write(
+        json, Comparison.by(ScenarioKey.MEMBERS, withCpuTime()), List.of(), new StringBuilder());
     JsonNode ratios = json.at("/rows/1/ratio");
 
     assertThat(ratios.at("/cpu/low").asDouble()).isCloseTo(7.0 / 3, within(0.01));

@@ -4,7 +4,6 @@ import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +43,7 @@ public final class LatencyProbe implements AutoCloseable {
   /** Matches the timeout of etcd's own clients. A pending probe counts as slow much earlier. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** A member is named if it had at least this share of the slowest member's slow reads. */
+  /** A member is named if it had several slow reads, and this share of the worst member's. */
   private static final double NAMED_SHARE = 0.25;
 
   private final List<LatencyLimit> limits;
@@ -185,8 +184,10 @@ public final class LatencyProbe implements AutoCloseable {
     Map<String, Long> slow =
         RecentProbes.exceeding(limit, probes, nowNs).stream()
             .collect(Collectors.groupingBy(Probe::member, Collectors.counting()));
+    long most = slow.values().stream().max(Long::compare).orElse(0L);
+    double least = Math.min(most, Math.max(2, NAMED_SHARE * most));
     return slow.entrySet().stream()
-        .filter(member -> member.getValue() >= NAMED_SHARE * Collections.max(slow.values()))
+        .filter(member -> member.getValue() >= least)
         .map(Map.Entry::getKey)
         .sorted()
         .toList();

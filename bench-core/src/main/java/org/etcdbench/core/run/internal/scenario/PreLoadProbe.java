@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
+import org.etcdbench.core.cluster.Cluster;
+import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.diagnosis.internal.LatencyMetric;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
+import org.etcdbench.core.observe.metrics.MetricsTarget;
 import org.etcdbench.core.observe.metrics.Scraper;
 import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.observe.probe.LatencyProbe;
@@ -20,6 +22,7 @@ import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.time.Time;
 
@@ -27,7 +30,7 @@ import org.etcdbench.core.time.Time;
  * Finds out whether other clients' reads exceed their limit without any load. A guard would stop
  * the load at once, and a lower load would not help.
  */
-final class PreLoadProbe {
+public final class PreLoadProbe {
   /** Six reads from each member. */
   private static final Duration WINDOW = Duration.ofMillis(1250);
 
@@ -41,15 +44,34 @@ final class PreLoadProbe {
 
   private PreLoadProbe() {}
 
+  /**
+   * Refuses a load that has no run to hold the finding.
+   *
+   * @throws ClusterException if reads are too slow
+   */
+  public static void require(Cluster cluster, Plan plan, Time time)
+      throws ClusterException, InterruptedException {
+    if (cluster.managed() || plan.stopRules().latencies().isEmpty()) {
+      return;
+    }
+    List<MetricsTarget> targets = MetricsTargets.of(plan.observe(), cluster, time);
+    Optional<SlowReads> slow = run(RunGuards.all(cluster, plan.stopRules(), time), targets);
+    if (slow.isPresent()) {
+      throw new ClusterException(
+          "no load was sent, to protect the cluster's other clients: "
+              + slow.get().finding().message());
+    }
+  }
+
   /** Empty if the load may start. Returns at once if no limit applies, as on managed members. */
-  static Optional<SlowReads> run(RunGuards guards, Supplier<Scraper> scrapers)
+  static Optional<SlowReads> run(RunGuards guards, List<MetricsTarget> targets)
       throws InterruptedException {
     List<LatencyLimit> limits = guards.rules().latencies();
     if (limits.isEmpty()) {
       return Optional.empty();
     }
     Time time = guards.time();
-    Scraper scraper = scrapers.get();
+    Scraper scraper = new Scraper(time, targets, guards.cluster().access().tls().sslContext());
     long limitNs = limits.stream().mapToLong(one -> one.limit().toNanos()).min().orElseThrow();
     List<Endpoint> voters = guards.voters(guards.cluster().endpoints());
     try (LatencyProbe probe = LatencyProbe.startOnEach(guards.cluster(), voters, time)) {

@@ -67,7 +67,7 @@ final class RunObservation implements AutoCloseable {
 
   /** Probes the members without a load. Returns a finding if the load must not start. */
   Optional<Finding> probeBeforeLoad(RunGuards guards) throws InterruptedException {
-    Optional<PreLoadProbe.SlowReads> slow = PreLoadProbe.run(guards, this::scraper);
+    Optional<PreLoadProbe.SlowReads> slow = PreLoadProbe.run(guards, targets);
     slow.ifPresent(
         reads ->
             observations =
@@ -83,10 +83,6 @@ final class RunObservation implements AutoCloseable {
                     reads.latency(),
                     null));
     return slow.map(PreLoadProbe.SlowReads::finding);
-  }
-
-  private Scraper scraper() {
-    return new Scraper(time, targets, cluster.access().tls().sslContext());
   }
 
   /** Measures the distance between members for a test that waits for them. No load runs yet. */
@@ -210,7 +206,8 @@ final class RunObservation implements AutoCloseable {
       throttledLatency(observed).ifPresent(findings::add);
     }
     if (known.stream().anyMatch(finding -> finding.code() == Finding.Code.PROBE_LATENCY)) {
-      WatcherSample.take(scraper(), time).ifPresent(findings::add);
+      WatcherSample.take(new Scraper(time, targets, cluster.access().tls().sslContext()), time)
+          .ifPresent(findings::add);
     }
     return findings;
   }

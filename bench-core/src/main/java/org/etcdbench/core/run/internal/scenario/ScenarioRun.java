@@ -155,14 +155,12 @@ final class ScenarioRun {
     LearnerChecks.leftOut(scenario.target(), guards.learners()).ifPresent(findings::add);
     EndpointChecks.leftOut(scenario.target(), before).ifPresent(findings::add);
     DatabaseChecks.size(scenario, before).ifPresent(findings::add);
+    // a search probes before its first trial
     Optional<Finding> slowAlready =
-        position == 1 ? observation.probeBeforeLoad(guards) : Optional.empty();
+        position == 1 && !isTrial() ? observation.probeBeforeLoad(guards) : Optional.empty();
+    slowAlready.ifPresent(findings::add);
     if (slowAlready.isEmpty()) {
       prefillAndMeasure(held, guards, context);
-    } else if (isTrial()) {
-      throw new ClusterException("the search did not start: " + slowAlready.get().message());
-    } else {
-      findings.add(slowAlready.get());
     }
     SpaceFindings.of(iterations).ifPresent(findings::add);
     findings.addAll(observation.findings(findings));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
@@ -20,6 +21,7 @@ import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.internal.MemberClients;
 import org.etcdbench.report.compare.internal.ProbeReads;
+import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.view.run.FindingNotes;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.Interval;
@@ -43,8 +45,12 @@ public final class JsonFormat {
 
   private JsonFormat() {}
 
-  /** Adds the comparison to {@code object}, then writes the object. */
-  public static void write(ObjectNode object, Comparison comparison, Appendable out)
+  /**
+   * Adds the comparison of these results to {@code object}, then writes the object. Rows are as
+   * stored, whereas the figures of other clients and members match the summary.
+   */
+  public static void write(
+      ObjectNode object, Comparison comparison, List<BenchResult> results, Appendable out)
       throws IOException {
     object.put("compared_by", comparison.key().label());
     object.put("base", comparison.base().orElse(null));
@@ -71,12 +77,13 @@ public final class JsonFormat {
         }
       }
     }
-    ProbeReads.of(comparison).stream()
+    Comparison completed = CompletedRuns.of(comparison, results);
+    ProbeReads.of(completed).stream()
         .flatMap(List::stream)
         .forEach(
             reads ->
                 putReads(object.withArrayProperty("probe_reads").addObject(), comparison, reads));
-    MemberClients.of(comparison).forEach(test -> putClients(object, comparison, test));
+    MemberClients.of(completed).forEach(test -> putClients(object, comparison, test));
     JsonText.write(object, out);
   }
 

@@ -45,6 +45,9 @@ public record EarlyStop(BenchResult result) {
           + Words.list(hosts)
           + " was lost. Restore it before you continue.";
     }
+    if (slowWithoutLoad().isPresent() && runs().allMatch(run -> run.iterations().isEmpty())) {
+      return "No load was sent. " + limitAdvice().orElseThrow();
+    }
     String protective = "Stopped" + when + " to protect other clients";
     if (exceededLimit()) {
       return protective + ". " + limitAdvice().orElseThrow();
