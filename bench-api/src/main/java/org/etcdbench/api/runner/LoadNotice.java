@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,11 +14,14 @@ import org.etcdbench.core.cluster.PrefixKeys;
 import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.WindowMargins;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.CapacityPlan;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.WriteForecast;
+import org.etcdbench.core.run.internal.capacity.CautiousSearch;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
@@ -57,6 +61,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + time(added)
             + " in total"
             + replacing,
+        "after each run",
         stops());
   }
 
@@ -69,12 +74,42 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         + " at its full load";
   }
 
-  List<String> ofSearches() {
+  /** Returns the notice for searches, with the steps of the one that starts highest. */
+  List<String> ofSearches(CapacityPlan capacity) {
+    List<CautiousSearch> searches =
+        capacity.plan().scenarios().stream()
+            .map(test -> new CautiousSearch(capacity, test))
+            .toList();
+    // a higher percentile needs more requests, so its test may start at a higher rate
+    List<List<Double>> all = searches.stream().map(CautiousSearch::stepsPerSec).distinct().toList();
+    List<Double> steps = Collections.max(all, Comparator.comparing(one -> one.get(0)));
+    List<String> rates = steps.stream().map(LoadNotice::exactly).toList();
+    double idlePerSec = searches.get(0).idlePerSec();
+    String idle =
+        idlePerSec > steps.get(0)
+            ? exactly(idlePerSec)
+                + " requests/s for a few seconds to measure the idle cluster; then "
+            : "";
+    String rise =
+        rates.size() == 1
+            ? ""
+            : " and, unless one fails, rise to " + Words.list(rates.subList(1, rates.size()));
     return lines(
-        "starts at a tenth of "
-            + Units.grouped(footprint.peak().requestsPerSec(), 0)
-            + " requests/s or less, and never exceeds that rate",
+        idle
+            + "trials start at "
+            + (all.size() == 1 ? "" : "up to ")
+            + rates.get(0)
+            + " requests/s"
+            + rise
+            + "; no trial exceeds "
+            + rates.get(rates.size() - 1)
+            + " requests/s",
+        "after each search",
         stops());
+  }
+
+  private static String exactly(double perSec) {
+    return Units.grouped(perSec, 2).replaceFirst("\\.?0+$", "");
   }
 
   /** Returns the notice for concurrent loads on a changing cluster. */
@@ -88,6 +123,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
             + Units.grouped(footprint.peak().requestsPerSec(), 0)
             + " requests/s for up to "
             + Durations.format(length),
+        "at the end",
         pauses
             + "; continues through leader changes; stops before a database is full, or on Ctrl-C");
   }
@@ -99,7 +135,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
         + QuotaLimits.HOW_TO_STATE;
   }
 
-  private List<String> lines(String load, String stops) {
+  private List<String> lines(String load, String cleanup, String stops) {
     List<String> lines = new ArrayList<>(List.of(members(), "Load: " + load, peak()));
     extension().ifPresent(lines::add);
     lines.addAll(compactions());
@@ -125,7 +161,9 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     lines.add(
         cluster.safety().keepKeys()
             ? "Cleanup: none; the keys are kept"
-            : "Cleanup: the keys are deleted after each run, at up to "
+            : "Cleanup: the keys are deleted "
+                + cleanup
+                + ", at up to "
                 + Units.grouped(PrefixKeys.DELETIONS_PER_SEC, 0)
                 + " keys/s");
     lines.add(stops);

@@ -255,7 +255,7 @@ record Planner(
     return planned(
         List.of(new Job(plan.source().name() + "-capacity", plan, options.site())),
         planner.expected(search),
-        notice(most, LoadFootprint.of(most), LoadNotice::ofSearches),
+        notice(most, LoadFootprint.of(most), notice -> notice.ofSearches(search)),
         List.of(),
         (sessions, listener) ->
             List.of(new CapacityBenchmark(search, sessions.get(0), listener.searches()).run()));

@@ -3,17 +3,29 @@ package org.etcdbench.api.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.etcdbench.core.access.Access;
+import org.etcdbench.core.capacity.Effort;
+import org.etcdbench.core.capacity.Lateness;
+import org.etcdbench.core.capacity.Proposal;
+import org.etcdbench.core.capacity.Search;
+import org.etcdbench.core.capacity.Trial;
 import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.run.CapacityPlan;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.capacity.CautiousSearch;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,11 +59,15 @@ class LoadNoticeTest {
   }
 
   private static List<String> notice(Plan plan, int named, boolean keep) {
+    return of(plan, named, keep).ofRuns(Duration.ZERO);
+  }
+
+  private static LoadNotice of(Plan plan, int named, boolean keep) {
     Safety safety = new Safety(false, keep, false, Set.of(), 0, OptionalLong.empty());
     ExistingMembers cluster =
         new ExistingMembers(
             List.of(), Access.OPEN, safety, listed(3), List.of(), members(named), Time.SYSTEM);
-    return new LoadNotice(cluster, plan, LoadFootprint.of(plan)).ofRuns(Duration.ZERO);
+    return new LoadNotice(cluster, plan, LoadFootprint.of(plan));
   }
 
   @ParameterizedTest
@@ -126,5 +142,97 @@ class LoadNoticeTest {
 
     assertThat(String.join(" ", notice(plan, 3, false)).replace(",", ""))
         .contains("at most " + ofFourRuns);
+  }
+
+  private static CapacityPlan search(
+      Effort effort, @Nullable Double atLeast, @Nullable Double most, String targets) {
+    return new CapacityPlanner(new Experiment.Capacity(effort, atLeast, most))
+        .plan(
+            TestProfiles.plan(
+                "{ slo: [" + targets + "], scenarios: [{ operation: [put, range] }] }"));
+  }
+
+  private static String load(CapacityPlan search) {
+    return of(search.plan(), 3, false).ofSearches(search).get(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          500 |      | put.p99<50ms | trials start at 125 requests/s and, unless one fails, rise to 250 and 500; no trial exceeds 500 requests/s
+          250 | 9000 | put.p99<50ms | trials start at 62.5 requests/s and, unless one fails, rise to 125 and 250; no trial exceeds 250 requests/s
+              | 2000 | put.p99<50ms | trials start at 200 requests/s and, unless one fails, rise to 300, 450, 675, 1,010, 1,520 and 2,000; no trial exceeds 2,000 requests/s
+          100 |      | put.p99<50ms | 50 requests/s for a few seconds to measure the idle cluster; then trials start at 25 requests/s and, unless one fails, rise to 50 and 100; no trial exceeds 100 requests/s
+          """)
+  void announcesTheStepsOfASearch(
+      @Nullable Double atLeast, @Nullable Double most, String target, String expected) {
+    assertThat(load(search(Effort.QUICK, atLeast, most, target))).isEqualTo("Load: " + expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          QUICK    | 500 |       | put.p99<50ms
+          THOROUGH | 333 | 9000  | put.p99<50ms
+          QUICK    |     | 2000  | put.p99<50ms
+          QUICK    |     | 2000  | put.p99.9<50ms
+          QUICK    |     | 2000  | put.p50<50ms, range.p99.9<50ms
+          STANDARD |     | 17    | put.p50<50ms
+          STANDARD |     | 77777 | put.p99<50ms
+          """)
+  void noTrialExceedsItsAnnouncedStepWhicheverTrialsFail(
+      Effort effort, @Nullable Double atLeast, @Nullable Double most, String targets) {
+    CapacityPlan capacity = search(effort, atLeast, most, targets);
+    String line = load(capacity);
+    List<Double> announced =
+        Pattern.compile("\\d(?:[\\d,.]*\\d)?")
+            .matcher(line.substring(line.indexOf("trials start")))
+            .results()
+            .map(number -> Double.valueOf(number.group().replace(",", "")))
+            .distinct()
+            .toList();
+    List<List<Double>> unfailing = new ArrayList<>();
+
+    for (Scenario test : capacity.plan().scenarios()) {
+      unfailing.add(proposed(capacity, test, 0).stream().distinct().toList());
+      for (int failures = 0; failures < 32; failures++) {
+        List<Double> rates = proposed(capacity, test, failures);
+        for (int i = 0; i < rates.size(); i++) {
+          assertThat(rates.get(i))
+              .as("trial %d of %s after '%s'", i + 1, rates, line)
+              .isLessThanOrEqualTo(announced.get(Math.min(i, announced.size() - 1)));
+        }
+      }
+    }
+
+    assertThat(unfailing).contains(announced);
+  }
+
+  /** The rates of up to ten trials, each of which fails if its bit in {@code failures} is set. */
+  private static List<Double> proposed(CapacityPlan capacity, Scenario test, int failures) {
+    Search search = new CautiousSearch(capacity, test).start();
+    List<Double> rates = new ArrayList<>();
+    for (Optional<Proposal> next = search.next();
+        next.isPresent() && rates.size() < 10;
+        next = search.next()) {
+      double perSec = next.get().perSec();
+      double seconds = (double) next.get().longest().toSeconds();
+      int episodes = ((failures >> rates.size()) & 1) * 6;
+      double each = seconds / 10;
+      Lateness lateness =
+          new Lateness(
+              seconds,
+              Math.round(perSec * seconds),
+              episodes,
+              episodes * each,
+              episodes * each * each);
+      search.ended(new Trial(perSec, false, List.of(lateness)), Duration.ofSeconds(10));
+      rates.add(perSec);
+    }
+    return rates;
   }
 }

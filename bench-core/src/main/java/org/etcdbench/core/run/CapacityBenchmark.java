@@ -28,6 +28,7 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.run.internal.capacity.BetweenTrials;
+import org.etcdbench.core.run.internal.capacity.CautiousSearch;
 import org.etcdbench.core.run.internal.capacity.RateTrials;
 import org.etcdbench.core.run.internal.capacity.RecoveryProbe;
 import org.etcdbench.core.run.internal.prefill.InitialData;
@@ -52,9 +53,6 @@ import org.etcdbench.core.verdict.Judge;
  * ordinary runs, with their requests and member metrics, even after a failure.
  */
 public final class CapacityBenchmark {
-  /** On an existing cluster, a search begins at this share of the highest allowed rate. */
-  private static final double FIRST_SHARE = 0.1;
-
   /** On managed members, a search begins at this share of the closed-loop throughput. */
   private static final double GUESS_SHARE = 0.6;
 
@@ -190,19 +188,17 @@ public final class CapacityBenchmark {
       List<Criterion> criteria,
       double mostPerSec)
       throws ClusterException, InterruptedException {
-    Effort effort = capacity.effort();
-    // also warms up managed members
-    double closedPerSec = cluster.managed() ? probe.closedPerSec(CLOSED) : mostPerSec;
-    Optional<Double> asked = capacity.asked();
-    if (asked.isPresent()) {
-      return new RateCheck(effort, criteria, asked.get(), !cluster.managed());
+    if (!cluster.managed()) {
+      return new CautiousSearch(capacity, test).start();
     }
-    RateSearch search =
-        cluster.managed()
-            ? RateSearch.near(effort, criteria, closedPerSec * GUESS_SHARE, mostPerSec)
-            : new RateSearch(effort, criteria, mostPerSec * FIRST_SHARE, mostPerSec);
-    // only a long trial would contain the API servers' compaction, and so measure another load
-    return test.apiServers().isPresent() ? search.withoutLongTrials() : search;
+    Effort effort = capacity.effort();
+    // also warms up the members
+    double closedPerSec = probe.closedPerSec(CLOSED);
+    Optional<Double> asked = capacity.asked();
+    return asked.isPresent()
+        ? new RateCheck(effort, criteria, asked.get(), false)
+        : RateTrials.suited(
+            RateSearch.near(effort, criteria, closedPerSec * GUESS_SHARE, mostPerSec), test);
   }
 
   /** Runs the trials, returning a failure or interrupt as an outcome to keep earlier results. */

@@ -13,6 +13,7 @@ import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.capacity.Lateness;
 import org.etcdbench.core.capacity.Proposal;
 import org.etcdbench.core.capacity.RateCheck;
+import org.etcdbench.core.capacity.RateSearch;
 import org.etcdbench.core.capacity.Search;
 import org.etcdbench.core.capacity.Trial;
 import org.etcdbench.core.cluster.ClusterException;
@@ -236,6 +237,11 @@ public final class RateTrials {
         .filter(observed -> !observed.here().isEmpty())
         .map(Observations::machine)
         .map(MachineUse::stolenPct);
+  }
+
+  /** Only a long trial would contain the API servers' compaction, and so measure another load. */
+  public static Search suited(RateSearch search, Scenario test) {
+    return test.apiServers().isPresent() ? search.withoutLongTrials() : search;
   }
 
   /** Returns the scenario that identifies a rate's row, regardless of trial length. */

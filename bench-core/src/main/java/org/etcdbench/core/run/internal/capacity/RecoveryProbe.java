@@ -63,9 +63,13 @@ public final class RecoveryProbe {
     this.drivers = load -> held.driver(session, load, !held.cluster().managed());
     this.cluster = held.cluster();
     this.prefill = held.prefill();
-    double perSec = Math.min(MAX_PER_SEC, ((OpenLoad) test.load()).warmupPerSec());
-    this.scenario = RateTrials.atRate(test, perSec);
+    this.scenario = RateTrials.atRate(test, perSec(test));
     this.plan = plan;
+  }
+
+  /** The rate of the probe's requests for a test. */
+  static double perSec(Scenario test) {
+    return Math.min(MAX_PER_SEC, ((OpenLoad) test.load()).warmupPerSec());
   }
 
   private interface Measurement<T> {
