@@ -26,6 +26,7 @@ import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.LeaderLink;
 import org.etcdbench.report.internal.OtherWrites;
+import org.etcdbench.report.internal.OtherProcesses;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 
@@ -302,6 +303,7 @@ public final class Forecaster {
     }
     OtherWrites.of(result).ifPresent(others -> remarks.add(others.sentence()));
     steal().ifPresent(remarks::add);
+    OtherProcesses.warning(List.of(result), row -> row.voters() == current).ifPresent(remarks::add);
     return remarks;
   }
 

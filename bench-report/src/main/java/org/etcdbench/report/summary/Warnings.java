@@ -13,8 +13,8 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.internal.OtherProcesses;
 import org.etcdbench.report.internal.Results;
-import org.etcdbench.report.summary.internal.run.OtherProcesses;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
 import org.etcdbench.report.summary.internal.status.RequestErrors;
 
@@ -37,7 +37,7 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
     firstWith(Finding.Code.GENERATOR_OVERHEAD, Results.rows(results).toList())
         .ifPresent(warnings::add);
     firstWith(Finding.Code.GENERATOR_COMPILING, answer.timed()).ifPresent(warnings::add);
-    otherProcesses().ifPresent(warnings::add);
+    OtherProcesses.warning(results, answer.all()::contains).ifPresent(warnings::add);
     InvocationSpread.stealWarning(results).ifPresent(warnings::add);
     sentence(Finding.Code.SHARED_TLS_PORT).filter(any -> portMatters()).ifPresent(warnings::add);
     Stream.of(
@@ -122,15 +122,5 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
     String others =
         affected.size() > 1 ? " The same applies to " + (affected.size() - 1) + " more." : "";
     return affected.stream().findFirst().map(first -> first + others);
-  }
-
-  private Optional<String> otherProcesses() {
-    // strace, which simulates slow disks, would count as another process
-    Stream<ScenarioResult> rows =
-        results.stream()
-            .filter(result -> result.environment().whatIf() == null)
-            .flatMap(result -> result.scenarios().stream());
-    return OtherProcesses.clause(rows.filter(answer.all()::contains))
-        .map(text -> text + "; run again when the machine is idle.");
   }
 }
