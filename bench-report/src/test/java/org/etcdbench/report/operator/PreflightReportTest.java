@@ -145,6 +145,50 @@ class PreflightReportTest {
         .contains("m1, m2, m3");
   }
 
+  private static Check slow(Topic topic, int member, String p99) {
+    String found =
+        "p99 about %s over %d syncs since the member started %s ago"
+            .formatted(p99, 1000 + member, member == 7 ? "90 s" : "3 min");
+    return new Check(topic, "cp-" + member, Verdict.WARN, found, "p99 < 10 ms", "FAQ");
+  }
+
+  @Test
+  void theSummaryNamesSlowMembersOnceAndGivesTheWorstFigure() throws IOException {
+    List<Check> checks = new ArrayList<>(List.of(PASSED));
+    for (int i = 4; i <= 7; i++) {
+      checks.add(slow(Topic.WAL_FSYNC, i, i == 6 ? "120.00 ms" : "3" + i + ".00 ms"));
+      checks.add(slow(Topic.BACKEND_COMMIT, i, "6" + i + ".00 ms"));
+    }
+    PreflightReport report = new PreflightReport(checks);
+    StringBuilder summary = new StringBuilder();
+
+    report.writeSummary(summary);
+
+    assertThat(summary.toString().replaceAll("\\s+", " "))
+        .contains(
+            "8 WARN",
+            "wal-fsync (cp-4, cp-5, cp-6, cp-7): worst on cp-6, p99 about 120.00 ms",
+            "backend-commit (the same members): worst on cp-7, p99 about 67.00 ms")
+        .containsOnlyOnce("cp-4");
+    assertThat(text(report, OperatorFormat.TABLE).lines().filter(line -> line.startsWith("WARN")))
+        .hasSize(8);
+  }
+
+  @Test
+  void theSummaryKeepsWarningsApartIfMoreThanTheirFiguresDiffer() throws IOException {
+    String found = "p50 60.00 ms, p99 70.00 ms for a minimal read";
+    List<Check> checks =
+        List.of(
+            new Check(Topic.ROUND_TRIP, "m1", Verdict.WARN, found, "< 50 ms", "FAQ"),
+            new Check(
+                Topic.ROUND_TRIP, "m2", Verdict.WARN, found + "; slow DNS", "< 50 ms", "FAQ"));
+    StringBuilder summary = new StringBuilder();
+
+    new PreflightReport(checks).writeSummary(summary);
+
+    assertThat(summary.toString()).contains("(m1)", "(m2)");
+  }
+
   private static String text(PreflightReport report, OperatorFormat format) throws IOException {
     StringBuilder out = new StringBuilder();
     report.write(format, out);

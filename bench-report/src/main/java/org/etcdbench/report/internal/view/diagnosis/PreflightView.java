@@ -1,12 +1,17 @@
 package org.etcdbench.report.internal.view.diagnosis;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.report.compare.RowWords;
@@ -20,6 +25,13 @@ public record PreflightView(List<Check> checks) {
   private static final List<Verdict> WORST_FIRST =
       List.of(Verdict.FAIL, Verdict.WARN, Verdict.UNKNOWN, Verdict.PASS);
 
+  /** Matches {@code p99 about 12.00 ms}, in the units of {@link Units#shortTime}. */
+  private static final Pattern LATENCY =
+      Pattern.compile("p\\d+ (?:about |above )?(\\d+(?:\\.\\d+)?) (µs|ms)");
+
+  private static final Pattern FIGURE =
+      Pattern.compile("\\b\\d+(?:\\.\\d+)?(?: (?:µs|ms|s|min|h|d)\\b)?");
+
   public Document document() {
     List<Block> blocks = new ArrayList<>();
     // the join estimate comes first, because it is made only when the user asks for it
@@ -27,7 +39,8 @@ public record PreflightView(List<Check> checks) {
         .filter(check -> check.topic() == Check.Topic.JOIN)
         .forEach(check -> blocks.add(join(check)));
     blocks.add(answer());
-    List<Block.Note> all = sorted().map(check -> note(List.of(check), true)).toList();
+    List<Block.Note> all =
+        sorted().map(check -> note(List.of(check), check.subject(), true)).toList();
     blocks.add(new Block.Fitted(List.of(new Block.Notes(all)), 1, variant -> List.of(summary())));
     return Document.of("", blocks);
   }
@@ -91,8 +104,7 @@ public record PreflightView(List<Check> checks) {
   }
 
   /**
-   * A check that could not be made usually has the same reason on each member, so one stands for
-   * all.
+   * One note for each group of like checks. Members that the previous note names are not repeated.
    */
   private Block summary() {
     Map<List<Object>, List<Check>> alike = new LinkedHashMap<>();
@@ -102,28 +114,58 @@ public record PreflightView(List<Check> checks) {
             check ->
                 alike
                     .computeIfAbsent(
-                        List.of(
-                            check.verdict(),
-                            check.topic(),
-                            check.verdict() == Verdict.UNKNOWN ? "" : check.found()),
+                        List.of(check.verdict(), check.topic(), likeness(check)),
                         first -> new ArrayList<>())
                     .add(check));
-    return new Block.Notes(alike.values().stream().map(group -> note(group, false)).toList());
+    List<Block.Note> notes = new ArrayList<>();
+    List<String> previous = List.of();
+    for (List<Check> group : alike.values()) {
+      List<String> subjects = group.stream().map(Check::subject).distinct().toList();
+      boolean again =
+          subjects.size() > 1
+              && subjects.equals(previous)
+              && group.get(0).verdict() == Verdict.WARN;
+      notes.add(note(group, again ? "the same members" : String.join(", ", subjects), false));
+      previous = subjects;
+    }
+    return new Block.Notes(notes);
   }
 
-  private static Block.Note note(List<Check> group, boolean full) {
-    Check check = group.get(0);
+  /**
+   * What like checks have in common. One that could not be made usually has the same reason on each
+   * member. Warnings about a latency are alike if only their figures differ.
+   */
+  private static String likeness(Check check) {
+    if (check.verdict() == Verdict.UNKNOWN) {
+      return "";
+    }
+    return check.verdict() == Verdict.WARN && latencyMs(check).isPresent()
+        ? FIGURE.matcher(check.found()).replaceAll("#")
+        : check.found();
+  }
+
+  /** The latency with which a check's text begins; a check stores no number. */
+  private static Optional<Double> latencyMs(Check check) {
+    Matcher latency = LATENCY.matcher(check.found());
+    return latency.lookingAt()
+        ? Optional.of(
+            Double.parseDouble(latency.group(1))
+                / ("ms".equals(latency.group(2)) ? 1 : Units.NS_PER_MS / Units.NS_PER_US))
+        : Optional.empty();
+  }
+
+  private static Block.Note note(List<Check> group, String subjects, boolean full) {
+    Check check = Collections.max(group, Comparator.comparing(one -> latencyMs(one).orElse(0.0)));
     boolean same = group.stream().allMatch(one -> one.found().equals(check.found()));
-    List<String> subjects = group.stream().map(Check::subject).distinct().toList();
-    String text =
-        (same ? "" : "on " + check.subject() + ", ") + StoredTexts.clause(check.found()) + ".";
+    String which = (check.verdict() == Verdict.WARN ? "worst on " : "on ") + check.subject() + ", ";
+    String text = (same ? "" : which) + StoredTexts.clause(check.found()) + ".";
     if (full || check.verdict() != Verdict.UNKNOWN) {
       text += " Expected: " + check.limit() + (full ? " (" + check.source() + ")." : ".");
     }
     return new Block.Note(
         tone(check),
         check.verdict().name(),
-        check.topic().label() + " (" + String.join(", ", subjects) + ")",
+        check.topic().label() + " (" + subjects + ")",
         text,
         "");
   }
