@@ -129,14 +129,15 @@ public final class Attribution {
     if (earlierOutage) {
       return Conclusion.BEGAN_EARLIER;
     }
+    // without requests, there is no effect for noise to hide
+    if (log.pausedNs(window.fromNs(), window.toNs()) > 0) {
+      return Conclusion.TOO_SHORT;
+    }
     if (usual.longestNs() - usual.medianNs() > NOISY_NS
         || checks.stream().anyMatch(check -> check.value() > check.limit())) {
       return Conclusion.TOO_NOISY;
     }
-    long missedNs =
-        log.pausedNs(window.fromNs(), window.toNs())
-            + log.unmeasuredNs(window.fromNs(), window.toNs());
-    return missedNs > 0 || window.lengthNs() < HANDOVER_NS
+    return log.unmeasuredNs(window.fromNs(), window.toNs()) > 0 || window.lengthNs() < HANDOVER_NS
         ? Conclusion.TOO_SHORT
         : Conclusion.NO_EFFECT;
   }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param run the 1-based run number; null in older results
  * @param database the members' initial database; null if empty
  * @param watch the cost of a lagging watch; null for other events
+ * @param probeReads the probe's linearizable reads while an observation's load was paused, with the
+ *     slow ones that caused the pause; null without a pause or such reads, and in older results
  */
 public record DisturbStep(
     String event,
@@ -31,13 +33,42 @@ public record DisturbStep(
     @Nullable String joined,
     @Nullable Integer run,
     @Nullable Database database,
-    @Nullable WatchLag watch) {
+    @Nullable WatchLag watch,
+    @Nullable Latency probeReads) {
 
   public DisturbStep {
     Objects.requireNonNull(event, "event is null");
     Objects.requireNonNull(what, "what is null");
     impacts = List.copyOf(impacts);
     seen = List.copyOf(seen);
+  }
+
+  /** A step without the probe's reads. */
+  public DisturbStep(
+      String event,
+      String what,
+      @Nullable String failure,
+      double atSeconds,
+      double tookSeconds,
+      List<RequestImpact> impacts,
+      List<SeenChange> seen,
+      @Nullable String joined,
+      @Nullable Integer run,
+      @Nullable Database database,
+      @Nullable WatchLag watch) {
+    this(
+        event,
+        what,
+        failure,
+        atSeconds,
+        tookSeconds,
+        impacts,
+        seen,
+        joined,
+        run,
+        database,
+        watch,
+        null);
   }
 
   /** A step that is not a lagging watch. */
@@ -112,19 +143,59 @@ public record DisturbStep(
         joined,
         number,
         database,
-        watch);
+        watch,
+        probeReads);
   }
 
   /** Returns a copy with the given initial database; null means an empty database. */
   public DisturbStep on(@Nullable Database other) {
     return new DisturbStep(
-        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, other, watch);
+        event,
+        what,
+        failure,
+        atSeconds,
+        tookSeconds,
+        impacts,
+        seen,
+        joined,
+        run,
+        other,
+        watch,
+        probeReads);
   }
 
   /** Returns a copy with the cost of its lagging watch. */
   public DisturbStep with(WatchLag lag) {
     return new DisturbStep(
-        event, what, failure, atSeconds, tookSeconds, impacts, seen, joined, run, database, lag);
+        event,
+        what,
+        failure,
+        atSeconds,
+        tookSeconds,
+        impacts,
+        seen,
+        joined,
+        run,
+        database,
+        lag,
+        probeReads);
+  }
+
+  /** Returns a copy with the probe's reads during a pause of the load. */
+  public DisturbStep withProbeReads(Latency reads) {
+    return new DisturbStep(
+        event,
+        what,
+        failure,
+        atSeconds,
+        tookSeconds,
+        impacts,
+        seen,
+        joined,
+        run,
+        database,
+        watch,
+        reads);
   }
 
   /** Returns the error message, if the step failed. */

@@ -83,9 +83,11 @@ public final class ObserveBenchmark {
       stage.loads().begin(stage.cluster().endpoints());
       listener.loadStarted();
       while (continues(stage)) {
-        Optional<String> slow = probe(stage, length);
-        if (slow.isPresent() && !explainedByOutage(stage)) {
-          pause(stage, slow.get());
+        try (Guard guard = new Guard(stage)) {
+          Optional<String> slow = guard.await(length);
+          if (slow.isPresent() && !explainedByOutage(stage)) {
+            pause(stage, slow.get(), guard);
+          }
         }
       }
     }
@@ -122,20 +124,49 @@ public final class ObserveBenchmark {
     return stage.timeline().liveVoters(stage.cluster().endpoints());
   }
 
-  /**
-   * Probes the voters that are up, for this long or until another one returns. Returns why other
-   * clients are slow; empty if they are not.
-   */
-  private Optional<String> probe(DisturbedRun.Stage stage, Duration limit)
-      throws InterruptedException {
-    CompletableFuture<String> slow = new CompletableFuture<>();
-    List<Endpoint> voters = liveVoters(stage);
-    try (LatencyProbe probe =
-        GuardMonitor.probe(stage.monitor().guards(), voters, plan.stopRules(), slow::complete)) {
+  /** Probes the voters that are up, until their reads exceed a limit. */
+  private final class Guard implements AutoCloseable {
+    private final CompletableFuture<String> slow = new CompletableFuture<>();
+    private final DisturbedRun.Stage stage;
+    private final List<Endpoint> voters;
+    private final LatencyProbe probe;
+
+    Guard(DisturbedRun.Stage stage) {
+      this.stage = stage;
+      this.voters = liveVoters(stage);
+      this.probe =
+          GuardMonitor.probe(stage.monitor().guards(), voters, plan.stopRules(), slow::complete);
+    }
+
+    /**
+     * Waits for this long, or until another voter returns. Returns why other clients are slow;
+     * empty if they are not.
+     */
+    Optional<String> await(Duration limit) throws InterruptedException {
       reportChanges(stage, limit, () -> slow.isDone() || !voters.containsAll(liveVoters(stage)));
       probe.waited().ifPresent(session.listener()::otherClients);
+      return slow.isDone() ? Optional.of(slow.join()) : Optional.empty();
     }
-    return slow.isDone() ? Optional.of(slow.join()) : Optional.empty();
+
+    /**
+     * Keeps the reads that exceeded a limit. Those that are pending count with their time so far.
+     */
+    void keepSlowReads() {
+      plan.stopRules()
+          .latencies()
+          .forEach(limit -> stage.loads().pauseReads().add(probe.latenciesNs(), limit.limit()));
+    }
+
+    @Override
+    public void close() {
+      probe.close();
+    }
+  }
+
+  private boolean meetsLimits(DisturbedRun.Stage stage) throws InterruptedException {
+    try (Guard guard = new Guard(stage)) {
+      return guard.await(PAUSE).isEmpty();
+    }
   }
 
   private void reportChanges(DisturbedRun.Stage stage, Duration limit, BooleanSupplier done)
@@ -151,7 +182,8 @@ public final class ObserveBenchmark {
     }
   }
 
-  private void pause(DisturbedRun.Stage stage, String why) throws InterruptedException {
+  private void pause(DisturbedRun.Stage stage, String why, Guard cause)
+      throws InterruptedException {
     long fromNs = time.nanoTime();
     double atSeconds = (fromNs - stage.originNs()) / NS_PER_S;
     if (!continues(stage)) {
@@ -162,14 +194,21 @@ public final class ObserveBenchmark {
     listener.paused(why);
     slowdowns.add(new SeenChange(atSeconds, "slow requests paused the load", null, null));
     boolean resumed = false;
+    // a guard ends at its first violation, so it would miss the slowest part of the pause
+    LatencyProbe witness =
+        GuardMonitor.probe(
+            stage.monitor().guards(), liveVoters(stage), StopRules.NEVER, exceeded -> {});
     try {
       stage.loads().end(stage.timeline().unavailable());
       while (!resumed && continues(stage)) {
         reportChanges(stage, PAUSE, () -> false);
-        resumed = probe(stage, PAUSE).isEmpty() && continues(stage) && resume(stage);
+        resumed = meetsLimits(stage) && continues(stage) && resume(stage);
       }
     } finally {
       stage.loads().paused(fromNs, time.nanoTime());
+      stage.loads().pauseReads().add(witness.latenciesNs(), Duration.ZERO);
+      cause.keepSlowReads();
+      witness.close();
     }
     if (resumed) {
       listener.loadStarted();

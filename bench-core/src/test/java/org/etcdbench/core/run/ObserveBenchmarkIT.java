@@ -74,6 +74,12 @@ class ObserveBenchmarkIT {
           .as("the load before and after the pause")
           .hasSize(2)
           .allMatch(iteration -> iteration.ok().count() > 0);
+      assertThat(end.result().disturbed().orElseThrow().steps())
+          .as("the step of the pause, with a read that caused it")
+          .anyMatch(
+              step -> step.probeReads() != null && step.probeReads().maxNs() > 1_000_000_000L);
+      assertThat(end.result().scenarios().get(0).verdict().findings())
+          .anyMatch(finding -> finding.message().contains("--stop-if 'p99>"));
     }
   }
 

@@ -11,9 +11,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
@@ -148,6 +150,13 @@ public final class DisturbJson {
     node.put("at_seconds", step.atSeconds());
     node.put("took_seconds", step.tookSeconds());
     array(node, "requests", step.impacts(), DisturbJson::put);
+    Latency reads = step.probeReads();
+    if (reads != null) {
+      node.putObject("probe_reads")
+          .put("count", reads.count())
+          .put("median_ms", reads.percentileNs(50) / Units.NS_PER_MS)
+          .put("max_ms", reads.maxNs() / Units.NS_PER_MS);
+    }
     objectOrNull(node, "watch", Optional.ofNullable(step.watch()), DisturbJson::put);
     array(
         node,

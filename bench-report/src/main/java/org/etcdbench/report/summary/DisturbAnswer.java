@@ -119,7 +119,8 @@ public record DisturbAnswer(
               step.joined(),
               step.run(),
               step.database(),
-              step.watch()));
+              step.watch(),
+              step.probeReads()));
     }
     return new DisturbResult(steps, disturbed.audit(), disturbed.storage(), disturbed.leases());
   }
@@ -290,6 +291,7 @@ public record DisturbAnswer(
     sentences.addAll(growths(result));
     sentences.addAll(watches(disturbed));
     sentences.addAll(effects.outages());
+    effects.pauses().ifPresent(sentences::add);
     sentences.addAll(effects.noise());
     sentences.addAll(standing == Standing.LOST ? List.of() : audits);
     sentences.addAll(result.valid() ? findings(result) : List.of());

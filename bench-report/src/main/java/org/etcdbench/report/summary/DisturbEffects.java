@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.StepEffect.Check;
@@ -57,6 +58,29 @@ record DisturbEffects(List<DisturbedEvent> events, boolean observed, boolean pau
               + ").");
     }
     return sentences;
+  }
+
+  /** What the probe saw while the load was paused; empty if it saw no event. */
+  Optional<String> pauses() {
+    Map<DisturbedEvent, Latency> probed = new LinkedHashMap<>();
+    for (DisturbedEvent event : events) {
+      Optional.ofNullable(event.first().probeReads()).ifPresent(reads -> probed.put(event, reads));
+    }
+    return probed.entrySet().stream()
+        .max(Comparator.comparingLong(event -> event.getValue().maxNs()))
+        .map(
+            slowest ->
+                "During a pause of the load, the probe's reads covered "
+                    + share(probed.size())
+                    + ". They took a median of "
+                    + Units.time(
+                        Latency.merge(List.copyOf(probed.values())).percentileNs(50)
+                            / Units.NS_PER_MS)
+                    + " and up to "
+                    + Units.time(slowest.getValue().maxNs() / Units.NS_PER_MS)
+                    + " (the event at "
+                    + Units.minutesAndSeconds(slowest.getKey().first().atSeconds())
+                    + ").");
   }
 
   private static String step(DisturbedEvent event) {

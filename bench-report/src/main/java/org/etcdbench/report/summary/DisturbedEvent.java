@@ -108,7 +108,8 @@ public record DisturbedEvent(List<DisturbStep> runs) {
                         step.joined(),
                         step.run(),
                         step.database(),
-                        step.watch()))
+                        step.watch(),
+                        step.probeReads()))
             .toList());
   }
 
@@ -120,7 +121,7 @@ public record DisturbedEvent(List<DisturbStep> runs) {
   public Optional<Range> range(Figure figure) {
     return Range.of(
         runs.stream()
-            .filter(step -> !step.impacts().isEmpty())
+            .filter(step -> !step.impacts().isEmpty() && !onlyProbed(step))
             .filter(step -> figure != Figure.GAP_MS || hasGap(step))
             .mapToDouble(step -> value(step, figure)));
   }
@@ -135,6 +136,13 @@ public record DisturbedEvent(List<DisturbStep> runs) {
 
   private static boolean unmeasured(DisturbStep step) {
     return step.impacts().stream().anyMatch(impact -> impact.unmeasuredSeconds() != null);
+  }
+
+  /** An effect can rest on requests just before the step's recorded time. */
+  private static boolean onlyProbed(DisturbStep step) {
+    return step.probeReads() != null
+        && step.impacts().stream().allMatch(impact -> impact.requests() == 0)
+        && !conclusion(step).equals(Optional.of(Conclusion.EFFECT));
   }
 
   /** A lower bound within the usual variation says nothing. */

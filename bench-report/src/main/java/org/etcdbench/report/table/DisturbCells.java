@@ -1,6 +1,7 @@
 package org.etcdbench.report.table;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +12,9 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RequestImpact;
+import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.internal.disturb.MeasuredGaps;
@@ -45,6 +48,8 @@ public final class DisturbCells {
 
   static final String NOT_MEASURED = "not measured";
 
+  static final String PAUSED = "load paused";
+
   private DisturbCells() {}
 
   /** One line per step and operation. Only a step's first line shows its time and name. */
@@ -56,14 +61,33 @@ public final class DisturbCells {
       if (step.impacts().isEmpty()) {
         lines.add(List.of(at, what, "", "", "", "", "", "", "", "", ""));
       }
-      for (RequestImpact impact : step.impacts()) {
+      for (List<String> cells : operations(step)) {
         List<String> line = new ArrayList<>(List.of(at, what));
-        line.addAll(cells(impact));
+        line.addAll(cells);
         lines.add(line);
         at = "";
         what = "";
       }
     }
+    return lines;
+  }
+
+  /** During a pause, the probe's reads replace the operations that had no requests. */
+  private static List<List<String>> operations(DisturbStep step) {
+    Latency reads = step.probeReads();
+    if (reads == null) {
+      return step.impacts().stream().map(DisturbCells::cells).toList();
+    }
+    List<List<String>> lines = new ArrayList<>();
+    for (RequestImpact impact : step.impacts()) {
+      if (impact.requests() > 0) {
+        List<String> cells = new ArrayList<>(cells(impact));
+        Collections.replaceAll(cells, DisturbRows.words(Conclusion.TOO_SHORT), PAUSED);
+        lines.add(cells);
+      }
+    }
+    String slowest = Units.time(reads.maxNs() / Units.NS_PER_MS);
+    lines.add(List.of("probe reads", "-", "-", slowest, "-", "-", "-", "-", PAUSED));
     return lines;
   }
 

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
+import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
 import org.etcdbench.report.summary.internal.disturb.WatchCosts;
@@ -17,6 +18,9 @@ import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 public final class DisturbRows {
 
   private static final String NONE = "-";
+
+  /** Marks a figure of the probe. */
+  private static final String PROBED = "*";
 
   private final boolean repeated;
 
@@ -42,11 +46,17 @@ public final class DisturbRows {
       return Optional.of(
           "Figures are medians, with their range below. Effect counts the runs that exceeded their undisturbed variation.");
     }
-    return events.stream()
+    boolean dash =
+        events.stream()
             .filter(DisturbedEvent::checked)
-            .anyMatch(event -> once(event).contains(NONE))
-        ? Optional.of("A dash is within the variation.")
-        : Optional.empty();
+            .anyMatch(event -> once(event).contains(NONE));
+    boolean probed = events.stream().anyMatch(event -> slowestRead(event).isPresent());
+    return Optional.of(
+            Texts.join(
+                " ",
+                probed ? PROBED + " The slowest probe read during a pause of the load." : "",
+                dash ? "A dash is within the variation." : ""))
+        .filter(text -> !text.isEmpty());
   }
 
   public List<List<String>> lines(DisturbedEvent event) {
@@ -69,6 +79,9 @@ public final class DisturbRows {
     String time = Units.minutesAndSeconds(step.atSeconds());
     String name = event.failed() ? step.event() + " failed" : step.what();
     List<RequestImpact> impacts = step.impacts();
+    if (step.probeReads() != null && !showsLoad(event)) {
+      return List.of(time, name, DisturbCells.PAUSED, "", slowestRead(event).orElse(""), "");
+    }
     boolean noRequests =
         !impacts.isEmpty() && impacts.stream().allMatch(impact -> impact.requests() == 0);
     boolean hiddenByPause =
@@ -90,16 +103,35 @@ public final class DisturbRows {
         name,
         gap(event),
         attributed(event, Figure.ERRORS).map(Units::number).orElse(NONE),
-        attributed(event, Figure.LONGEST_MS).map(Units::time).orElse(NONE),
+        slowestRead(event)
+            .or(() -> attributed(event, Figure.LONGEST_MS).map(Units::time))
+            .orElse(NONE),
         impacts.isEmpty() ? NONE : DisturbCells.recovery(impacts));
+  }
+
+  /** Whether the row of an event with a pause has figures of the load. */
+  private static boolean showsLoad(DisturbedEvent event) {
+    return event.mostly(Conclusion.EFFECT)
+        || (!event.checked() && event.range(Figure.LONGEST_MS).isPresent());
+  }
+
+  /** The probe's slowest read, unless the row shows a slower request of the load. */
+  private static Optional<String> slowestRead(DisturbedEvent event) {
+    double shownMs = showsLoad(event) ? attributed(event, Figure.LONGEST_MS).orElse(0.0) : 0;
+    return Optional.ofNullable(event.first().probeReads())
+        .map(reads -> reads.maxNs() / Units.NS_PER_MS)
+        .filter(ms -> ms > shownMs)
+        .map(ms -> Units.time(ms) + PROBED);
   }
 
   /** A dash would imply no outage, which is unknown if it was not measured throughout. */
   private static String gap(DisturbedEvent event) {
     List<RequestImpact> impacts = event.first().impacts();
+    String unknown =
+        event.first().probeReads() == null ? DisturbCells.NOT_MEASURED : DisturbCells.PAUSED;
     return attributed(event, Figure.GAP_MS)
         .map(ms -> DisturbCells.gap(ms, impacts))
-        .orElse(DisturbCells.partlyMeasured(impacts) ? DisturbCells.NOT_MEASURED : NONE);
+        .orElse(DisturbCells.partlyMeasured(impacts) ? unknown : NONE);
   }
 
   private static Optional<Double> attributed(DisturbedEvent event, Figure figure) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
@@ -88,6 +90,72 @@ class DisturbEffectsTest {
                             gapsMs[i])
                         .inRun(i + 1))
             .toArray(DisturbStep[]::new));
+  }
+
+  /** A join during a pause of the load, among harmless events. */
+  static BenchResult paused(int harmless) {
+    RequestImpact none =
+        new RequestImpact(
+            Operation.PUT,
+            0,
+            Map.of(),
+            0,
+            0,
+            Map.of(),
+            0,
+            0,
+            null,
+            null,
+            null,
+            null,
+            null,
+            step("add", Conclusion.TOO_SHORT, 0, 0).impacts().get(0).effect(),
+            10.0,
+            true);
+    List<DisturbStep> steps =
+        new ArrayList<>(
+            Collections.nCopies(harmless, step("compact", Conclusion.NO_EFFECT, 20, 20)));
+    steps.add(
+        new DisturbStep("seen", "m4 was added", null, 65, 0, List.of(none), List.of())
+            .withProbeReads(Latency.ofValues(3_000_000, 3_000_000, 240_000_000)));
+    return result(steps.toArray(DisturbStep[]::new));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"summary", "text", "md", "html"})
+  void anEventDuringAPauseHasTheProbesReads(String format) throws IOException {
+    assertThat(as(format, paused(1)))
+        .contains(
+            "reads covered 1 of 2 events. They took a median of 3.0 ms and up to 240 ms (the event at 1:05).",
+            "The slowest probe read during a pause of the load.")
+        .containsPattern("m4 was added.{1,80}load paused.{1,80}240 ms")
+        .doesNotContain("not measured", "too noisy", "too short");
+  }
+
+  @Test
+  void aShortenedSummaryKeepsTheEventDuringAPause() throws IOException {
+    assertThat(as("summary", paused(40))).contains("m4 was added load paused 240 ms*");
+  }
+
+  @Test
+  void jsonHasTheProbesReadsAndNoFiguresOfAPausedLoad() throws IOException {
+    JsonNode json = json(paused(0));
+
+    assertThat(json.at("/steps/0/probe_reads/count").asInt()).isEqualTo(3);
+    assertThat(json.at("/steps/0/probe_reads/max_ms").asDouble()).isEqualTo(240);
+    assertThat(json.at("/events/0/gap_ms").isNull()).isTrue();
+    assertThat(json.at("/events/0/longest_ms").isNull()).isTrue();
+  }
+
+  @Test
+  void aStoredResultKeepsTheProbesReadsAndOpensAsASummary(@TempDir Path folder) throws IOException {
+    BenchResult result = paused(1);
+    try (ResultStore store = ResultStore.create(folder, result.startedAt(), "quick")) {
+      store.finish(result);
+
+      assertThat(ResultStore.load(store.directory()).disturbed()).isEqualTo(result.disturbed());
+      assertThat(ResultStore.loadSummary(store.directory())).isNotNull();
+    }
   }
 
   private static String as(String format, BenchResult result) throws IOException {

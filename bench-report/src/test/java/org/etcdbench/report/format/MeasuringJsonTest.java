@@ -90,6 +90,7 @@ class MeasuringJsonTest {
             text(out -> DisturbJson.write(stored("e668f1c/disturb"), out)),
             text(out -> DisturbJson.write(stored("8f97aa79/storage"), out)),
             text(out -> DisturbJson.write(DisturbEffectsTest.kills(1500, 20, 1100), out)),
+            text(out -> DisturbJson.write(DisturbEffectsTest.paused(1), out)),
             text(out -> DisturbJson.write(withTarget(), out)));
   }
 
@@ -150,6 +151,7 @@ class MeasuringJsonTest {
         .requireMetBy(
             saved(stored("e668f1c/disturb"), "disturbance", folder),
             saved(stored("8f97aa79/storage"), "disturbance", folder),
+            saved(DisturbEffectsTest.paused(1), "disturbance", folder),
             saved(DisturbEffectsTest.kills(1500, 20), "disturbance", folder));
   }
 

@@ -193,6 +193,16 @@ public final class LatencyProbe implements AutoCloseable {
         .toList();
   }
 
+  /**
+   * Each latency that {@link #latency} counts, by the clock reading when it was sent. Thread-safe.
+   */
+  public Map<Long, Long> latenciesNs() {
+    long nowNs = time.nanoTime();
+    return all.stream()
+        .filter(probe -> !probe.refused())
+        .collect(Collectors.toMap(Probe::sentNs, probe -> probe.tookNs(nowNs), Math::max));
+  }
+
   private List<Probe> sentAt(LongPredicate selected) {
     return all.stream().filter(probe -> selected.test(probe.sentNs())).toList();
   }

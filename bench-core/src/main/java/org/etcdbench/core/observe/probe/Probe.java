@@ -61,6 +61,11 @@ final class Probe implements Completion {
             .toList());
   }
 
+  /** Whether the member refused the read, so that its time says nothing about reads. */
+  boolean refused() {
+    return refused;
+  }
+
   @Override
   public void succeeded() {
     doneNs = OptionalLong.of(time.nanoTime());

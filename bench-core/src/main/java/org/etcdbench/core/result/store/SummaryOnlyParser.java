@@ -20,6 +20,9 @@ import java.util.Set;
 final class SummaryOnlyParser {
   private static final Set<String> SKIPPED_FIELDS = Set.of("runs", "histogram", "cause");
 
+  /** The latency in a step of a disturbance, which cannot be read without its histogram. */
+  private static final String WHOLE_FIELD = "probeReads";
+
   private final ObjectReader reader;
 
   SummaryOnlyParser(ObjectReader reader) {
@@ -59,7 +62,7 @@ final class SummaryOnlyParser {
       if (SKIPPED_FIELDS.contains(name)) {
         parser.skipChildren();
       } else {
-        object.set(name, value(parser));
+        object.set(name, WHOLE_FIELD.equals(name) ? reader.readTree(parser) : value(parser));
       }
     }
     return object;

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -62,6 +61,7 @@ public final class DisturbedLoads implements AutoCloseable {
   private final WriteLedger ledger = new WriteLedger();
   private final Map<Scenario, Row> rows = new LinkedHashMap<>();
   private final Deque<DisturbedLoad> running = new ArrayDeque<>();
+  private final PauseReads pauseReads;
   private int begins;
   private long pausedNs;
   private long auditedWrites;
@@ -100,6 +100,7 @@ public final class DisturbedLoads implements AutoCloseable {
     this.held = held;
     this.monitor = monitor;
     this.originNs = originNs;
+    this.pauseReads = new PauseReads(originNs);
   }
 
   /** Connects to the given members and starts all loads. */
@@ -256,16 +257,13 @@ public final class DisturbedLoads implements AutoCloseable {
     logs.values().forEach(log -> log.paused(fromNs - originNs, toNs - originNs));
   }
 
+  /** The probe's reads that stand in for the load during its pauses. */
+  public PauseReads pauseReads() {
+    return pauseReads;
+  }
+
   private Optional<Finding> pauseFinding() {
-    return pausedNs == 0
-        ? Optional.empty()
-        : Optional.of(
-            new Finding(
-                Finding.Code.LOAD_PAUSED,
-                String.format(
-                    Locale.ROOT,
-                    "The load was paused for %.1f s because other clients were slow. Outages in that time were not measured; to measure them, use --stop-if never",
-                    pausedNs / 1e9)));
+    return pausedNs == 0 ? Optional.empty() : Optional.of(pauseReads.finding(pausedNs));
   }
 
   /**

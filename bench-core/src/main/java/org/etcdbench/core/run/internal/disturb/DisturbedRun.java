@@ -249,7 +249,8 @@ public final class DisturbedRun {
       steps =
           impacts
               .withWatches(
-                  impacts.measure(loads.logs(), pauses.pausesNs(originNs)),
+                  impacts.withReads(
+                      impacts.measure(loads.logs(), pauses.pausesNs(originNs)), loads.pauseReads()),
                   loads.logs(),
                   sampler.points())
               .stream()

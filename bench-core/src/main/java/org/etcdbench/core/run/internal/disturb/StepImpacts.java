@@ -92,6 +92,18 @@ public record StepImpacts(
         .toList();
   }
 
+  /** Adds the probe's reads to the measured steps during which the load was paused. */
+  List<DisturbStep> withReads(List<DisturbStep> measured, PauseReads reads) {
+    List<DisturbStep> all = new ArrayList<>();
+    for (int i = 0; i < measured.size(); i++) {
+      DisturbStep step = measured.get(i);
+      boolean paused = step.impacts().stream().anyMatch(one -> one.loadPausedSeconds() != null);
+      Span period = new Span(startNs(i), Math.max(startNs(i), startNs(i + 1)));
+      all.add(paused ? reads.in(period).map(step::withProbeReads).orElse(step) : step);
+    }
+    return all;
+  }
+
   /** Adds the cost of each lagging watch to the measured steps. */
   List<DisturbStep> withWatches(
       List<DisturbStep> measured, Map<RequestKind, RequestLog> logs, List<SeriesPoint> points) {

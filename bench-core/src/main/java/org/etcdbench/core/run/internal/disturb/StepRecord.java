@@ -58,6 +58,7 @@ public record StepRecord(
         joined,
         null,
         null,
+        null,
         null);
   }
 }

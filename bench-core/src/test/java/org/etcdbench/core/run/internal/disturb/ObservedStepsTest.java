@@ -2,18 +2,22 @@ package org.etcdbench.core.run.internal.disturb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.etcdbench.core.disturb.RequestLog;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Outcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ObservedStepsTest {
   private static final long MS = 1_000_000;
@@ -92,5 +96,52 @@ class ObservedStepsTest {
 
     assertThat(impact.recovery()).isEmpty();
     assertThat(impact.recoveryUnknown()).isNull();
+  }
+
+  /** A join at 24 s, during a pause from 20 s to 30 s, and a promotion at 38 s. */
+  private List<DisturbStep> joinDuringAPause(PauseReads reads) {
+    requests(0, 8_000, Outcome.OK, 2);
+    // noise in the undisturbed period
+    requests(8_000, 9_000, Outcome.OK, 150);
+    requests(9_000, 20_000, Outcome.OK, 2);
+    log.paused(20_000 * MS, 30_000 * MS);
+    requests(30_000, 50_000, Outcome.OK, 2);
+    Map<RequestKind, RequestLog> logs = Map.of(new RequestKind(Operation.PUT, null), log);
+    StepImpacts steps =
+        ObservedSteps.of(
+            List.of(new SeenChange(24, "added"), new SeenChange(38, "promoted")),
+            logs,
+            50_000 * MS);
+    return steps.withReads(steps.measure(logs, new TreeMap<>()), reads);
+  }
+
+  @Test
+  void aJoinDuringAPauseHasTheProbesReadsAndIsNotTooNoisy() {
+    PauseReads reads = new PauseReads(1_000 * MS);
+    reads.add(
+        Map.of(21_500 * MS, 900 * MS, 25_000 * MS, 240 * MS, 29_000 * MS, 3 * MS), Duration.ZERO);
+
+    List<DisturbStep> steps = joinDuringAPause(reads);
+
+    assertThat(steps.get(0).probeReads()).isEqualTo(Latency.ofValues(240 * MS, 3 * MS));
+    assertThat(steps.get(0).impacts().get(0).checked().map(StepEffect::conclusion))
+        .hasValue(StepEffect.Conclusion.TOO_SHORT);
+    assertThat(steps.get(1).probeReads()).isNull();
+    assertThat(steps.get(1).impacts().get(0).checked().map(StepEffect::conclusion))
+        .hasValue(StepEffect.Conclusion.TOO_NOISY);
+  }
+
+  @Test
+  void aJoinHasNoReadsIfTheProbeHadNone() {
+    assertThat(joinDuringAPause(new PauseReads(0)).get(0).probeReads()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 200ms", "100, 200ms", "101, 500ms", "544, 2s", "10001, 1m", "45000, 1m"})
+  void aPauseSuggestsAFiniteLimitOfTwiceTheSlowestRead(long slowestMs, String limit) {
+    PauseReads reads = new PauseReads(0);
+    reads.add(Map.of(0L, MS, 200 * MS, slowestMs * MS), Duration.ZERO);
+
+    assertThat(reads.finding(10_000 * MS).message()).endsWith("--stop-if 'p99>" + limit + "'");
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.RequestImpact;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
@@ -122,13 +123,14 @@ public final class DisturbView {
   }
 
   /**
-   * Failed events, then those with an effect and the longest unavailability, in their original
-   * order.
+   * Failed events, then those with an effect, a pause and the longest unavailability, in their
+   * original order.
    */
   private List<DisturbedEvent> worst(int count) {
     Comparator<DisturbedEvent> byImpact =
         Comparator.comparing(DisturbedEvent::failed)
             .thenComparingInt(event -> event.count(Conclusion.EFFECT))
+            .thenComparingLong(DisturbView::slowestProbeReadNs)
             .thenComparing(event -> event.range(Figure.GAP_MS).map(Range::median).orElse(0.0));
     return IntStream.range(0, events.size())
         .boxed()
@@ -137,6 +139,10 @@ public final class DisturbView {
         .sorted()
         .map(events::get)
         .toList();
+  }
+
+  private static long slowestProbeReadNs(DisturbedEvent event) {
+    return Optional.ofNullable(event.first().probeReads()).map(Latency::maxNs).orElse(0L);
   }
 
   private static Optional<Double> max(

@@ -1,0 +1,90 @@
+package org.etcdbench.core.run.internal.disturb;
+
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.etcdbench.core.disturb.Span;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.observe.probe.LatencyLimit;
+import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.Latency;
+
+/**
+ * The probe's reads while an observation's load was paused, and the slow ones that caused each
+ * pause. They are the only evidence of what clients saw in that time.
+ */
+public final class PauseReads {
+  /** The limits to suggest. The last is the highest that {@link LatencyLimit} accepts. */
+  private static final long[] LIMITS_MS = {200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000};
+
+  /** Leaves room for reads that are slower under load than during a pause. */
+  private static final int HEADROOM = 2;
+
+  private static final int PERCENTILE = 99;
+
+  private final long originNs;
+  private final NavigableMap<Long, Long> latenciesNs = new TreeMap<>();
+
+  /**
+   * Creates an empty log.
+   *
+   * @param originNs the clock reading at which the load started
+   */
+  PauseReads(long originNs) {
+    this.originNs = originNs;
+  }
+
+  /**
+   * Adds the reads that took longer than a limit.
+   *
+   * @param readsNs each latency, by the clock reading when its read was sent
+   */
+  public void add(Map<Long, Long> readsNs, Duration above) {
+    readsNs.forEach(
+        (sentNs, tookNs) -> {
+          if (tookNs > above.toNanos()) {
+            latenciesNs.merge(sentNs - originNs, tookNs, Math::max);
+          }
+        });
+  }
+
+  /** The reads that were sent in a period since the start of the load; empty if there were none. */
+  Optional<Latency> in(Span period) {
+    long[] tookNs =
+        latenciesNs.subMap(period.fromNs(), period.toNs()).values().stream()
+            .mapToLong(Long::longValue)
+            .toArray();
+    return tookNs.length == 0 ? Optional.empty() : Optional.of(Latency.ofValues(tookNs));
+  }
+
+  /** Says how long the load was paused, and which limit these reads would have met. */
+  Finding finding(long pausedNs) {
+    long slowestNs = latenciesNs.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    return new Finding(
+        Finding.Code.LOAD_PAUSED,
+        String.format(
+            Locale.ROOT,
+            "The load was paused for %.1f s because other clients were slow, so outages may have been missed. %s keep it running with --stop-if '%s'",
+            pausedNs / NS_PER_S,
+            slowestNs == 0
+                ? "To tolerate slower reads,"
+                : "If they tolerate reads of " + Units.time(slowestNs / NS_PER_MS) + ",",
+            limitAbove(slowestNs)));
+  }
+
+  private static LatencyLimit limitAbove(long slowestNs) {
+    long limitMs =
+        LongStream.of(LIMITS_MS)
+            .filter(ms -> ms * NS_PER_MS >= HEADROOM * slowestNs)
+            .findFirst()
+            .orElse(LIMITS_MS[LIMITS_MS.length - 1]);
+    return new LatencyLimit(PERCENTILE, Duration.ofMillis(limitMs));
+  }
+}
