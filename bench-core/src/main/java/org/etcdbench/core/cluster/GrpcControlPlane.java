@@ -239,7 +239,7 @@ public final class GrpcControlPlane implements ControlPlane, AutoCloseable {
 
   @Override
   public Optional<RoundTrips> roundTrips(String leader) throws InterruptedException {
-    return new ReadTimes(links(), time).measure(leader);
+    return ReadTimes.measure(links(), time, leader);
   }
 
   /** One short line per member. */

@@ -18,6 +18,9 @@ import io.etcd.jetcd.api.DefragmentResponse;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
+import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberAddRequest;
 import io.etcd.jetcd.api.MemberAddResponse;
@@ -227,6 +230,18 @@ public final class MemberLink implements AutoCloseable {
     RangeRequest request =
         RangeRequest.newBuilder().setKey(HEALTH_KEY).setSerializable(true).build();
     return timed(() -> kv(limit).range(request), RangeResponse::getHeader);
+  }
+
+  /**
+   * Asks for lease 0, which cannot exist. Only the leader can tell, so a follower forwards this.
+   */
+  CompletableFuture<Answer<LeaseTimeToLiveResponse>> lookUpLease(Duration limit) {
+    return timed(
+        () ->
+            LeaseGrpc.newFutureStub(channel)
+                .withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)
+                .leaseTimeToLive(LeaseTimeToLiveRequest.getDefaultInstance()),
+        LeaseTimeToLiveResponse::getHeader);
   }
 
   /** Requests this member's copy of the member list. */

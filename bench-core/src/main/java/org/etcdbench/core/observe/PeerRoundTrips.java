@@ -10,8 +10,9 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RoundTrips;
 
 /**
- * Caps measured round trips at the values in etcd's metrics. Under writes, a follower with a slow
- * disk serves linearizable reads only between syncs, which would look like network latency.
+ * Caps measured round trips at the values in etcd's metrics, because a busy member can delay every
+ * timed request. These values are only an upper bound: one of etcd's two probers opens a connection
+ * each time, which with TLS takes two more round trips and the CPU time of a handshake.
  */
 public final class PeerRoundTrips {
   private static final String METRIC = "etcd_network_peer_round_trip_time_seconds";

@@ -54,12 +54,13 @@ public record QuorumRun(
 
   /** The runs of a test in which one member led throughout and every voter was observed. */
   public static List<QuorumRun> of(ScenarioResult row) {
+    List<RunResult> runs = row.measuredRuns();
     return row.scenario().writes()
-        ? row.measuredRuns().stream().flatMap(run -> of(row.scenario(), run).stream()).toList()
+        ? runs.stream().flatMap(run -> of(row.scenario(), run, runs).stream()).toList()
         : List.of();
   }
 
-  private static Optional<QuorumRun> of(Scenario test, RunResult run) {
+  private static Optional<QuorumRun> of(Scenario test, RunResult run, List<RunResult> repeats) {
     Optional<MemberMetrics> leader = run.observations().flatMap(Observations::leader);
     if (leader.isEmpty()
         || run.ok().count() == 0
@@ -74,7 +75,7 @@ public record QuorumRun(
     }
     List<MemberMetrics> followers =
         voters.stream().filter(member -> !member.member().equals(leader.get().member())).toList();
-    Optional<RoundTrips> trips = roundTrips(test, run);
+    Optional<RoundTrips> trips = roundTrips(test, run, repeats);
     Map<String, Double> roundTripsMs = trips.map(RoundTrips::toLeaderMs).orElse(Map.of());
     Quorum quorum =
         new Quorum(
@@ -87,15 +88,17 @@ public record QuorumRun(
   }
 
   /**
-   * The round trips that all reports of a run use. Empty if they were not measured, if the leader
-   * has changed since, or if requests that wait for a quorum were faster than they allow.
+   * The round trips of a run on its own; {@link #of} also uses the test's other runs. Empty if they
+   * were not measured, if the leader has changed since, if they cannot be told from slow disks, or
+   * if requests that wait for a quorum were faster than they allow.
    */
   public static Optional<RoundTrips> roundTrips(Scenario test, RunResult run) {
-    Optional<String> leader =
-        run.observations().flatMap(Observations::leader).map(MemberMetrics::member);
-    return run.observations()
-        .map(Observations::roundTrips)
-        .filter(measured -> leader.equals(Optional.of(measured.leader())))
+    return roundTrips(test, run, List.of());
+  }
+
+  private static Optional<RoundTrips> roundTrips(
+      Scenario test, RunResult run, List<RunResult> repeats) {
+    return StoredRoundTrips.of(run, repeats)
         .filter(measured -> measured.quorumMs().stream().allMatch(ms -> canWaitFor(test, run, ms)));
   }
 
@@ -120,10 +123,17 @@ public record QuorumRun(
 
   private static MemberTiming timing(RunResult run, MemberMetrics member, double roundTripMs) {
     return new MemberTiming(
-        nameOf(run, member.member()),
-        meanMs(member, WAL_FSYNC),
-        roundTripMs,
-        meanMs(member, BACKEND_COMMIT));
+        nameOf(run, member.member()), syncMs(member), roundTripMs, meanMs(member, BACKEND_COMMIT));
+  }
+
+  /** A member's mean WAL sync time; 0 without syncs. */
+  static double syncMs(MemberMetrics member) {
+    return meanMs(member, WAL_FSYNC);
+  }
+
+  /** The rate of other clients' writes, at least. */
+  static double othersPerSec(RunResult run, MemberMetrics leader) {
+    return Math.max(0, leader.perSec(PROPOSALS).orElse(0) - OWN_RATE_MARGIN * run.okPerSec());
   }
 
   /** The name that a member goes by: that of its host, if it was started on one. */
@@ -150,7 +160,7 @@ public record QuorumRun(
 
   private static Quorum.Traffic traffic(Scenario test, RunResult run, MemberMetrics leader) {
     double allPerSec = leader.perSec(PROPOSALS).orElse(run.okPerSec());
-    double othersPerSec = Math.max(0, allPerSec - OWN_RATE_MARGIN * run.okPerSec());
+    double othersPerSec = othersPerSec(run, leader);
     if (test.clients().equals(OptionalInt.of(1))) {
       return new Quorum.Traffic(othersPerSec, 0);
     }

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Round trip times measured with reads just before a run. They include the members' processing time
- * of a few tenths of a millisecond.
+ * Round trip times measured with read-only requests just before a run. They include the members'
+ * processing time of a few tenths of a millisecond.
  *
  * @param leader the leader's name
  * @param toLeaderMs round trip between each other member and the leader, by name
