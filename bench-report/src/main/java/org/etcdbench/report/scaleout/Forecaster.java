@@ -25,8 +25,8 @@ import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.LeaderLink;
-import org.etcdbench.report.internal.OtherWrites;
 import org.etcdbench.report.internal.OtherProcesses;
+import org.etcdbench.report.internal.OtherWrites;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 

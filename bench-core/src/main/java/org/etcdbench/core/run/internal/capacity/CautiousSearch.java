@@ -50,7 +50,7 @@ public record CautiousSearch(CapacityPlan capacity, Scenario test) {
         next.isPresent() && !steps.contains(next.get().perSec());
         next = search.next()) {
       steps.add(next.get().perSec());
-      search.ended(new Trial(next.get().perSec(), false, passed), Duration.ZERO);
+      search.ended(new Trial(next.get().perSec(), false, passed, null), Duration.ZERO);
     }
     return steps;
   }

@@ -9,26 +9,17 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.etcdbench.core.disturb.Span;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.observe.probe.LatencyLimit;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.internal.StopLimits;
 
 /**
  * The probe's reads while an observation's load was paused, and the slow ones that caused each
  * pause. They are the only evidence of what clients saw in that time.
  */
 public final class PauseReads {
-  /** The limits to suggest. The last is the highest that {@link LatencyLimit} accepts. */
-  private static final long[] LIMITS_MS = {200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000};
-
-  /** Leaves room for reads that are slower under load than during a pause. */
-  private static final int HEADROOM = 2;
-
-  private static final int PERCENTILE = 99;
-
   private final long originNs;
   private final NavigableMap<Long, Long> latenciesNs = new TreeMap<>();
 
@@ -76,15 +67,6 @@ public final class PauseReads {
             slowestNs == 0
                 ? "To tolerate slower reads,"
                 : "If they tolerate reads of " + Units.time(slowestNs / NS_PER_MS) + ",",
-            limitAbove(slowestNs)));
-  }
-
-  private static LatencyLimit limitAbove(long slowestNs) {
-    long limitMs =
-        LongStream.of(LIMITS_MS)
-            .filter(ms -> ms * NS_PER_MS >= HEADROOM * slowestNs)
-            .findFirst()
-            .orElse(LIMITS_MS[LIMITS_MS.length - 1]);
-    return new LatencyLimit(PERCENTILE, Duration.ofMillis(limitMs));
+            StopLimits.rule(StopLimits.above((double) slowestNs))));
   }
 }

@@ -137,8 +137,8 @@ class ObservedStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 200ms", "100, 200ms", "101, 500ms", "544, 2s", "10001, 1m", "45000, 1m"})
-  void aPauseSuggestsAFiniteLimitOfTwiceTheSlowestRead(long slowestMs, String limit) {
+  @CsvSource({"2, 500ms", "125, 500ms", "126, 1s", "544, 5s", "10001, 1m", "45000, 1m"})
+  void aPauseSuggestsAFiniteLimitWellAboveTheSlowestRead(long slowestMs, String limit) {
     PauseReads reads = new PauseReads(0);
     reads.add(Map.of(0L, MS, 200 * MS, slowestMs * MS), Duration.ZERO);
 

@@ -1,17 +1,14 @@
 package org.etcdbench.report.internal.view.diagnosis;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.report.compare.RowWords;
@@ -25,12 +22,9 @@ public record PreflightView(List<Check> checks) {
   private static final List<Verdict> WORST_FIRST =
       List.of(Verdict.FAIL, Verdict.WARN, Verdict.UNKNOWN, Verdict.PASS);
 
-  /** Matches {@code p99 about 12.00 ms}, in the units of {@link Units#shortTime}. */
-  private static final Pattern LATENCY =
-      Pattern.compile("p\\d+ (?:about |above )?(\\d+(?:\\.\\d+)?) (µs|ms)");
-
-  private static final Pattern FIGURE =
-      Pattern.compile("\\b\\d+(?:\\.\\d+)?(?: (?:µs|ms|s|min|h|d)\\b)?");
+  /** A slow disk gets these warnings on each of its members, with different figures. */
+  private static final Set<Check.Topic> OF_DISKS =
+      EnumSet.of(Check.Topic.WAL_FSYNC, Check.Topic.BACKEND_COMMIT);
 
   public Document document() {
     List<Block> blocks = new ArrayList<>();
@@ -131,33 +125,18 @@ public record PreflightView(List<Check> checks) {
     return new Block.Notes(notes);
   }
 
-  /**
-   * What like checks have in common. One that could not be made usually has the same reason on each
-   * member. Warnings about a latency are alike if only their figures differ.
-   */
+  /** What like checks have in common. One that could not be made usually has one reason. */
   private static String likeness(Check check) {
-    if (check.verdict() == Verdict.UNKNOWN) {
-      return "";
-    }
-    return check.verdict() == Verdict.WARN && latencyMs(check).isPresent()
-        ? FIGURE.matcher(check.found()).replaceAll("#")
+    return check.verdict() == Verdict.UNKNOWN || OF_DISKS.contains(check.topic())
+        ? ""
         : check.found();
   }
 
-  /** The latency with which a check's text begins; a check stores no number. */
-  private static Optional<Double> latencyMs(Check check) {
-    Matcher latency = LATENCY.matcher(check.found());
-    return latency.lookingAt()
-        ? Optional.of(
-            Double.parseDouble(latency.group(1))
-                / ("ms".equals(latency.group(2)) ? 1 : Units.NS_PER_MS / Units.NS_PER_US))
-        : Optional.empty();
-  }
-
   private static Block.Note note(List<Check> group, String subjects, boolean full) {
-    Check check = Collections.max(group, Comparator.comparing(one -> latencyMs(one).orElse(0.0)));
+    Check check = group.get(0);
     boolean same = group.stream().allMatch(one -> one.found().equals(check.found()));
-    String which = (check.verdict() == Verdict.WARN ? "worst on " : "on ") + check.subject() + ", ";
+    String which =
+        (check.verdict() == Verdict.WARN ? "for example on " : "on ") + check.subject() + ", ";
     String text = (same ? "" : which) + StoredTexts.clause(check.found()) + ".";
     if (full || check.verdict() != Verdict.UNKNOWN) {
       text += " Expected: " + check.limit() + (full ? " (" + check.source() + ")." : ".");
