@@ -54,7 +54,7 @@ class ClusterInUseTest {
     String summary = unwrapped(CliRun.runBare("report", result(STOPPED)).out());
 
     assertThat(summary)
-        .containsSubsequence("PRELIMINARY", "48.9 ms", "Run 4", "879 ms", "compaction", "p99>5s")
+        .containsSubsequence("PRELIMINARY", "48.9 ms", "Run 4", "compaction", "p99>5s")
         .doesNotContain("invalid");
   }
 

@@ -31,6 +31,7 @@ public record OtherWrites(double perSec, double ownPerSec) {
   private static final double RESOLUTION_SHARE = 0.02;
 
   private static final double MIN_PER_SEC = 1;
+  private static final double SIMILAR_SHARE = 0.1;
 
   /** A change is material if it is at least this large, and alters all writes by the factor. */
   private static final double MATERIAL_PER_SEC = 10;
@@ -140,6 +141,12 @@ public record OtherWrites(double perSec, double ownPerSec) {
     double own = Math.min(ownPerSec, other.ownPerSec);
     return Math.abs(perSec - other.perSec)
         >= Math.max(MATERIAL_PER_SEC, (MATERIAL_FACTOR - 1) * (fewer + own));
+  }
+
+  /** Whether one {@link #amount} describes both. */
+  public boolean resembles(OtherWrites other) {
+    return amount().equals(other.amount())
+        || Math.abs(perSec - other.perSec) <= SIMILAR_SHARE * other.perSec;
   }
 
   /** Such as {@code about 200 writes/s}. */

@@ -53,10 +53,12 @@ final class OtherTraffic {
     if (results == 1) {
       return Optional.of(sides.get(0).writes().sentence());
     }
-    List<String> amounts = sides.stream().map(side -> side.writes().amount()).distinct().toList();
+    OtherWrites first = sides.get(0).writes();
+    boolean steady =
+        sides.size() == results && sides.stream().allMatch(side -> side.writes().resembles(first));
     String rates =
-        amounts.size() == 1 && sides.size() == results
-            ? amounts.get(0) + " each time"
+        steady
+            ? first.amount() + " each time"
             : Words.list(
                 sides.stream().map(side -> side.writes().amount() + " " + side.name()).toList());
     return Optional.of(

@@ -59,9 +59,9 @@ public final class SecondMeasurementView {
     if (limit.isPresent()) {
       command = command.withoutOverrides("stop-if").with("--stop-if", StopLimits.rule(limit.get()));
       notes.add(
-          "This raises --stop-if, because slow members could otherwise stop the run. Other clients may wait "
+          "With this --stop-if, other clients may wait "
               + Units.time((double) limit.get().toMillis())
-              + " for a read, so choose a quiet period.");
+              + ", so choose a quiet period.");
     }
     if (sizes.stream()
         .flatMap(size -> size.assumed().stream())

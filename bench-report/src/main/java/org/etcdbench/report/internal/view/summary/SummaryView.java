@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -64,11 +65,13 @@ public final class SummaryView {
             () -> Stream.concat(Stream.of(contrast), tests.blocks(probe.table()).stream()).toList(),
             Stream.concat(tests.text(), probe.text().stream()).toList());
     Block.Answer answer = AnswerView.of(summary);
-    // a page begins with the reason, which for a reliable result only describes the method
-    boolean reliable =
-        summary.standing().badge() == Standing.Badge.RESULT && !answer.text().isEmpty();
+    // a page would otherwise begin with the method instead of the answer
+    boolean answered =
+        !summary.headline().isEmpty()
+            && Set.of(Standing.Badge.RESULT, Standing.Badge.PRELIMINARY)
+                .contains(summary.standing().badge());
     return new SummaryView(summary)
-        .document(reliable ? answer.withReasonAsRemark() : answer, bars, false);
+        .document(answered ? answer.withReasonAsRemark() : answer, bars, false);
   }
 
   /** Summarizes two interleaved variants, with an interval for each change. */

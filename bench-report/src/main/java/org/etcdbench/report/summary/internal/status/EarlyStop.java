@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
@@ -117,14 +116,9 @@ public record EarlyStop(BenchResult result) {
         "Run "
             + stopped.run()
             + (tests.size() == 1 ? "" : " of " + RowWords.of(tests, Set.of()).of(test));
-    String reads =
-        slowestReadNs().stream()
-            .mapToObj(ns -> "their reads took up to " + Units.time(ns / Units.NS_PER_MS))
-            .findFirst()
-            .orElse("their reads were slower than --stop-if allows");
     return run
-        + " was stopped to protect other clients, because "
-        + (exceededLimit() ? reads : "the leader changed")
+        + " was stopped to protect other clients, "
+        + (exceededLimit() ? "whose reads were too slow" : "because the leader changed")
         + (CompletedRuns.compacted(stopped) ? " during a compaction" : "")
         + ". That "
         + (exceededLimit() ? "slow " : "")
