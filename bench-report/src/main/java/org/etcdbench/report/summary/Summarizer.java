@@ -122,15 +122,7 @@ final class Summarizer {
     Headline ofTests = results.size() > 1 ? largest.addTo(key) : key;
     Optional<String> undecided = undecided(ofTests, largest, standing);
     Headline headline = results.size() > 1 ? acrossResults(ofTests, undecided, headlines) : key;
-    RunSentences answer =
-        new RunSentences(
-            comparison.key(),
-            Title.members(comparison),
-            latency,
-            headlineGroups().filter(group -> !ImportedChecks.judge(group)).map(test).toList(),
-            throughputs(figures, testOf),
-            singleClient(test),
-            ramps());
+    RunSentences answer = sentences(test, testOf);
     String text = headline.isEmpty() ? text(answer, sufficient) : headline.text();
     List<String> remarks = new ArrayList<>(ImportedChecks.sentences(comparison));
     if (headline.isEmpty() && !remarks.isEmpty()) {
@@ -156,6 +148,18 @@ final class Summarizer {
         headline,
         remarks,
         warnings);
+  }
+
+  private RunSentences sentences(
+      Function<Comparison.Group, TestRow> test, Function<KeyFigure, TestRow> testOf) {
+    return new RunSentences(
+        comparison.key(),
+        Title.members(comparison),
+        latency,
+        headlineGroups().filter(group -> !ImportedChecks.judge(group)).map(test).toList(),
+        throughputs(figures, testOf),
+        singleClient(test),
+        ramps());
   }
 
   /**

@@ -185,7 +185,7 @@ public final class LatencyProbe implements AutoCloseable {
         RecentProbes.exceeding(limit, probes, nowNs).stream()
             .collect(Collectors.groupingBy(Probe::member, Collectors.counting()));
     long most = slow.values().stream().max(Long::compare).orElse(0L);
-    double least = Math.min(most, Math.max(2, NAMED_SHARE * most));
+    double least = Math.min((double) most, Math.max(2, NAMED_SHARE * most));
     return slow.entrySet().stream()
         .filter(member -> member.getValue() >= least)
         .map(Map.Entry::getKey)

@@ -89,8 +89,8 @@ public record EarlyStop(BenchResult result) {
             .filter(Double::isFinite)
             .max()
             .orElse(0);
-    double readNs = Math.max(slowestReadNs().orElse(0), (double) givenLimit().toNanos());
-    return Optional.of(StopLimits.above(Math.max(slowestNs, readNs)));
+    long readNs = Math.max(slowestReadNs().orElse(0), givenLimit().toNanos());
+    return Optional.of(StopLimits.above(Math.max(slowestNs, (double) readNs)));
   }
 
   /** The probe's slowest read in the stopped run; empty if it was stopped during its warm-up. */
