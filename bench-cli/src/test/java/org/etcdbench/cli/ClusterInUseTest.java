@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +66,18 @@ class ClusterInUseTest {
 
     assertThat(unwrapped(CliRun.runBare("report", file.toString()).out()))
         .containsSubsequence("PRELIMINARY", "48.9 ms", "Run 4", "leader changed");
+  }
+
+  @Test
+  void aLeaderChangeIsNoStopIfTheProfileTurnsTheGuardOff() throws IOException {
+    Path file = Path.of(result(STOPPED), "run.json");
+    JsonNode stored = json(Files.readString(file).replace("PROBE_LATENCY", "LEADER_CHANGED"));
+    ((ObjectNode) stored.required("profile")).put("text", "stop-if: never").putArray("overrides");
+    Files.writeString(file, stored.toString());
+
+    assertThat(CliRun.runBare("report", file.toString()).out())
+        .containsSubsequence("PARTIAL", "56.6", "leader changed")
+        .doesNotContain("PRELIMINARY");
   }
 
   @Test

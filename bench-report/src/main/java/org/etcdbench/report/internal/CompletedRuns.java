@@ -3,6 +3,7 @@ package org.etcdbench.report.internal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -25,6 +26,8 @@ public final class CompletedRuns {
   /** A result does not store its limit for errors, so they keep their stored finding. */
   private static final Judge JUDGE = new Judge(Units.PERCENT, false);
 
+  private static final Pattern UNGUARDED = Pattern.compile("(?im)^[^#\\n]*stop-if\\W+never");
+
   private CompletedRuns() {}
 
   /** The run that was stopped to protect other clients; empty if there is none. */
@@ -32,9 +35,7 @@ public final class CompletedRuns {
     if (result.kind() != ResultKind.RUN) {
       return Optional.empty();
     }
-    boolean stopsOnElection =
-        result.environment().existingCluster()
-            && !result.profile().overrides().contains("stop-if=never");
+    boolean stopsOnElection = result.environment().existingCluster() && isGuarded(result.profile());
     return Results.runs(result)
         .filter(run -> Results.has(run.findings(), Code.PROBE_LATENCY))
         .findFirst()
@@ -45,6 +46,16 @@ public final class CompletedRuns {
                     .filter(
                         last ->
                             stopsOnElection && Results.has(last.findings(), Code.LEADER_CHANGED)));
+  }
+
+  /** An override takes precedence over the profile's text. */
+  private static boolean isGuarded(BenchResult.ProfileSource profile) {
+    String setting =
+        profile.overrides().stream()
+            .filter(override -> override.startsWith("stop-if="))
+            .reduce((earlier, later) -> later)
+            .orElse(profile.text());
+    return !UNGUARDED.matcher(setting).find();
   }
 
   /** Whether the members compacted during a run. */

@@ -125,7 +125,7 @@ public record PreflightView(List<Check> checks) {
     return new Block.Notes(notes);
   }
 
-  /** What like checks have in common. One that could not be made usually has one reason. */
+  /** What similar checks share. A check that could not be made usually has a single reason. */
   private static String likeness(Check check) {
     return check.verdict() == Verdict.UNKNOWN || OF_DISKS.contains(check.topic())
         ? ""
