@@ -16,6 +16,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.order.PlannedRuns.ExtraRuns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,9 +172,15 @@ public final class Resumption {
   }
 
   private boolean isFinished(Plan plan, int repetition) {
-    boolean onlyHeadline = plan.isOnlyForHeadline(repetition);
+    boolean onlyExtraRuns =
+        plan.isOnlyForHeadline(repetition)
+            && stored
+                .environment()
+                .sharesOfMembers()
+                .map(ExtraRuns::beside)
+                .equals(Optional.of(ExtraRuns.REPLACING));
     return stored.scenarios().stream()
-        .filter(row -> has(row, repetition) || (onlyHeadline && has(row.onOneCpu(), repetition)))
+        .filter(row -> has(row, repetition) || (onlyExtraRuns && has(row.onOneCpu(), repetition)))
         .map(ScenarioResult::scenario)
         .toList()
         .containsAll(plan.scenariosOf(repetition));

@@ -3,15 +3,23 @@ package org.etcdbench.api.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
+import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.MemberHost;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResumptionTest {
   private static int finishedRunsAfterLosingAMemberOn(MemberHost host) {
@@ -28,6 +36,40 @@ class ResumptionTest {
   @Test
   void repeatsTheRunInWhichAHostWasLost() {
     assertThat(finishedRunsAfterLosingAMemberOn(new MemberHost("m2", "h2", null, true))).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DEDICATED, 2", "SIMULTANEOUS_QUOTA, 3"})
+  void extraRunsFinishARepetitionOnlyIfItHasNoMeasuredRuns(MemberCpus.Method method, int finished) {
+    Plan plan =
+        TestProfiles.plan(
+            """
+            members: [3, 7]
+            size-runs: { headline: 5, others: 2 }
+            scenarios: [{ operation: put, load: 100/100 }]
+            """);
+    ResultSamples samples = new ResultSamples();
+    List<ScenarioResult> rows = new ArrayList<>();
+    for (Scenario test : plan.scenarios()) {
+      List<RunResult> runs = Stream.of(1, 2, 3).map(run -> samples.run(test, run, 2, 0)).toList();
+      Verdict valid = new Verdict(List.of());
+      rows.add(
+          new ScenarioResult(
+              test, runs.subList(0, 2), valid, null, null, new ScenarioResult(test, runs, valid)));
+    }
+    BenchResult empty = samples.build();
+    BenchResult stored =
+        new BenchResult(
+            empty.schemaVersion(),
+            empty.id(),
+            BenchResult.Status.INTERRUPTED,
+            empty.startedAt(),
+            empty.endedAt(),
+            empty.profile(),
+            ResultSamples.withMemberCpus(new MemberCpus(1.0, "by a test", method)),
+            rows);
+
+    assertThat(new Resumption(Path.of("result"), stored).finishedRuns(plan)).isEqualTo(finished);
   }
 
   @Test

@@ -209,11 +209,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       note("WARNING: --keep and --remove-leftovers have no effect, because range writes nothing");
     }
     if (dryRun) {
-      DryRun.print(
-          runner.preview().plan(),
-          runner.preview().expected(),
-          cluster.existing(),
-          spec.commandLine().getOut());
+      DryRun.print(runner.preview(), cluster, surroundings.time(), spec.commandLine().getOut());
       return ExitCode.OK;
     }
     return run.execute(session, runner, existing.keep());

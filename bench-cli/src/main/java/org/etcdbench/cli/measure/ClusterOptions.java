@@ -178,6 +178,11 @@ final class ClusterOptions {
     return cluster != null && cluster.startsWith("docker");
   }
 
+  /** Whether this process alone starts and loads members, as plain processes on this machine. */
+  boolean localWithoutWorkers() {
+    return !existing() && !onHosts() && !docker() && !workers.given();
+  }
+
   WorkerOptions workers() {
     return workers;
   }

@@ -6,8 +6,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.etcdbench.api.internal.LocalMethod;
+import org.etcdbench.api.runner.RunPreview;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
@@ -22,6 +25,7 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
+import org.etcdbench.core.time.Time;
 
 /** Prints what a plan would run, and for how long. */
 final class DryRun {
@@ -45,14 +49,44 @@ final class DryRun {
 
   private DryRun() {}
 
-  static void print(Plan plan, Duration expected, boolean existing, PrintWriter out) {
+  /** Prints the plan of a single result. Local members get the method that this machine allows. */
+  static void print(RunPreview preview, ClusterOptions cluster, Time time, PrintWriter out)
+      throws InterruptedException {
+    Optional<LocalMethod> method =
+        cluster.localWithoutWorkers() ? LocalMethod.probe(preview.plan(), time) : Optional.empty();
+    print(preview.plan(), method, preview.expected(), cluster.existing(), out);
+  }
+
+  /** Prints the plan of one of several compared variants, which have no extra runs. */
+  static void printVariant(Plan plan, PrintWriter out) {
+    print(plan, Optional.empty(), Estimate.of(plan), false, out);
+  }
+
+  /**
+   * Prints a plan.
+   *
+   * @param expected the duration before the method is known
+   */
+  static void print(
+      Plan plan,
+      Optional<LocalMethod> method,
+      Duration expected,
+      boolean existing,
+      PrintWriter out) {
+    PlannedRuns runs = method.map(LocalMethod::runs).orElse(PlannedRuns.only(plan));
     out.printf(
         Locale.ROOT,
-        "%s: %s = %s, about %s%n%n",
+        "%s: %s = %s, about %s%n",
         plan.source().name(),
-        testsAndRuns(plan),
-        Units.count(new PlannedRuns(plan, false).runs(0, plan.repetitions()), "run"),
-        Units.clock(expected));
+        testsAndRuns(runs),
+        Units.count(runs.runs(0, plan.repetitions()), "run"),
+        Units.clock(expected.plus(method.map(LocalMethod::addedTime).orElse(Duration.ZERO))));
+    method.ifPresent(known -> out.println(known.cpus().sentence() + "."));
+    if (runs.oneCpu()) {
+      out.println("The headline is an estimate from extra runs with all members on one CPU.");
+    }
+    out.println();
+
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario, existing)));
     printAligned(rows, out);
@@ -61,11 +95,21 @@ final class DryRun {
     printAssumptions(plan, out);
   }
 
-  private static String testsAndRuns(Plan plan) {
-    int most = plan.scenariosOf(plan.repetitions()).size();
+  private static String testsAndRuns(PlannedRuns runs) {
+    Plan plan = runs.plan();
+    int most = runs.tests(plan.repetitions()).size();
     int others = plan.scenarios().size() - most;
-    return product(most, plan.repetitions())
-        + (others == 0 ? "" : " + " + product(others, plan.fullRepetitions()));
+    List<String> products = new ArrayList<>();
+    if (most > 0) {
+      products.add(product(most, plan.repetitions()));
+    }
+    if (others > 0) {
+      products.add(product(others, plan.fullRepetitions()));
+    }
+    if (runs.oneCpu()) {
+      products.add(product(runs.oneCpuTests().size(), plan.repetitions()) + " on one CPU");
+    }
+    return String.join(" + ", products);
   }
 
   private static String product(int tests, int runs) {

@@ -24,7 +24,6 @@ import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.report.compare.ComparedKey;
@@ -97,7 +96,7 @@ final class InterleavedRun {
               err, surroundings.screen(), surroundings.time(), plan, name, variants.size()));
       if (dryRun) {
         out.println("# " + name);
-        DryRun.print(plan, Estimate.of(plan), false, out);
+        DryRun.printVariant(plan, out);
       }
     }
     if (dryRun) {

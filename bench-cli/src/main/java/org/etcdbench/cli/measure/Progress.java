@@ -65,17 +65,17 @@ final class Progress implements RunListener {
 
   @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {
-    start(scenario, run, position, false);
+    start(scenario, run, position, total, false);
   }
 
   @Override
   public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
-    start(scenario, run, position, true);
+    start(scenario, run, position, total, true);
   }
 
-  private void start(Scenario scenario, int run, int position, boolean oneCpu) {
+  private void start(Scenario scenario, int run, int position, int total, boolean oneCpu) {
     begun = false;
-    timeLeft.runStarted(position, oneCpu);
+    timeLeft.runStarted(position, total, oneCpu);
     err.println();
     err.printf(
         Locale.ROOT,

@@ -140,16 +140,16 @@ final class ProgressLine implements RunListener {
 
   @Override
   public void runStarted(Scenario scenario, int number, int position, int total) {
-    start(scenario, position, false);
+    start(scenario, position, total, false);
   }
 
   @Override
   public void oneCpuRunStarted(Scenario scenario, int number, int position, int total) {
-    start(scenario, position, true);
+    start(scenario, position, total, true);
   }
 
-  private void start(Scenario scenario, int position, boolean oneCpu) {
-    timeLeft.runStarted(position, oneCpu);
+  private void start(Scenario scenario, int position, int total, boolean oneCpu) {
+    timeLeft.runStarted(position, total, oneCpu);
     run =
         name
             + timeLeft.position(position)

@@ -226,11 +226,7 @@ public final class RunCommand implements Callable<Integer> {
         SweepQuota.possible(runner.preview().plan())
             .ifPresent(text -> session.say("WARNING: " + text));
       }
-      DryRun.print(
-          runner.preview().plan(),
-          runner.preview().expected(),
-          cluster.existing(),
-          spec.commandLine().getOut());
+      DryRun.print(runner.preview(), cluster, surroundings.time(), spec.commandLine().getOut());
       return ExitCode.OK;
     }
     session.confirm(runner);

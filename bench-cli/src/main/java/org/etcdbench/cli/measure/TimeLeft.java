@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.order.PlannedRuns;
+import org.etcdbench.core.run.internal.order.PlannedRuns.ExtraRuns;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
@@ -41,7 +42,7 @@ final class TimeLeft {
     this.turns = plan.machine().pairing() == Pairing.SIDE_BY_SIDE ? 1 : variants;
     this.time = time;
     this.plan = plan;
-    this.planned = new PlannedRuns(plan, false);
+    this.planned = PlannedRuns.only(plan);
     expect(repetitionsBefore, plan.repetitions());
   }
 
@@ -88,13 +89,17 @@ final class TimeLeft {
   /**
    * Records the start of a run.
    *
+   * @param total the number of runs in this process
    * @param oneCpu whether it is an extra run on one CPU; the first shows that the benchmark has
-   *     them
+   *     them, and its total shows whether they replace other runs
    */
-  void runStarted(int position, boolean oneCpu) {
-
+  void runStarted(int position, int total, boolean oneCpu) {
     if (oneCpu && !planned.oneCpu()) {
-      planned = new PlannedRuns(plan, true);
+      PlannedRuns replacing = new PlannedRuns(plan, ExtraRuns.REPLACING);
+      planned =
+          total > replacing.runs(repetitionsBefore, repetitions)
+              ? new PlannedRuns(plan, ExtraRuns.ADDITIONAL)
+              : replacing;
       expect(repetitionsBefore, repetitions);
     }
     if (position == 1) {

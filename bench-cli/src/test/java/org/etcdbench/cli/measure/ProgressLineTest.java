@@ -18,9 +18,12 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.time.ManualTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProgressLineTest {
   private final StringWriter err = new StringWriter();
@@ -66,6 +69,22 @@ class ProgressLineTest {
     second.runEnded(put, run, new ResultSamples().row(put, List.of(run)).build());
 
     assertThat(err.toString()).startsWith("# 2/2, ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {68, 92})
+  void countsExtraRunsWhetherOrNotTheyReplaceMeasuredRuns(int total) throws ProfileException {
+    Plan quick =
+        Profiles.parse(
+            "quick", BuiltInProfiles.text("quick").orElseThrow(), List.of(), MemberNames.ours());
+    ProgressLine progress =
+        new ProgressLine(new PrintWriter(err), Screen.NONE, new ManualTime(), quick, 0);
+    RunResult run = new ResultSamples().run(put, 1, 2, 0);
+
+    progress.oneCpuRunStarted(put, 1, 1, total);
+    progress.runEnded(put, run, new ResultSamples().row(put, List.of(run)).build());
+
+    assertThat(err.toString()).startsWith("# 1/" + total + ", ");
   }
 
   @Test

@@ -14,7 +14,13 @@ final class EventLoops {
   /** A third of a loop's maximum request rate, at one socket write per request. */
   private static final double PER_SEC = 10_000;
 
-  /** The request rate of one client against a fast member. */
+  /**
+   * A closed load has no limit on its rate. One client can send over 8,000 serializable reads per
+   * second, so a loop is safe with this many.
+   */
+  private static final int CLIENTS_PER_LOOP = 2;
+
+  /** The typical request rate of one client, for the cost of large payloads and of events. */
   private static final double CLIENT_PER_SEC = 500;
 
   /** The payload size whose transfer costs as much as one request. */
@@ -34,7 +40,12 @@ final class EventLoops {
         scenario.kinds().stream().mapToDouble(kind -> bytes(kind, rangeBytes)).max().orElse(0);
     double needed =
         perSec(scenario) * (1 + scenario.eventsPerWrite()) * (1 + bytes / BYTES) / PER_SEC;
-    return (int) Math.max(1, Math.min(max, Math.ceil(needed)));
+    // each call of a mix has its own histograms on every loop, and they must fit in the heap
+    double forClients =
+        Math.min(
+            (double) scenario.clients().orElse(0) / CLIENTS_PER_LOOP,
+            (double) MAX_LOOPS / scenario.kinds().size());
+    return (int) Math.max(1, Math.min(max, Math.ceil(Math.max(needed, forClients))));
   }
 
   /** The maximum number of event loops for this process. */

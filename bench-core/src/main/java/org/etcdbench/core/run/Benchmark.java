@@ -99,7 +99,7 @@ public final class Benchmark {
             new Judge(plan.maxErrorPct(), equalMembers, plan.generatorWarmup().isZero()),
             plan.scenarios());
     Optional<ClusterProvider> oneCpu = PlannedRuns.oneCpuClusters(plan, session);
-    this.repetitions = new PlannedRuns(plan, oneCpu.isPresent());
+    this.repetitions = PlannedRuns.of(plan, session, oneCpu);
     this.pool = new ClusterPool(session, oneCpu, plan.freshMembers());
   }
 
@@ -126,7 +126,7 @@ public final class Benchmark {
    * @param alone false in a comparison of variants, which needs no estimate of cluster sizes
    */
   Execution begin(boolean alone) {
-    Execution execution = new Execution(alone ? repetitions : new PlannedRuns(plan, false));
+    Execution execution = new Execution(alone ? repetitions : PlannedRuns.only(plan));
     IntStream.rangeClosed(1, plan.repetitions())
         .filter(run -> repetition == null || run == repetition)
         .forEach(execution::add);
@@ -135,7 +135,7 @@ public final class Benchmark {
 
   /** Starts one variant of a comparison with its first repetition; the caller may add more. */
   Execution beginFirstRepetition() {
-    Execution execution = new Execution(new PlannedRuns(plan, false));
+    Execution execution = new Execution(PlannedRuns.only(plan));
     execution.addRepetition(1, plan.repetitions());
     return execution;
   }

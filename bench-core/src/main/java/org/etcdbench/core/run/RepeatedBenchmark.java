@@ -65,8 +65,7 @@ public final class RepeatedBenchmark {
     this.later = later;
     this.source = source;
     this.session = session;
-    this.repetitions =
-        new PlannedRuns(first, PlannedRuns.oneCpuClusters(first, session).isPresent());
+    this.repetitions = PlannedRuns.of(first, session, PlannedRuns.oneCpuClusters(first, session));
     this.startedAt = earlier.map(BenchResult::startedAt).orElseGet(session.time()::now);
     this.earlier = earlier;
   }

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
@@ -23,6 +22,7 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScheduleResult;
+import org.etcdbench.core.result.internal.BusiestThread;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Slo;
 
@@ -33,9 +33,6 @@ public final class GeneratorChecks {
    * cluster often differ by this much.
    */
   static final double MATERIAL_SHARE = 0.1;
-
-  /** Above this CPU usage, queueing in the generator affects latencies. */
-  static final double BUSIEST_THREAD_LIMIT_PCT = 70;
 
   /** The limit on a machine without idle CPU time, where a thread gets only part of a CPU. */
   private static final double CONTENDED_THREAD_LIMIT_PCT = 50;
@@ -77,15 +74,14 @@ public final class GeneratorChecks {
   private final double threadLimitPct;
 
   private GeneratorChecks(ScenarioResult row, int excusedFactor) {
-    boolean phased = !row.scenario().phases().isEmpty();
+
     // members on the generator's machine are expected to use all of its CPU time
     boolean contended =
         excusedFactor == 1 && PauseChecks.idleShares(row).max().orElse(1) < MATERIAL_SHARE;
-    this.threadLimitPct = contended ? CONTENDED_THREAD_LIMIT_PCT : BUSIEST_THREAD_LIMIT_PCT;
+    this.threadLimitPct = contended ? CONTENDED_THREAD_LIMIT_PCT : BusiestThread.LIMIT_PCT;
     this.floorNs = excusedFactor * START_DELAY_LIMIT_NS;
     this.measured = row.measuredRuns().stream().flatMap(run -> run.measured().stream()).toList();
-    this.phases =
-        measured.stream().collect(Collectors.groupingBy(one -> phased ? one.index() : 1)).values();
+    this.phases = BusiestThread.byPhase(row);
   }
 
   /** Creates the checks for a test or one of its parts, which has no observations of its own. */
@@ -226,17 +222,12 @@ public final class GeneratorChecks {
     }
   }
 
-  /** Iterations are weighted by their length, as they are in the figures. */
   static Optional<Finding> cpu(List<IterationResult> iterations) {
-    return cpu(iterations, BUSIEST_THREAD_LIMIT_PCT);
+    return cpu(iterations, BusiestThread.LIMIT_PCT);
   }
 
   private static Optional<Finding> cpu(List<IterationResult> iterations, double limitPct) {
-    List<GeneratorResult> costs =
-        iterations.stream().flatMap(one -> one.recordedGenerator().stream()).toList();
-    double pct =
-        costs.stream().mapToDouble(cost -> cost.busiestThreadPct() * cost.elapsedNs()).sum()
-            / costs.stream().mapToDouble(GeneratorResult::elapsedNs).sum();
+    double pct = BusiestThread.pct(iterations);
     return pct > limitPct
         ? Optional.of(
             new Finding(

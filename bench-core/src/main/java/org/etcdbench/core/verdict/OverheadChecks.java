@@ -6,6 +6,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.BusiestThread;
 import org.etcdbench.core.result.internal.DriverOverhead;
 import org.etcdbench.core.scenario.DriverKind;
 
@@ -21,7 +22,7 @@ final class OverheadChecks {
 
   private static Finding finding(ScenarioResult row, DriverOverhead overhead) {
     // one client that sent the same requests without a pause would exceed the thread's limit
-    boolean invalid = overhead.pct() > GeneratorChecks.BUSIEST_THREAD_LIMIT_PCT;
+    boolean invalid = overhead.pct() > BusiestThread.LIMIT_PCT;
     return new Finding(
         invalid ? Code.GENERATOR_DOMINATES : Code.GENERATOR_OVERHEAD,
         String.format(

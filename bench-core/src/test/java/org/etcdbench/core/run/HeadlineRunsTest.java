@@ -23,7 +23,10 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.ClosedLoad;
+import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.IterationLength;
+import org.etcdbench.core.scenario.MemberMachine;
+import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
@@ -38,6 +41,8 @@ class HeadlineRunsTest {
   private static final IterationLength SHORT = new IterationLength.Time(Duration.ofMillis(20));
   private static final MemberCpus QUOTA =
       new MemberCpus(0.1, "by a test", MemberCpus.Method.SIMULTANEOUS_QUOTA);
+  private static final MemberCpus DEDICATED =
+      new MemberCpus(1.0, "by a test", MemberCpus.Method.DEDICATED);
   private static final MemberCpus UNAVAILABLE = new MemberCpus(null, "not available", null);
   private static final Plan PLAN = plan(test(3, 1), test(7, 1), test(3, 32), test(7, 32));
 
@@ -53,6 +58,10 @@ class HeadlineRunsTest {
   }
 
   private static Plan plan(SizeRuns sizeRuns, Scenario... tests) {
+    return plan(sizeRuns, FreshMembers.TEST, tests);
+  }
+
+  private static Plan plan(SizeRuns sizeRuns, FreshMembers fresh, Scenario... tests) {
     Plan plan = Plans.of(2, tests);
     return new Plan(
         plan.source(),
@@ -66,8 +75,8 @@ class HeadlineRunsTest {
         plan.security(),
         ObserveSettings.DEFAULT,
         plan.stopRules(),
-        plan.machine(),
-        plan.freshMembers(),
+        new MemberMachine(CpuShare.Rule.EQUAL, PeerDelay.NONE),
+        fresh,
         false,
         false,
         plan.etcdEnv(),
@@ -98,15 +107,43 @@ class HeadlineRunsTest {
   }
 
   @Test
-  void throughputTestsGetTheHeadlineRunsOnDedicatedCpus() {
-    BenchResult result = run(PLAN, new MemberCpus(1.0, "by a test", MemberCpus.Method.DEDICATED));
+  void dedicatedCpusKeepTheirMeasuredRunsAndAlsoGetExtraRuns() {
+    BenchResult result = run(PLAN, DEDICATED);
 
     assertThat(runs(result)).containsExactly(1, 1, 3, 3);
-    assertThat(onOneCpu).isEmpty();
+    assertThat(oneCpuRuns(result)).containsExactly(0, 0, 3, 3);
+    assertThat(Fingerprint.of(result).mismatches(Fingerprint.of(run(PLAN.withRuns(3), DEDICATED))))
+        .isEmpty();
   }
 
   @Test
-  void aQuotaNeedsNoExtraRunsWithoutSizeRuns() {
+  void noMemberOfAnExtraRunIsAliveDuringAMeasuredRun() {
+    List<Long> alive = new ArrayList<>();
+    RunListener listener =
+        new RunListener() {
+          @Override
+          public void runStarted(Scenario scenario, int run, int position, int total) {
+            alive.add(onOneCpu.stream().filter(cluster -> !cluster.closed()).count());
+          }
+
+          @Override
+          public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
+            // the default would report it as a measured run
+          }
+        };
+    Plan sharing =
+        plan(
+            new SizeRuns(3, 1), FreshMembers.REPETITION, PLAN.scenarios().toArray(Scenario[]::new));
+
+    new Benchmark(sharing, session(DEDICATED, listener), null).run();
+
+    assertThat(onOneCpu).hasSize(6);
+    assertThat(alive).hasSize(8).containsOnly(0L);
+  }
+
+  @Test
+  void equalSharesNeedNoExtraRunsWithoutSizeRuns() {
+    assertThat(runs(run(PLAN.withoutSizeRuns(), DEDICATED))).containsOnly(2);
     assertThat(runs(run(PLAN.withoutSizeRuns(), QUOTA))).containsOnly(2);
     assertThat(onOneCpu).isEmpty();
   }

@@ -121,8 +121,16 @@ final class Headlines {
   }
 
   private SizeConclusion sizeConclusion() {
-    return new SizeConclusion(
-        figures.stream().map(this::valueForSentence).toList(), !cpus().isEmpty(), conditions());
+    List<HeadlineChange> changes = new ArrayList<>();
+    List<HeadlineChange> holdingElsewhere = new ArrayList<>();
+    for (KeyFigure figure : figures) {
+      HeadlineChange change = valueForSentence(figure);
+      changes.add(change);
+      if (change.metric().equals(Metrics.QPS) && effects.holdsElsewhere(figure.source())) {
+        holdingElsewhere.add(change);
+      }
+    }
+    return new SizeConclusion(changes, holdingElsewhere, conditions());
   }
 
   /** Whether the runs are too few to tell a size from the baseline. */

@@ -55,7 +55,10 @@ public final class KeyFigure {
     this.spread = spread;
   }
 
-  /** The key figures of a result. Tests that are invalid or not yet measured have none. */
+  /**
+   * The key figures of a result. A test that is invalid or not yet measured has none, unless extra
+   * runs give an estimate for it.
+   */
   public static List<KeyFigure> of(BenchResult result) {
     Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
     return new KeyFigures(List.of(result), comparison).all();

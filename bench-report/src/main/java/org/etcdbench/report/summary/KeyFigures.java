@@ -26,6 +26,7 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 
 /** Chooses the test that represents each operation in the headline, and computes its figures. */
 final class KeyFigures {
@@ -194,14 +195,15 @@ final class KeyFigures {
 
   private Stream<KeyFigure> candidates(Comparison.Group group) {
     Comparison.Row base = group.rows().get(0);
-    Stream<Comparison.Row> usable = group.rows().stream().filter(KeyFigures::usable);
     if (!ratios) {
-      return usable.flatMap(row -> alone(group, row).stream());
+      return group.rows().stream()
+          .filter(KeyFigures::usable)
+          .flatMap(row -> alone(group, row).stream());
     }
-    if (!usable(base) || comparison.base().filter(base.value()::equals).isEmpty()) {
+    if (comparison.base().filter(base.value()::equals).isEmpty()) {
       return Stream.empty();
     }
-    return usable
+    return group.rows().stream()
         .skip(1)
         .filter(row -> row.separateQuota() == base.separateQuota())
         .flatMap(row -> ratio(group, base, row).stream());
@@ -237,6 +239,11 @@ final class KeyFigures {
 
   private Optional<KeyFigure> ratio(
       Comparison.Group group, Comparison.Row base, Comparison.Row row) {
+    if (!usable(base) || !usable(row)) {
+      // the extra runs have their own verdict
+      return modeled(group, base, row)
+          .filter(one -> one.source().method() == CpuTimeMethod.ONE_CPU);
+    }
     Optional<KeyFigure> modeled =
         estimates.isPreferred(base, row) ? modeled(group, base, row) : Optional.empty();
     return modeled.or(

@@ -17,6 +17,7 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.summary.internal.run.MemberResources;
 import org.etcdbench.report.summary.internal.run.OtherLimits;
 
 /** Finds the rows of a comparison that a CPU quota or shared CPUs affected. */
@@ -100,6 +101,21 @@ final class MachineEffects {
         .sharesOfMembers()
         .filter(cpus -> !cpus.sideBySide() && cpus.appliesTo(row.result().scenario()))
         .isPresent();
+  }
+
+  /** Whether the row's members had a CPU share, and it or their own serial work was the limit. */
+  boolean limitedByOwnResources(Comparison.Row row) {
+    return hadShare(row)
+        && MemberResources.ownWereTheLimit(
+            row.result(),
+            environment(row).sharesOfMembers().flatMap(MemberCpus::equalShare).orElseThrow());
+  }
+
+  /** Whether a ratio of throughputs says what to expect on separate machines. */
+  boolean holdsElsewhere(KeyFigure.Source figure) {
+    return figure.modeled()
+        || Stream.concat(Stream.ofNullable(figure.base()), Stream.of(figure.row()))
+            .allMatch(this::limitedByOwnResources);
   }
 
   /** Whether the row's members ran on hosts or were made unequal, which CPU time does not show. */

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterKind;
+import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.text.BuiltInProfiles;
@@ -61,6 +62,16 @@ final class NextRun {
         .map(
             command ->
                 command.withoutOverrides("rate", "conns", "measurement.time").with("--saturate"));
+  }
+
+  /** Returns a command that gives each member this many CPUs. Only {@code run} has the setting. */
+  static Optional<ResultCommand> withMemberCpus(BenchResult result, String cpus) {
+    boolean original =
+        Stream.ofNullable(result.profile().invocation())
+            .anyMatch(Invocation::imitatesEtcdBenchmark);
+    return repeat(result)
+        .filter(any -> !original)
+        .map(command -> command.withOverride("member-cpus", cpus));
   }
 
   /** Whether several processes sent the load, each of which needs its own command. */

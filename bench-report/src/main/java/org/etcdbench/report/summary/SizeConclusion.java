@@ -20,10 +20,11 @@ import org.etcdbench.report.metric.Metrics;
  * their largest gain.
  *
  * @param changes all changes of the headline
- * @param equalCpus whether the measured members had the same CPU share at every size
+ * @param holdingElsewhere those of them that say what to expect on separate machines
  * @param conditions such as {@code 100 clients}; may be empty
  */
-record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String conditions) {
+record SizeConclusion(
+    List<HeadlineChange> changes, List<HeadlineChange> holdingElsewhere, String conditions) {
   private static final String ESTIMATE = " (an estimate)";
 
   /** Any loss ranks above any gain, and then the larger change above the smaller. */
@@ -145,12 +146,11 @@ record SizeConclusion(List<HeadlineChange> changes, boolean equalCpus, String co
         + " ";
   }
 
-  /** Only throughput with equal resources for each member says what to expect elsewhere. */
   private String verb(List<HeadlineChange> named) {
     if (named.stream().anyMatch(one -> one.decision() == Change.Kind.PRELIMINARY)) {
       return "one run suggests";
     }
-    if (named.stream().allMatch(one -> isEstimate(one) || (equalCpus && isThroughput(one)))) {
+    if (holdingElsewhere.containsAll(named)) {
       return isStated(named.get(0)) ? "expect about" : "expect";
     }
     return named.stream().anyMatch(SizeConclusion::isStated)

@@ -23,23 +23,25 @@ record SizeConditions(Comparison comparison, MachineEffects effects, List<KeyFig
         LinkCeiling.sentence(
             figures.stream().map(one -> one.source().row().result().scenario()).toList(),
             comparison.values().stream().map(Integer::valueOf).toList());
-    return Stream.concat(assumption().stream(), link.stream()).toList();
+    SharedDisk disk = new SharedDisk(effects);
+    return Stream.of(
+            assumption(disk), disk.limitsEstimate(figures), disk.distortsMeasurement(figures), link)
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Only estimates, and throughputs with equal CPU shares, are offered for other machines. */
-  private Optional<String> assumption() {
+  private Optional<String> assumption(SharedDisk disk) {
     List<KeyFigure.Source> offered =
         figures.stream()
             .map(KeyFigure::source)
             .filter(one -> one.metric().equals(Metrics.QPS) && !effects.isPlaced(one.row()))
             .filter(one -> one.modeled() || effects.hadShare(one.row()))
             .toList();
-    if (offered.isEmpty()) {
+    if (offered.isEmpty() || offered.stream().anyMatch(one -> !one.modeled() && disk.waited(one))) {
       return Optional.empty();
     }
-    // with dedicated cores, this machine's disk may be the limit instead
-    boolean cpuBound =
-        offered.stream().allMatch(one -> one.modeled() || one.row().result().throttled());
+    boolean cpuBound = offered.stream().allMatch(effects::holdsElsewhere);
     return Optional.of(
         (cpuBound ? "Assumes equal, CPU-bound members" : "Assumes equal members like these")
             + "; check your own with 'predict'.");

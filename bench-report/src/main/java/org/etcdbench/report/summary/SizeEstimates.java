@@ -29,18 +29,24 @@ final class SizeEstimates {
    * @param baseRate the geometric mean of the baseline's {@link CpuBoundRate}
    * @param rate the same for the other size
    * @param spread the variation between runs; null with one run
+   * @param slowDisk whether this machine's disk would keep members from using up their CPUs
    */
   record Estimate(
-      CpuTimeMethod method, int runs, double baseRate, double rate, @Nullable LogEstimate spread) {
+      CpuTimeMethod method,
+      int runs,
+      double baseRate,
+      double rate,
+      @Nullable LogEstimate spread,
+      boolean slowDisk) {
     double ratio() {
       return rate / baseRate;
     }
   }
 
   /**
-   * Whether the headline prefers an estimate to the measured throughput. Under a quota, it does so
-   * only if there are at least as many extra runs as measured ones. Custom code always has as many,
-   * so its estimate is preferred only if its client left too little CPU for the quotas.
+   * Whether the headline prefers an estimate to the measured throughput. With equal shares, it does
+   * so only if there are at least as many extra runs as measured ones. Custom code always has as
+   * many, so its estimate is preferred only if its client left too little CPU for the quotas.
    */
   boolean isPreferred(Comparison.Row base, Comparison.Row row) {
     boolean asManyRuns =
@@ -75,7 +81,9 @@ final class SizeEstimates {
             Math.min(before.length, after.length),
             StatUtils.geometricMean(before),
             StatUtils.geometricMean(after),
-            RunPairs.ratio(from, before, to, after).orElse(null)));
+            RunPairs.ratio(from, before, to, after).orElse(null),
+            method == CpuTimeMethod.ONE_CPU
+                && OtherLimits.bySlowDisk(base.result(), row.result())));
   }
 
   /** Why CPU time cannot predict these rows, as a clause that can follow "because". */
@@ -84,7 +92,10 @@ final class SizeEstimates {
       return Optional.of("CPU time does not show the simulated conditions");
     }
     CpuTimeMethod method = method(base, row);
-    return Stream.of(base, row).flatMap(one -> obstacle(one, method).stream()).findFirst();
+    boolean slowDisk = OtherLimits.bySlowDisk(base.result(), row.result());
+    return Stream.of(base, row)
+        .flatMap(one -> obstacle(one, method, slowDisk).stream())
+        .findFirst();
   }
 
   /** Whether the members reported no CPU time, as on macOS or with {@code --no-metrics}. */
@@ -100,13 +111,14 @@ final class SizeEstimates {
     return CpuBoundRate.overRuns(runs, method).isEmpty() || !CpuBoundRate.knowsCpuTime(runs);
   }
 
-  private static Optional<String> obstacle(Comparison.Row row, CpuTimeMethod method) {
+  private static Optional<String> obstacle(
+      Comparison.Row row, CpuTimeMethod method, boolean slowDisk) {
     ScenarioResult runs = source(row, method).result();
     if (lacksCpuTime(runs, method)) {
       return Optional.of("the members' CPU time is unknown");
     }
     return method == CpuTimeMethod.ONE_CPU
-        ? OtherLimits.ofOneCpuRuns(row.result(), runs)
+        ? OtherLimits.ofOneCpuRuns(row.result(), runs, slowDisk)
         : OtherLimits.ofOwnRuns(runs);
   }
 

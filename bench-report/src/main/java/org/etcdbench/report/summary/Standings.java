@@ -34,12 +34,17 @@ final class Standings {
   private Standings() {}
 
   /**
-   * Determines the standing.
+   * The runs behind a headline.
    *
-   * @param headlineRuns the runs behind a headline that may have more of them than other tests
+   * @param fewest their number, which may exceed that of other tests; empty unless sizes are
+   *     compared
+   * @param separateRuns whether it has figures, and all come from valid extra runs on one CPU
    */
-  static Standing of(List<BenchResult> results, List<TestRow> tests, OptionalInt headlineRuns) {
-    Standing standing = ofAll(results, tests, headlineRuns);
+  record HeadlineRuns(OptionalInt fewest, boolean separateRuns) {}
+
+  /** Determines the standing. */
+  static Standing of(List<BenchResult> results, List<TestRow> tests, HeadlineRuns headline) {
+    Standing standing = ofAll(results, tests, headline);
     boolean beforeAndAfter =
         results.size() > 1
             && results.stream().allMatch(result -> result.environment().existingCluster());
@@ -74,7 +79,7 @@ final class Standings {
   }
 
   private static Standing ofAll(
-      List<BenchResult> results, List<TestRow> tests, OptionalInt headlineRuns) {
+      List<BenchResult> results, List<TestRow> tests, HeadlineRuns headline) {
     BenchResult last = results.get(results.size() - 1);
     List<Figures> measured =
         tests.stream()
@@ -100,7 +105,7 @@ final class Standings {
       return nothingMeasured(results);
     }
     if (tests.stream().anyMatch(test -> !bad(test).isEmpty())) {
-      return invalidStanding(results, tests);
+      return invalidStanding(results, tests, headline.separateRuns());
     }
     if (!omissions(results).isEmpty()) {
       return Standing.of(Badge.PRELIMINARY, omissions(results), repeatingStopped(results));
@@ -112,10 +117,11 @@ final class Standings {
           NextRun.saturated(last));
     }
     int fewest = measured.stream().mapToInt(Figures::runs).min().orElse(0);
-    if (fewest < ReliableResult.MIN_RUNS && headlineRuns.orElse(0) >= ReliableResult.MIN_RUNS) {
+    if (fewest < ReliableResult.MIN_RUNS
+        && headline.fewest().orElse(0) >= ReliableResult.MIN_RUNS) {
       return Standing.of(
           Badge.RESULT,
-          headlineRuns.getAsInt() + " runs for the headline, " + fewest + " for other tests.");
+          headline.fewest().getAsInt() + " runs for the headline, " + fewest + " for other tests.");
     }
     String workers =
         NextRun.hadWorkers(last)
@@ -202,7 +208,8 @@ final class Standings {
     return distinct.size() == 1 ? distinct.get(0) : Optional.empty();
   }
 
-  private static Standing invalidStanding(List<BenchResult> results, List<TestRow> tests) {
+  private static Standing invalidStanding(
+      List<BenchResult> results, List<TestRow> tests, boolean validEstimate) {
     BenchResult last = results.get(results.size() - 1);
     RequestErrors errors = RequestErrors.of(results);
     boolean kubernetes = results.stream().anyMatch(KubernetesAnswer::overloaded);
@@ -210,12 +217,16 @@ final class Standings {
         tests.stream().flatMap(test -> bad(test).stream()).allMatch(Figures::onlyOverloaded);
     // the same command would do the same work again
     Optional<String> overhead = overhead(results);
+    Optional<SaturatedGenerator> saturated =
+        SaturatedGenerator.in(results).filter(any -> overhead.isEmpty());
     return Standing.of(
         Badge.INVALID,
         Stream.of(
                 FailedCalls.assertion(results).stream(),
                 errors.sentences().stream(),
                 Stream.of(invalid(tests)),
+                Stream.of("The estimate comes from other runs, which are valid.")
+                    .filter(any -> validEstimate),
                 Stream.of(new RateAdvice(last).text()).filter(advice -> overloaded && !kubernetes),
                 blocked(results).stream(),
                 overhead.stream(),
@@ -223,12 +234,16 @@ final class Standings {
                     .filter(text -> !text.isEmpty())
                     .or(new EarlyStop(last)::limitAdvice)
                     .stream(),
-                steal(results).stream())
+                steal(results).stream(),
+                saturated.map(SaturatedGenerator::advice).stream())
             .flatMap(sentences -> sentences)
             .collect(Collectors.joining(" ")),
-        errors.haveRemedy() || kubernetes || overloaded || overhead.isPresent()
-            ? Optional.empty()
-            : common(results, NextRun::resumeOrRepeat));
+        saturated.isPresent()
+            ? saturated.get().command()
+            : common(results, NextRun::resumeOrRepeat)
+                .filter(
+                    any ->
+                        !errors.haveRemedy() && !kubernetes && !overloaded && overhead.isEmpty()));
   }
 
   private static Standing nothingMeasured(List<BenchResult> results) {

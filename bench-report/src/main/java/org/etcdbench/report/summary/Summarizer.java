@@ -39,6 +39,7 @@ import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Explanation;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.etcdbench.report.summary.internal.run.Title;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
@@ -208,7 +209,14 @@ final class Summarizer {
   private Standing standing(List<TestRow> tests, List<TestRow> wholes, Headlines headlines) {
     // parts repeat the problems of their test, but can also have their own
     boolean onlyPartsInvalid = usable(wholes) && !rows().allMatch(row -> row.verdict().valid());
-    Standing standing = Standings.of(stored, onlyPartsInvalid ? tests : wholes, headlineRuns());
+    boolean separateRuns =
+        !figures.isEmpty()
+            && figures.stream().allMatch(one -> one.source().method() == CpuTimeMethod.ONE_CPU);
+    Standing standing =
+        Standings.of(
+            stored,
+            onlyPartsInvalid ? tests : wholes,
+            new Standings.HeadlineRuns(headlineRuns(), separateRuns));
     if (results.size() == 1 && headlines.needsMoreRuns()) {
       return Standings.withMoreRuns(standing, results.get(0), headlineRuns().orElseThrow());
     }

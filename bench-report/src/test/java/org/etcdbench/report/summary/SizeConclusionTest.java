@@ -58,7 +58,13 @@ class SizeConclusionTest {
             change(READS, Metrics.QPS, reads),
             change(READS, Metrics.QPS, otherReads));
 
-    String sentence = new SizeConclusion(changes, true, "").sentence().orElseThrow();
+    String sentence =
+        new SizeConclusion(
+                changes,
+                changes.stream().filter(one -> one.metric().equals(Metrics.QPS)).toList(),
+                "")
+            .sentence()
+            .orElseThrow();
 
     assertThat(AMOUNT.matcher(sentence).results().map(MatchResult::group))
         .containsExactly(first, second);

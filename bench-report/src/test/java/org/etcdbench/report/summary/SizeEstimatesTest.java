@@ -249,8 +249,7 @@ class SizeEstimatesTest {
   @ParameterizedTest
   @CsvSource({
     "SLOW_DISKS, 1, slow disks were the limit",
-    "DISTANT_MEMBERS, 1, the network was the limit",
-    "WAL_FSYNC, 11, the disk was the limit"
+    "DISTANT_MEMBERS, 1, the network was the limit"
   })
   void anotherLimitWithholdsTheEstimate(Cause.Kind limit, double syncMs, String reason) {
     cause = cause(limit, syncMs);
@@ -258,12 +257,60 @@ class SizeEstimatesTest {
     assertWithheld(reason);
   }
 
-  @Test
-  void aDiskThatIsFasterThanOneCpuKeepsTheEstimate() {
-    // 100 clients keep one CPU busy for 20 ms, and two syncs take 18 ms
-    cause = cause(Cause.Kind.WAL_FSYNC, 9);
+  /**
+   * 100 clients keep one CPU busy for 20 ms with 3 members and 25 ms with 7; each waits for 2
+   * syncs.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "WAL_FSYNC,  9, 100, 1",
+    "WAL_FSYNC, 13, 100, 2",
+    "WAL_FSYNC, 90,   5, 2",
+    "CPU,       13, 100, 1"
+  })
+  void aSlowDiskAddsAConditionAndKeepsTheEstimate(
+      Cause.Kind limit, double syncMs, double waitedForCpuPct, int conditions) {
+    cause = cause(limit, syncMs);
+    waitedPct = waitedForCpuPct;
 
-    assertThat(figure(withoutLimits(5)).source().method()).isEqualTo(CpuTimeMethod.ONE_CPU);
+    for (MemberCpus cpus : List.of(SizeSamples.UNAVAILABLE, SizeSamples.DEDICATED)) {
+      Summary summary = Summary.of(result(cpus, 5, 5));
+
+      assertThat(summary.standing().badge()).isEqualTo(Standing.Badge.RESULT);
+      assertThat(summary.headline().changes().get(0).ratio()).isCloseTo(0.8, within(1e-9));
+      assertThat(summary.headline().conditions()).hasSize(conditions);
+    }
+  }
+
+  @Test
+  void aQuotaDoesNotHideASlowDisk() {
+    cause = cause(Cause.Kind.LEADER_CPU, 22);
+    findings = List.of(ResultSamples.SHARED_HOST, new Finding(Finding.Code.THROTTLED_LATENCY, ""));
+
+    assertThat(Summary.of(result(SizeSamples.QUOTA, 2, 5)).headline().conditions())
+        .anyMatch(condition -> condition.contains("22.0 ms"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GENERATOR_LIMITED", "LEADER_CHANGED"})
+  void anInvalidMeasuredTestKeepsAValidEstimate(Finding.Code code) {
+    findings = List.of(ResultSamples.SHARED_HOST, new Finding(code, "spoiled"));
+
+    Summary summary = Summary.of(result(SizeSamples.DEDICATED, 5, 5));
+
+    assertThat(summary.standing().badge()).isEqualTo(Standing.Badge.INVALID);
+    assertThat(summary.headline().conclusion()).contains("20%");
+    assertThat(summary.headline().changes().get(0).basis())
+        .isEqualTo(HeadlineChange.Basis.ESTIMATED);
+  }
+
+  @Test
+  void anInvalidMeasuredTestGivesNoEstimateFromItsOwnOrInvalidRuns() {
+    findings = List.of(new Finding(Finding.Code.LEADER_CHANGED, "spoiled"));
+
+    assertThat(KeyFigure.of(withoutLimits(0))).isEmpty();
+    findingsOnOneCpu = findings;
+    assertThat(KeyFigure.of(withoutLimits(5))).isEmpty();
   }
 
   @Test

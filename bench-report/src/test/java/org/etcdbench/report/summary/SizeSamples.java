@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
@@ -16,6 +17,7 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class SizeSamples {
   static final MemberCpus QUOTA =
       new MemberCpus(0.1, "by a control group", MemberCpus.Method.SIMULTANEOUS_QUOTA);
+  static final MemberCpus DEDICATED =
+      new MemberCpus(1.0, "pinned by CPU affinity", MemberCpus.Method.DEDICATED);
   static final MemberCpus UNAVAILABLE = new MemberCpus(null, "CPU limits are not available");
 
   private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
@@ -74,6 +78,40 @@ final class SizeSamples {
         empty.profile(),
         environment(cpus),
         rows);
+  }
+
+  /** The planned runs, in which the busiest of 7 members needs 25% more CPU time than that of 3. */
+  static BenchResult of(MemberCpus cpus, PlannedRuns planned) {
+    return of(cpus, planned, run -> observed(run, 1, 0.4, false));
+  }
+
+  private static BenchResult of(
+      MemberCpus cpus, PlannedRuns planned, UnaryOperator<RunResult> observe) {
+    ResultSamples samples = new ResultSamples();
+    List<ScenarioResult> rows = new ArrayList<>();
+    int repetitions = planned.plan().repetitions();
+    for (Scenario test : planned.plan().scenarios()) {
+      List<RunResult> all =
+          IntStream.rangeClosed(1, repetitions)
+              .mapToObj(run -> samples.run(test, run, test.members() == 3 ? 20 : 25, 0))
+              .map(observe)
+              .toList();
+      Verdict valid = new Verdict(List.of(ResultSamples.SHARED_HOST));
+      rows.add(
+          new ScenarioResult(
+              test,
+              all.stream().filter(run -> planned.tests(run.run()).contains(test)).toList(),
+              valid,
+              new Cause(Cause.Kind.NONE, List.of(), "evidence", "", Map.of()),
+              null,
+              planned.oneCpu() && test.saturates() ? new ScenarioResult(test, all, valid) : null));
+    }
+    return of(cpus, rows);
+  }
+
+  /** The planned runs on a machine whose members report no CPU time. */
+  static BenchResult withoutCpuTime(PlannedRuns planned) {
+    return of(UNAVAILABLE, planned, run -> run);
   }
 
   private void test(@Nullable Consistency reads, Target target, int clients, double slowdown) {

@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.cpu;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberCpus;
 
@@ -19,21 +20,37 @@ record CommonCpu(List<String> prefix, MemberCpus memberCpus) implements CpuLimit
   /** Uses the last CPU, because the first ones handle interrupts. */
   static CommonCpu open(CpuList cpus) throws InterruptedException {
     try {
-      List<Integer> allowed = cpus.allowed("self");
-      List<Integer> last = allowed.subList(allowed.size() - 1, allowed.size());
-      CommonCpu pinned =
-          new CommonCpu(
-              SHARE.withThreads(List.of("taskset", "-c", CpuList.format(last))),
-              SHARE.by("with single members on the same CPU"));
+      return open(cpus, cpus.last());
+    } catch (IOException e) {
+      return unpinned(e);
+    }
+  }
+
+  /** Uses the given CPU, even if this process may not run on it. */
+  static CommonCpu open(CpuList cpus, int cpu) throws InterruptedException {
+    CommonCpu pinned =
+        new CommonCpu(
+            SHARE.withThreads(List.of("taskset", "-c", Integer.toString(cpu))),
+            SHARE.by("with single members on the same CPU"));
+    try {
       CpuLimitProbe.require(
           pinned,
-          process -> DedicatedCpus.allowed(cpus, process).equals(last),
+          process -> DedicatedCpus.allowed(cpus, process).equals(List.of(cpu)),
           "CPU affinity by taskset");
       return pinned;
     } catch (IOException e) {
-      String how = "on any CPU, which is less precise (" + e.getMessage() + ")";
-      return new CommonCpu(List.of(), new MemberCpus(null, how, SHARE.method()));
+      return unpinned(e);
     }
+  }
+
+  private static CommonCpu unpinned(IOException cause) {
+    String how = "on any CPU, which is less precise (" + cause.getMessage() + ")";
+    return new CommonCpu(List.of(), new MemberCpus(null, how, SHARE.method()));
+  }
+
+  /** These limits; empty if pinning is not available. */
+  Optional<CpuLimits> ifPinned() {
+    return prefix.isEmpty() ? Optional.empty() : Optional.of(this);
   }
 
   @Override

@@ -12,32 +12,40 @@ import org.etcdbench.core.time.Time;
  * Selects a mechanism to limit members' CPUs. Prefers dedicated CPUs, which distort results least,
  * then the systemd user instance, which needs no privileges, then writable cgroups.
  */
-record CpuLimiterSelector(CpuQuotas machine, Time time) {
+record CpuLimiterSelector(Mechanism pinning, List<Mechanism> quotas) {
 
-  private interface Candidate {
+  /** A way to enforce a share. */
+  interface Mechanism {
     /**
      * Sets up the mechanism.
      *
      * @throws IOException if it is unavailable on this machine
      */
-    CpuLimits open() throws IOException, InterruptedException;
+    CpuLimits open(Share share) throws IOException, InterruptedException;
+  }
+
+  private record Candidate(Mechanism mechanism, Share share) {}
+
+  /** Selects among the mechanisms of this machine. */
+  static CpuLimiterSelector here(Time time) {
+    CpuQuotas machine = CpuQuotas.here();
+    return new CpuLimiterSelector(
+        share -> DedicatedCpus.open(CpuList.HERE, share),
+        List.of(
+            share -> UserSystemd.open(machine, share),
+            share -> ControlGroups.open(machine, share, time)));
   }
 
   CpuLimits best(ShareOfMachine shares, CpuDemand demand) throws InterruptedException {
     List<Candidate> candidates = new ArrayList<>();
-    shares
-        .dedicated(demand)
-        .ifPresent(share -> candidates.add(() -> DedicatedCpus.open(CpuList.HERE, share)));
+    shares.dedicated(demand).ifPresent(share -> candidates.add(new Candidate(pinning, share)));
     Optional<Share> quota = shares.quota(demand);
-    quota.ifPresent(
-        share -> {
-          candidates.add(() -> UserSystemd.open(machine, share));
-          candidates.add(() -> ControlGroups.open(machine, share, time));
-        });
+    quota.ifPresent(share -> quotas.forEach(one -> candidates.add(new Candidate(one, share))));
+
     List<String> reasons = new ArrayList<>();
     for (Candidate candidate : candidates) {
       try {
-        return candidate.open();
+        return candidate.mechanism().open(candidate.share());
       } catch (IOException e) {
         reasons.add(e.getMessage());
       }

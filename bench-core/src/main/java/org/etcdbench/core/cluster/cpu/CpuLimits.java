@@ -38,6 +38,16 @@ public interface CpuLimits extends AutoCloseable {
   /** Removes a cluster's limits after its members have exited. */
   void release(String cluster) throws InterruptedException;
 
+  /**
+   * Other limits, which run all members on one CPU. If members have dedicated cores, it is one of
+   * those, so no cluster under these limits may run at the same time.
+   *
+   * @return empty if this machine cannot pin processes
+   */
+  default Optional<CpuLimits> onOneCpu() throws InterruptedException {
+    return oneCpu();
+  }
+
   /** Removes all remaining limits. */
   @Override
   void close();
@@ -55,8 +65,7 @@ public interface CpuLimits extends AutoCloseable {
 
   /** Runs all members on the same CPU; empty if this machine cannot pin processes. */
   static Optional<CpuLimits> oneCpu() throws InterruptedException {
-    CommonCpu cpu = CommonCpu.open(CpuList.HERE);
-    return cpu.prefix().isEmpty() ? Optional.empty() : Optional.of(cpu);
+    return CommonCpu.open(CpuList.HERE).ifPinned();
   }
 
   /** Selects a limiting mechanism for a whole plan's demand. */
@@ -66,6 +75,6 @@ public interface CpuLimits extends AutoCloseable {
     }
     return demand.asked() == CpuShare.Rule.SHARED
         ? NONE
-        : new CpuLimiterSelector(CpuQuotas.here(), time).best(ShareOfMachine.here(), demand);
+        : CpuLimiterSelector.here(time).best(ShareOfMachine.here(), demand);
   }
 }

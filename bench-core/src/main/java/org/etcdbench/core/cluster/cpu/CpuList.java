@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +61,11 @@ public final class CpuList {
       }
     }
     throw new IOException("no line " + ALLOWED + " in " + status);
+  }
+
+  /** The highest CPU that this process may run on. */
+  int last() throws IOException {
+    return Collections.max(allowed("self"));
   }
 
   /**

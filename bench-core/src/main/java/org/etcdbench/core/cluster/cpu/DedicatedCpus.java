@@ -3,6 +3,7 @@ package org.etcdbench.core.cluster.cpu;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.etcdbench.core.affinity.GeneratorCpus;
 import org.etcdbench.core.result.MemberCpus;
@@ -21,48 +22,36 @@ final class DedicatedCpus implements CpuLimits {
   /** taskset fails if a thread exits while it iterates over the threads. */
   private static final int MAX_TRIES = 3;
 
+  private final CpuList cpus;
   private final Share share;
-  private final List<List<Integer>> members;
+  private final CoreAssignment cores;
   private final List<Integer> before;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private DedicatedCpus(Share share, List<List<Integer>> members, List<Integer> before) {
+  private DedicatedCpus(CpuList cpus, Share share) throws IOException {
+    this.cpus = cpus;
     this.share = share;
-    this.members = members;
-    this.before = before;
+    this.cores = CoreAssignment.of(cpus, share);
+    this.before = cpus.allowed("self");
   }
 
   /**
-   * Gives members the last cores, and the generator the first, which handle interrupts.
+   * Pins the generator to the cores that members do not get.
    *
    * @throws IOException if there are too few cores or pinning fails
    */
   static DedicatedCpus open(CpuList cpus, Share share) throws IOException, InterruptedException {
-    int each = (int) share.cpus();
-    if (each != share.cpus()) {
-      throw new IOException("CPU affinity cannot assign a fraction of a CPU");
-    }
-    List<Integer> allowed = cpus.allowed("self");
-    List<List<Integer>> cores = cpus.cores();
-    List<List<Integer>> members = split(cores, each, share.largest());
-    // the unused thread of a member's core stays idle
-    List<List<Integer>> taken =
-        cores.stream()
-            .filter(core -> members.stream().anyMatch(member -> member.contains(core.get(0))))
-            .toList();
-    List<Integer> rest = new ArrayList<>(allowed);
-    taken.forEach(rest::removeAll);
-    DedicatedCpus own = new DedicatedCpus(share, members, allowed);
+    DedicatedCpus own = new DedicatedCpus(cpus, share);
     CpuLimitProbe.require(
         own,
-        process -> allowed(cpus, process).equals(members.get(0)),
+        process -> allowed(cpus, process).equals(own.cores.members().get(0)),
         "CPU affinity by " + TASKSET);
-    if (!GeneratorCpus.pin(cores.size() - taken.size())) {
+    if (!GeneratorCpus.pin(own.cores.generatorCores())) {
       throw new IOException("another benchmark in this process has dedicated CPUs");
     }
     boolean moved = false;
     try {
-      pinThisProcess(rest);
+      pinThisProcess(own.cores.generator());
       moved = true;
       return own;
     } finally {
@@ -78,29 +67,6 @@ final class DedicatedCpus implements CpuLimits {
     } catch (IOException e) {
       return List.of();
     }
-  }
-
-  /** Assigns exclusive cores to each member, leaving at least one for the generator. */
-  static List<List<Integer>> split(List<List<Integer>> cores, int each, int members)
-      throws IOException {
-    int threads = cores.isEmpty() ? 1 : cores.get(0).size();
-    int coresEach = (each + threads - 1) / threads;
-    if (cores.size() < coresEach * members + 1) {
-      throw new IOException(
-          "too few cores for " + members + " members with " + each + " dedicated CPUs each");
-    }
-    List<List<Integer>> split = new ArrayList<>();
-    int next = cores.size() - coresEach * members;
-    for (int member = 0; member < members; member++) {
-      split.add(
-          cores.subList(next, next + coresEach).stream()
-              .flatMap(List::stream)
-              .limit(each)
-              .sorted()
-              .toList());
-      next += coresEach;
-    }
-    return split;
   }
 
   private static void pinThisProcess(List<Integer> cpus) throws IOException {
@@ -119,18 +85,24 @@ final class DedicatedCpus implements CpuLimits {
 
   @Override
   public MemberCpus memberCpus() {
-    return share.by("reserved by CPU affinity");
+    return share.by("pinned by CPU affinity");
   }
 
   @Override
   public List<String> within(String cluster, int member, List<String> command) throws IOException {
-    if (member >= members.size()) {
+    if (member >= cores.members().size()) {
       throw new IOException("no dedicated CPUs are left for another member");
     }
     List<String> whole =
-        new ArrayList<>(List.of(TASKSET, "-c", CpuList.format(members.get(member))));
+        new ArrayList<>(List.of(TASKSET, "-c", CpuList.format(cores.members().get(member))));
     whole.addAll(share.withThreads(command));
     return whole;
+  }
+
+  /** This process may use only the generator's CPUs, so the default would choose one of those. */
+  @Override
+  public Optional<CpuLimits> onOneCpu() throws InterruptedException {
+    return CommonCpu.open(cpus, cores.commonCpu()).ifPinned();
   }
 
   @Override

@@ -194,7 +194,9 @@ public final class LocalClusters implements ClusterProvider {
 
   @Override
   public Optional<ClusterProvider> onOneCpu() throws InterruptedException {
-    return CpuLimits.oneCpu()
+    return starter
+        .limits()
+        .onOneCpu()
         .map(cpu -> new LocalClusters(settings, work, access, starter.with(cpu)));
   }
 

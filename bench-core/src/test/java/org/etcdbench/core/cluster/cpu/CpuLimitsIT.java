@@ -121,6 +121,26 @@ class CpuLimitsIT {
   }
 
   @Test
+  void runsAllMembersOnAMembersCpuWhileTheGeneratorIsPinned() throws Exception {
+    try (CpuLimits limits = CpuLimits.prepare(new CpuShare.Cpus(1), 1, Time.SYSTEM)) {
+      Assumptions.assumeTrue(limits instanceof DedicatedCpus, "too few cores to dedicate one");
+
+      assertThat(cpusOfAMember(limits.onOneCpu().orElseThrow()))
+          .isEqualTo(cpusOfAMember(limits))
+          .doesNotContainAnyElementsOf(CpuList.HERE.allowed("self"));
+    }
+  }
+
+  private static List<Integer> cpusOfAMember(CpuLimits limits) throws Exception {
+    Process member = Sleeper.start(limits, "a", 0);
+    try {
+      return CpuList.HERE.allowed(Long.toString(member.pid()));
+    } finally {
+      member.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
   @SystemTest
   void leavesNothingWhenItsOwnerIsKilled() throws Exception {
     limits().close();

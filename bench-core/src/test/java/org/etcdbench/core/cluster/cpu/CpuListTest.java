@@ -54,9 +54,9 @@ class CpuListTest {
   void givesMembersTheLastCoresAndTheGeneratorTheFirst() throws IOException {
     List<List<Integer>> cores = IntStream.range(0, 4).mapToObj(i -> List.of(i, i + 4)).toList();
 
-    assertThat(DedicatedCpus.split(cores, 2, 3))
+    assertThat(CoreAssignment.split(cores, 2, 3))
         .containsExactly(List.of(1, 5), List.of(2, 6), List.of(3, 7));
-    assertThatThrownBy(() -> DedicatedCpus.split(cores, 2, 4))
+    assertThatThrownBy(() -> CoreAssignment.split(cores, 2, 4))
         .hasMessage("too few cores for 4 members with 2 dedicated CPUs each");
   }
 
@@ -64,8 +64,8 @@ class CpuListTest {
   void givesAnOddShareWholeCoresAndLeavesTheSpareThreadIdle() throws IOException {
     List<List<Integer>> cores = IntStream.range(0, 5).mapToObj(i -> List.of(i, i + 5)).toList();
 
-    assertThat(DedicatedCpus.split(cores, 1, 2)).containsExactly(List.of(3), List.of(4));
-    assertThat(DedicatedCpus.split(cores, 3, 2))
+    assertThat(CoreAssignment.split(cores, 1, 2)).containsExactly(List.of(3), List.of(4));
+    assertThat(CoreAssignment.split(cores, 3, 2))
         .containsExactly(List.of(1, 2, 6), List.of(3, 4, 8));
   }
 }

@@ -26,8 +26,8 @@ class RunOrderTest {
   private static List<RunOrder.Turn> turns(
       List<Scenario> tests, int runs, FreshMembers fresh, Optional<MemberCpus> cpus) {
     PlannedRuns planned =
-        new PlannedRuns(
-            plan("fresh-members=" + fresh.name().toLowerCase(Locale.ROOT)).with(tests), false);
+        PlannedRuns.only(
+            plan("fresh-members=" + fresh.name().toLowerCase(Locale.ROOT)).with(tests));
     return IntStream.rangeClosed(1, runs)
         .boxed()
         .flatMap(run -> RunOrder.of(planned, run, cpus).stream())

@@ -8,6 +8,7 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.Headline;
 import org.etcdbench.report.summary.HeadlineChange.Basis;
+import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
 
@@ -74,10 +75,13 @@ public final class AnswerView {
   /** Says why the measured changes differ from the estimates; empty if there are none. */
   static Block contrast(Summary summary) {
     boolean quota = summary.tests().stream().anyMatch(test -> !test.quota().isEmpty());
-    String cause =
-        quota
-            ? "they come from other runs, under a CPU quota."
-            : "here more members must share the same CPUs.";
+    boolean sharedCpus =
+        summary.tests().stream().anyMatch(test -> test.marks().contains(Mark.SHARED_CPUS));
+    String withoutQuota =
+        sharedCpus
+            ? "here more members must share the same CPUs."
+            : "they come from other runs, in which the members share a machine and its disk.";
+    String cause = quota ? "they come from other runs, under a CPU quota." : withoutQuota;
     // a table of more than two sizes may have no room for changes
     String subject = summary.values().size() > 2 ? "The figures" : "The changes";
     return new Block.Prose(

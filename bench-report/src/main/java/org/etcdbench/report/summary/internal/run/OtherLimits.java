@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Finding;
-import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.RunResult;
@@ -32,9 +31,6 @@ public final class OtherLimits {
   /** On a saturated CPU, the busiest member waits for it about 100% of the time. */
   private static final double MIN_WAITED_PCT = 25;
 
-  /** A write waits for the sync in progress, and then for its own. */
-  private static final int SYNCS_PER_WRITE = 2;
-
   private OtherLimits() {}
 
   /** Whether slow disks or distant members limited the row. */
@@ -53,16 +49,28 @@ public final class OtherLimits {
   /**
    * For an estimate from extra runs on one CPU. That CPU hides other limits, so the row's own runs
    * must show them.
+   *
+   * @param slowDisk see {@link #bySlowDisk}. Writes then queue for the disk, which makes the same
+   *     batches as a queue for the CPU.
    */
-  public static Optional<String> ofOneCpuRuns(ScenarioResult row, ScenarioResult onOneCpu) {
+  public static Optional<String> ofOneCpuRuns(
+      ScenarioResult row, ScenarioResult onOneCpu, boolean slowDisk) {
+    boolean queued = slowDisk || onOneCpu.measuredRuns().stream().allMatch(OtherLimits::usedUpCpu);
     return lasting(row)
-        .or(() -> slowDisk(row, onOneCpu))
         .or(() -> invalid(onOneCpu))
-        .or(
-            () ->
-                Optional.of("the members did not use up their CPU")
-                    .filter(
-                        any -> !onOneCpu.measuredRuns().stream().allMatch(OtherLimits::usedUpCpu)));
+        .or(() -> Optional.of("the members did not use up their CPU").filter(any -> !queued));
+  }
+
+  /** Whether a disk like this machine's would limit the writes of both sizes before a CPU does. */
+  public static boolean bySlowDisk(ScenarioResult base, ScenarioResult row) {
+    // a wait for a shared CPU also prolongs syncs, but a quota is the bottleneck on any disk
+    return Stream.of(base, row)
+            .anyMatch(
+                one ->
+                    one.throttled()
+                        || MemberResources.hasCause(one, Cause.Kind.WAL_FSYNC)
+                        || !MemberResources.hasCause(one, Cause.Kind.CPU))
+        && Stream.of(base, row).allMatch(OtherLimits::syncsOutlastCpu);
   }
 
   private static Optional<String> lasting(ScenarioResult row) {
@@ -77,21 +85,15 @@ public final class OtherLimits {
   }
 
   /** Syncs limit writes if they take longer than a whole CPU would need to serve every client. */
-  private static Optional<String> slowDisk(ScenarioResult row, ScenarioResult onOneCpu) {
-    double syncMs =
-        row.foundCause().stream()
-            .flatMapToDouble(cause -> cause.indicator(Indicator.DISK_SYNC_MEAN_MS).stream())
-            .findFirst()
-            .orElse(0);
+  private static boolean syncsOutlastCpu(ScenarioResult row) {
     double perCpuSec =
-        CpuBoundRate.overRuns(onOneCpu, CpuTimeMethod.ONE_CPU).stream()
+        Stream.ofNullable(row.onOneCpu())
+            .flatMap(extra -> CpuBoundRate.overRuns(extra, CpuTimeMethod.ONE_CPU).stream())
             .flatMapToDouble(Arrays::stream)
             .average()
             .orElse(Double.NaN);
     double cpuMs = 1000.0 * row.clients().orElse(0) / perCpuSec;
-    return kinds(row).anyMatch(Cause.Kind.WAL_FSYNC::equals) && SYNCS_PER_WRITE * syncMs > cpuMs
-        ? Optional.of("the disk was the limit")
-        : Optional.empty();
+    return MemberResources.syncsOutlast(row, cpuMs);
   }
 
   private static Optional<String> invalid(ScenarioResult onOneCpu) {
