@@ -1,4 +1,4 @@
-# What do 7 members cost compared with 3, in about two minutes?
+# What do 7 members cost compared with 3, in a few minutes?
 #
 #   etcd-bench run profiles/quick.yaml
 #
@@ -11,8 +11,8 @@
 # `-p key=value` on the command line overrides a key everywhere.
 
 members: [3, 7]          # cluster sizes; every scenario runs at each size
-# Each test gets 2 runs, and an estimated headline 5 extra ones. If the headline is measured instead,
-# as with a core for each member, its tests get 5 runs.
+# Each test gets 2 runs, and the estimated headline 5 extra ones. If members have their own cores or
+# hosts, the tests with 100 clients get 5 runs.
 size-runs: { headline: 5, others: 2 }
 runs: 3                  # applies instead with a single size; `--runs N` applies to every test
 fresh-members: repetition  # scenarios of the same size share a cluster to save startup time

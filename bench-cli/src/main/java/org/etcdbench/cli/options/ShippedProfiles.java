@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.core.internal.ProfileTexts;
 import org.etcdbench.core.text.BuiltInProfiles;
 
 /** Locates built-in profiles and detects whether they were modified. */
@@ -71,18 +71,11 @@ public final class ShippedProfiles {
       return builtIn.isPresent()
           && (builtIn.get().equals(file)
               || (Files.isSameFile(file(name), file)
-                  && significantLines(file).equals(significantLines(builtIn.get()))));
+                  && ProfileTexts.haveSameSettings(
+                      Files.readString(file), Files.readString(builtIn.get()))));
     } catch (IOException e) {
       // the profile reader reports this error later
       return false;
     }
-  }
-
-  /** Reads the lines, ignoring comments, blank lines and line endings. */
-  private static List<String> significantLines(Path file) throws IOException {
-    return Files.readAllLines(file).stream()
-        .map(line -> line.replaceFirst("(^|\\s)#.*", "").stripTrailing())
-        .filter(line -> !line.isEmpty())
-        .toList();
   }
 }

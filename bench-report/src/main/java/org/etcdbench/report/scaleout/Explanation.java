@@ -286,7 +286,15 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
   public static List<String> sentences(Size size) {
     List<String> sentences = new ArrayList<>();
     if (size.test().slow().isEmpty() && size.members() > 1) {
-      sentences.add("No member is much slower than the others.");
+      // see IdenticalMembers
+      boolean queued =
+          !SlowMembers.in(size.test().runs().stream().map(QuorumRun::quorum).toList())
+              .disks()
+              .isEmpty();
+      sentences.add(
+          queued
+              ? "The members share one disk, so their sync times differ only because the syncs queue."
+              : "No member is much slower than the others.");
     }
     Stream.of(size.cause(), size.risk(), size.change())
         .flatMap(Optional::stream)

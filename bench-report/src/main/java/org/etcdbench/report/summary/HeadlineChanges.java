@@ -38,7 +38,7 @@ record HeadlineChanges(MachineEffects effects, Differences differences, List<Key
   boolean showsSlowMembers(KeyFigure figure) {
     Comparison.Row row = figure.source().row();
     return effects.comparesSizes()
-        && MachineEffects.showsSlowMembers(row)
+        && effects.showsSlowMembers(row)
         && !Metrics.LATENCY_MEAN.withheldBy(row.result().verdict());
   }
 

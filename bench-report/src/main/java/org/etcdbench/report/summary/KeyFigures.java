@@ -115,7 +115,7 @@ final class KeyFigures {
         .filter(
             one ->
                 !(throughputTests && distorted(one))
-                    || MachineEffects.showsSlowMembers(one.source().row()))
+                    || effects.showsSlowMembers(one.source().row()))
         .forEach(one -> chosen.merge(one.name(), one, BinaryOperator.maxBy(preference)));
     List<String> order = candidates.stream().map(KeyFigure::name).distinct().toList();
     List<KeyFigure> figures =
@@ -141,8 +141,7 @@ final class KeyFigures {
         && all.stream()
             .map(other -> other.source().row())
             .anyMatch(
-                other ->
-                    other.value().equals(row.value()) && MachineEffects.showsSlowMembers(other));
+                other -> other.value().equals(row.value()) && effects.showsSlowMembers(other));
   }
 
   /**

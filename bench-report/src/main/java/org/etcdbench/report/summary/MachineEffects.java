@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.RunResult;
@@ -17,6 +18,7 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.internal.scaleout.IdenticalMembers;
 import org.etcdbench.report.summary.internal.run.MemberResources;
 import org.etcdbench.report.summary.internal.run.OtherLimits;
 
@@ -75,9 +77,30 @@ final class MachineEffects {
   }
 
   /** Whether a light load of writes waited for slow members, so that CPUs mattered little. */
-  static boolean showsSlowMembers(Comparison.Row row) {
+  boolean showsSlowMembers(Comparison.Row row) {
     Scenario test = row.result().scenario();
-    return test.writes() && !test.saturates() && OtherLimits.bySlowMembers(row.result());
+    return test.writes()
+        && !test.saturates()
+        && !hasIdenticalMembers(row)
+        && OtherLimits.bySlowMembers(row.result());
+  }
+
+  /** The known bottlenecks of a row, the main one first. */
+  List<Cause.Kind> bottlenecks(Comparison.Row row) {
+    return row.result().foundCause().stream()
+        .flatMap(cause -> Stream.concat(Stream.of(cause.kind()), cause.also().stream()))
+        .filter(kind -> kind != Cause.Kind.UNKNOWN)
+        .map(
+            kind ->
+                kind == Cause.Kind.SLOW_DISKS && hasIdenticalMembers(row)
+                    ? Cause.Kind.WAL_FSYNC
+                    : kind)
+        .distinct()
+        .toList();
+  }
+
+  private boolean hasIdenticalMembers(Comparison.Row row) {
+    return IdenticalMembers.in(results.get(row.source()));
   }
 
   /** Such as {@code 0.12 CPU per member}; empty unless etcd-bench set a quota for all rows. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.ProfileTexts;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.Invocation;
@@ -85,7 +86,8 @@ final class NextRun {
     boolean alone = result.variant().isEmpty();
     boolean edited =
         ResultCommand.isRecorded(result)
-            && !BuiltInProfiles.text(QUICK_PROFILE).equals(Optional.of(profile.text()));
+            && !ProfileTexts.haveSameSettings(
+                BuiltInProfiles.text(QUICK_PROFILE).orElseThrow(), profile.text());
     if (alone
         && !edited
         && runs <= ReliableResult.MIN_RUNS

@@ -16,11 +16,16 @@ record SharedDisk(MachineEffects effects) {
   /** Syncs on a disk that is not contended differ by less than this factor. */
   private static final double CLEARLY_SLOWER = 1.25;
 
-  /** For the first estimate that such a disk would keep members from reaching. */
+  /**
+   * Judges by the first estimate of writes. That is the one to the leader, in which a quota does
+   * not prolong the followers' syncs.
+   */
   Optional<String> limitsEstimate(List<KeyFigure> figures) {
     return figures.stream()
         .map(KeyFigure::source)
-        .filter(one -> one.fromCpuTime() != null && one.fromCpuTime().slowDisk())
+        .filter(one -> one.modeled() && one.row().result().scenario().writes())
+        .limit(1)
+        .filter(one -> Objects.requireNonNull(one.fromCpuTime()).slowDisk())
         .flatMap(one -> MemberResources.syncMs(base(one).result()).stream().boxed())
         .findFirst()
         .map(

@@ -118,7 +118,7 @@ final class SizeEstimates {
       return Optional.of("the members' CPU time is unknown");
     }
     return method == CpuTimeMethod.ONE_CPU
-        ? OtherLimits.ofOneCpuRuns(row.result(), runs, slowDisk)
+        ? OtherLimits.ofOneCpuRuns(runs, slowDisk)
         : OtherLimits.ofOwnRuns(runs);
   }
 

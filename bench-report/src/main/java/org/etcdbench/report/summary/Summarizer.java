@@ -35,10 +35,10 @@ import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.internal.scaleout.IdenticalMembers;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
-import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.etcdbench.report.summary.internal.run.Title;
@@ -84,7 +84,8 @@ final class Summarizer {
     this.effects = new MachineEffects(results, comparison);
     this.otherClients = new OtherClients(comparison, words);
     this.traffic = new OtherTraffic(results, comparison);
-    this.members = new MemberRemarks(results, comparison, Explanation.of(comparison));
+    this.members =
+        new MemberRemarks(results, comparison, IdenticalMembers.explanation(results, comparison));
     this.keyFigures = new KeyFigures(results, comparison);
     this.figures = keyFigures.all();
     this.latency = keyFigures.latency();
@@ -349,7 +350,7 @@ final class Summarizer {
         comparable ? change(row, Metrics.QPS) : Change.NONE,
         comparable ? change(row, latency) : Change.NONE,
         codes.isEmpty() && !result.measuredAnything() ? "no data" : ProblemWords.of(codes),
-        result.foundCause().map(Summarizer::bottlenecks).orElse(List.of()),
+        effects.bottlenecks(row),
         phases(result),
         ms(Metrics.LATENCY_MEAN, measured),
         servedPerSec(result, measured),
@@ -383,12 +384,6 @@ final class Summarizer {
         .filter(Finding::invalidates)
         .map(Finding::code)
         .distinct()
-        .toList();
-  }
-
-  private static List<Cause.Kind> bottlenecks(Cause cause) {
-    return Stream.concat(Stream.of(cause.kind()), cause.also().stream())
-        .filter(kind -> kind != Cause.Kind.UNKNOWN)
         .toList();
   }
 

@@ -15,6 +15,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.internal.scaleout.IdenticalMembers;
 import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,8 +28,12 @@ class ExplanationTest {
     return Explanation.of(Comparison.by(ScenarioKey.MEMBERS, result));
   }
 
+  private static WriteSamples slowSyncs() {
+    return new WriteSamples().row(ONE, 4, 3, 3, 3).row(ONE, 31, 3, 3, 3, 28, 28, 28, 28);
+  }
+
   private static BenchResult slowMajority() {
-    return new WriteSamples().row(ONE, 4, 3, 3, 3).row(ONE, 31, 3, 3, 3, 28, 28, 28, 28).build();
+    return slowSyncs().slowedOnPurpose().build();
   }
 
   @Test
@@ -45,6 +50,17 @@ class ExplanationTest {
     assertThat(split.memberCountMs()).isCloseTo(0.05, within(1e-6));
     assertThat(split.memberCountMs() + split.disksMs() + split.unexplainedMs())
         .isCloseTo(split.toMs() - split.fromMs(), within(1e-6));
+  }
+
+  @Test
+  void callsNoMemberSlowIfAllShareOneDiskAndNoneWasSlowedOnPurpose() {
+    BenchResult result = slowSyncs().build();
+
+ Explanation explanation = IdenticalMembers.explanation(List.of(result), Comparison.by(ScenarioKey.MEMBERS, result));
+
+    assertThat(explanation.sizes()).hasSize(2).allMatch(size -> size.test().slow().isEmpty());
+    assertThat(explanation.answer()).isEmpty();
+    assertThat(Summary.of(result).explanation()).isEmpty();
   }
 
   @Test

@@ -158,6 +158,11 @@ final class WriteSamples {
                 100, 100 * syncMs / 1e3, index == 0 ? List.of() : followerBuckets)));
   }
 
+  WriteSamples slowedOnPurpose() {
+    samples.environment(ResultSamples.withWhatIf("sync-delay=m4-m7=25ms"));
+    return this;
+  }
+
   BenchResult build() {
     return samples.build();
   }

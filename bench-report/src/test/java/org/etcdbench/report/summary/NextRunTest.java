@@ -51,6 +51,15 @@ class NextRunTest {
   }
 
   @Test
+  void suggestsTheLongerProfileIfOnlyTheCommentsOfQuickDiffer() {
+    ProfileSource older =
+        new ProfileSource("quick", "# another release\n" + profile("quick").text(), List.of());
+
+    assertThat(forReliableResult(local(older).withInvocation(run("quick"))))
+        .isEqualTo("./etcd-bench run cluster-size");
+  }
+
+  @Test
   void keepsAnEditedProfileThatIsNamedQuick() {
     ProfileSource edited = new ProfileSource("quick", "members: 1", List.of());
 

@@ -247,14 +247,11 @@ class SizeEstimatesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "SLOW_DISKS, 1, slow disks were the limit",
-    "DISTANT_MEMBERS, 1, the network was the limit"
-  })
-  void anotherLimitWithholdsTheEstimate(Cause.Kind limit, double syncMs, String reason) {
-    cause = cause(limit, syncMs);
+  @EnumSource(names = {"SLOW_DISKS", "DISTANT_MEMBERS"})
+  void slowMembersWithholdAnEstimateFromTheTestsOwnRuns(Cause.Kind limit) {
+    cause = cause(limit, 1);
 
-    assertWithheld(reason);
+    assertThat(figure(withoutLimits(0)).source().method()).isNull();
   }
 
   /**
@@ -266,6 +263,7 @@ class SizeEstimatesTest {
     "WAL_FSYNC,  9, 100, 1",
     "WAL_FSYNC, 13, 100, 2",
     "WAL_FSYNC, 90,   5, 2",
+    "SLOW_DISKS, 13, 100, 2",
     "CPU,       13, 100, 1"
   })
   void aSlowDiskAddsAConditionAndKeepsTheEstimate(
@@ -390,7 +388,7 @@ class SizeEstimatesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void oneClientThatWaitsForSlowDisksReplacesTheEstimateOfWrites(boolean quota) {
+  void oneClientThatWaitsForSlowDisksReplacesTheEstimateOnlyIfMembersAreUnequal(boolean quota) {
     MemberCpus cpus = quota ? SizeSamples.QUOTA : SizeSamples.UNAVAILABLE;
     List<ScenarioResult> rows = new ArrayList<>(result(cpus, 2, 5).scenarios());
     for (int members : List.of(3, 7)) {
@@ -404,17 +402,21 @@ class SizeEstimatesTest {
       rows.add(row(test, runs, null));
     }
 
-    Headline headline = Summary.of(SizeSamples.of(cpus, rows)).headline();
+    Headline headline = Summary.of(SizeSamples.withSlowDisks(cpus, rows)).headline();
 
     assertThat(headline.lines()).hasSize(1);
-    assertThat(headline.lines().get(0).text()).matches("(6\\.9|7\\.[01])x the mean latency");
+    assertThat(headline.lines().get(0).text()).startsWith("86% lower throughput");
+    assertThat(figure(SizeSamples.of(cpus, rows)).estimate()).isCloseTo(0.8, within(1e-9));
   }
 
   @Test
   void slowDisksUnderAQuotaKeepTheMeasuredChange() {
     cause = cause(Cause.Kind.SLOW_DISKS, 28);
 
-    assertThat(figure(result(SizeSamples.QUOTA, 2, 5)).estimate()).isCloseTo(0.5, within(0.02));
+    List<ScenarioResult> rows = result(SizeSamples.QUOTA, 2, 5).scenarios();
+
+    assertThat(figure(SizeSamples.withSlowDisks(SizeSamples.QUOTA, rows)).estimate())
+        .isCloseTo(0.5, within(0.02));
   }
 
   @Test

@@ -68,6 +68,14 @@ final class SizeSamples {
   }
 
   static BenchResult of(MemberCpus cpus, List<ScenarioResult> rows) {
+    return of(environment(cpus, null), rows);
+  }
+
+  static BenchResult withSlowDisks(MemberCpus cpus, List<ScenarioResult> rows) {
+    return of(environment(cpus, "sync-delay=m4-m7=28ms"), rows);
+  }
+
+  private static BenchResult of(Environment environment, List<ScenarioResult> rows) {
     BenchResult empty = new ResultSamples().build();
     return new BenchResult(
         empty.schemaVersion(),
@@ -76,7 +84,7 @@ final class SizeSamples {
         empty.startedAt(),
         empty.endedAt(),
         empty.profile(),
-        environment(cpus),
+        environment,
         rows);
   }
 
@@ -187,7 +195,7 @@ final class SizeSamples {
         Map.of("process_cpu_seconds_total", new MetricReading.Counter(cpus)));
   }
 
-  private static Environment environment(MemberCpus cpus) {
+  private static Environment environment(MemberCpus cpus, @Nullable String whatIf) {
     Environment usual = ResultSamples.environment("3.6.4");
     return new Environment(
         usual.toolVersion(),
@@ -207,6 +215,10 @@ final class SizeSamples {
         usual.dataFileSystem(),
         null,
         cpus,
-        null);
+        null,
+        null,
+        null,
+        null,
+        whatIf);
   }
 }

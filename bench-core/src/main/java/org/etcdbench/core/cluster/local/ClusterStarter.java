@@ -60,6 +60,10 @@ record ClusterStarter(
     return new ClusterStarter(settings, access, time, ports, lifetime, others, relay);
   }
 
+  ClusterStarter with(LocalSettings others) {
+    return new ClusterStarter(others, access, time, ports, lifetime, limits, relay);
+  }
+
   /** Returns a copy whose members a {@link DiskStall} can attach to. */
   ClusterStarter traceable() {
     ProcessLifetime traceable = command -> lifetime.wrap(DiskStall.TRACEABLE.wrap(command));

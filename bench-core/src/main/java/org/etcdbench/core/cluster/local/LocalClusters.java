@@ -1,5 +1,6 @@
 package org.etcdbench.core.cluster.local;
 
+import org.jspecify.annotations.Nullable;
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import java.io.IOException;
@@ -39,6 +40,7 @@ public final class LocalClusters implements ClusterProvider {
   private final WorkDirectory work;
   private final LocalAccess access;
   private final ClusterStarter starter;
+  private @Nullable Boolean slowDisk;
 
   private LocalClusters(
       LocalSettings settings, WorkDirectory work, LocalAccess access, ClusterStarter starter) {
@@ -192,12 +194,26 @@ public final class LocalClusters implements ClusterProvider {
     return starter.unlimited().start(work.path(), members, name);
   }
 
+  /**
+   * On a slow disk, these members do not sync. They would otherwise serve so few writes that their
+   * heartbeats dominate the CPU time per write, which overstates the cost of more members.
+   */
   @Override
   public Optional<ClusterProvider> onOneCpu() throws InterruptedException {
-    return starter
-        .limits()
-        .onOneCpu()
-        .map(cpu -> new LocalClusters(settings, work, access, starter.with(cpu)));
+    Optional<CpuLimits> cpu = starter.limits().onOneCpu();
+    if (cpu.isEmpty()) {
+      return Optional.empty();
+    }
+    LocalSettings own = hasSlowDisk() ? settings.withoutSyncs() : settings;
+    return Optional.of(new LocalClusters(own, work, access, starter.with(cpu.get()).with(own)));
+  }
+
+  /** Decided once, so that all repetitions use the same method. */
+  private synchronized boolean hasSlowDisk() throws InterruptedException {
+    if (slowDisk == null) {
+      slowDisk = DiskSpeed.isSlow(work.path(), starter.time());
+    }
+    return slowDisk;
   }
 
   @Override

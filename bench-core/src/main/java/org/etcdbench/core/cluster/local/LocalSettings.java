@@ -1,5 +1,6 @@
 package org.etcdbench.core.cluster.local;
 
+import java.util.HashMap;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,19 @@ public record LocalSettings(
     LocalSecurity moved =
         security == null ? null : new LocalSecurity(security.tls(), security.auth(), directory);
     return new LocalSettings(etcd, origin, args, workRoot, failedLogs, moved, machine, env);
+  }
+
+  /**
+   * Returns a copy whose members do not sync their writes, unless the user decided that. Releases
+   * without this setting ignore its variable, whereas they would refuse its flag.
+   */
+  LocalSettings withoutSyncs() {
+    if (new EtcdArgs(args).last("unsafe-no-fsync").isPresent()) {
+      return this;
+    }
+    Map<String, String> more = new HashMap<>(env);
+    more.putIfAbsent("ETCD_UNSAFE_NO_FSYNC", "true");
+    return new LocalSettings(etcd, origin, args, workRoot, failedLogs, security, machine, more);
   }
 
   /** Returns the members' quota; empty if its argument has an unsupported format. */

@@ -119,7 +119,7 @@ public final class ComparisonView {
       environments.add(new Block.Group(names.get(i), List.of(new Block.Facts(own))));
     }
     sections.add(CheckSection.findings(findings));
-    QuorumSection.of(context).ifPresent(sections::add);
+    QuorumSection.of(context, results).ifPresent(sections::add);
     ClientSection.of(context).ifPresent(sections::add);
     ProbeSection.of(context).ifPresent(sections::add);
     CostSection.of(context).ifPresent(sections::add);

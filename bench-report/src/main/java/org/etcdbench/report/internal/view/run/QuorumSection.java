@@ -2,6 +2,7 @@ package org.etcdbench.report.internal.view.run;
 
 import java.util.List;
 import java.util.Optional;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.report.chart.SplitBar;
@@ -10,6 +11,7 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.scaleout.IdenticalMembers;
 import org.etcdbench.report.scaleout.Explanation;
 
 /** Shows which members a write waits for. */
@@ -17,8 +19,8 @@ final class QuorumSection {
   private QuorumSection() {}
 
   /** Empty without the metrics of all members. */
-  static Optional<Section> of(ReportContext context) {
-    Explanation explanation = Explanation.of(context.comparison());
+  static Optional<Section> of(ReportContext context, List<BenchResult> results) {
+    Explanation explanation = IdenticalMembers.explanation(results, context.comparison());
     List<Explanation.Size> sizes =
         explanation.sizes().stream().filter(size -> size.members() > 1).toList();
     if (sizes.isEmpty()) {

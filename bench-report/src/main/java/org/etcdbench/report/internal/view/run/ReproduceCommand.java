@@ -2,9 +2,9 @@ package org.etcdbench.report.internal.view.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.ProfileTexts;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.Invocation;
@@ -59,7 +59,9 @@ record ReproduceCommand(BenchResult result) {
     return !result.imported()
         && !ResultCommand.isRecorded(result)
         && !profile.text().isBlank()
-        && !BuiltInProfiles.text(profile.name()).equals(Optional.of(profile.text()));
+        && BuiltInProfiles.text(profile.name())
+            .filter(text -> ProfileTexts.haveSameSettings(text, profile.text()))
+            .isEmpty();
   }
 
   private String unrecorded() {

@@ -63,7 +63,7 @@ public final class RunView {
       sections.add(ComparisonSection.of(context));
     }
     sections.add(CheckSection.findings(notes.findings()));
-    QuorumSection.of(context).ifPresent(sections::add);
+    QuorumSection.of(context, List.of(result)).ifPresent(sections::add);
     ClientSection.of(context).ifPresent(sections::add);
     ProbeSection.of(context).ifPresent(sections::add);
     if (!result.scenarios().isEmpty()) {

@@ -41,8 +41,7 @@ public final class MemberResources {
   public static boolean syncsWereTheLimit(ScenarioResult row) {
     double responseMs = row.ok().meanNs() / Units.NS_PER_MS;
     double cpuMs = responseMs * busiestPct(row).orElse(Double.NaN) / 100;
-    return hasCause(row, Cause.Kind.WAL_FSYNC)
-        || (row.scenario().saturates() && syncsOutlast(row, cpuMs));
+    return hasDiskCause(row) || (row.scenario().saturates() && syncsOutlast(row, cpuMs));
   }
 
   /** Whether the test writes, and the syncs that a write waits for take longer than this. */
@@ -54,6 +53,11 @@ public final class MemberResources {
     return Stream.of(Indicator.LEADER_CPU_PCT, Indicator.FOLLOWER_CPU_PCT)
         .flatMapToDouble(indicator -> indicator(row, indicator).stream())
         .max();
+  }
+
+  /** On one disk, syncs that are slower for some members only queue behind those of others. */
+  static boolean hasDiskCause(ScenarioResult row) {
+    return hasCause(row, Cause.Kind.WAL_FSYNC) || hasCause(row, Cause.Kind.SLOW_DISKS);
   }
 
   /** Whether this is any of the row's bottlenecks. */

@@ -47,17 +47,15 @@ public final class OtherLimits {
   }
 
   /**
-   * For an estimate from extra runs on one CPU. That CPU hides other limits, so the row's own runs
-   * must show them.
+   * For an estimate from extra runs on one CPU. Only identical members have them, so no member can
+   * be slower than the others.
    *
-   * @param slowDisk see {@link #bySlowDisk}. Writes then queue for the disk, which makes the same
-   *     batches as a queue for the CPU.
+   * @param slowDisk see {@link #bySlowDisk}. Writes then queue for the disk, so members handle them
+   *     in batches even if the CPU is partly idle.
    */
-  public static Optional<String> ofOneCpuRuns(
-      ScenarioResult row, ScenarioResult onOneCpu, boolean slowDisk) {
+  public static Optional<String> ofOneCpuRuns(ScenarioResult onOneCpu, boolean slowDisk) {
     boolean queued = slowDisk || onOneCpu.measuredRuns().stream().allMatch(OtherLimits::usedUpCpu);
-    return lasting(row)
-        .or(() -> invalid(onOneCpu))
+    return invalid(onOneCpu)
         .or(() -> Optional.of("the members did not use up their CPU").filter(any -> !queued));
   }
 
@@ -68,7 +66,7 @@ public final class OtherLimits {
             .anyMatch(
                 one ->
                     one.throttled()
-                        || MemberResources.hasCause(one, Cause.Kind.WAL_FSYNC)
+                        || MemberResources.hasDiskCause(one)
                         || !MemberResources.hasCause(one, Cause.Kind.CPU))
         && Stream.of(base, row).allMatch(OtherLimits::syncsOutlastCpu);
   }
