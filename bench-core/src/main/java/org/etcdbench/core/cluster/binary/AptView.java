@@ -85,9 +85,11 @@ final class AptView {
             "Dir::Etc::preferencesparts=" + empty));
   }
 
-  /** Fetches the lists. */
+  /** Fetches the lists, and fails if any of them cannot be fetched. */
   void update() throws UnavailableException, InterruptedException {
-    run(UPDATE_LIMIT, "apt-get", "update");
+    // by default, apt only warns of a network failure. Versions before 2.1.16 ignore this setting,
+    // whereas they would refuse its option, --error-on.
+    run(UPDATE_LIMIT, "apt-get", "update", "-o", "APT::Update::Error-Mode=any");
   }
 
   /** Returns the available versions of a package, newest first. */

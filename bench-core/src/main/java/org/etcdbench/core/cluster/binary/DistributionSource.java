@@ -179,16 +179,24 @@ final class DistributionSource implements EtcdSource {
     private Optional<EtcdBinary> fresh(AptView view, String name, String ofRelease)
         throws IOException, InterruptedException {
       try {
-        view.update();
-      } catch (UnavailableException e) {
         // one broken source fails the update, but the other lists may still be usable
-        reasons.add(name + ": " + e.reason());
-      }
-      try {
+        if (!updated(view, name) && view.versions(PACKAGE).isEmpty()) {
+          return Optional.empty();
+        }
         return take(view, name, ofRelease);
       } catch (UnavailableException e) {
         reasons.add(e.reason());
         return Optional.empty();
+      }
+    }
+
+    private boolean updated(AptView view, String name) throws InterruptedException {
+      try {
+        view.update();
+        return true;
+      } catch (UnavailableException e) {
+        reasons.add(name + ": " + e.reason());
+        return false;
       }
     }
 

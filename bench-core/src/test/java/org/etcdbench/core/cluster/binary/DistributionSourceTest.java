@@ -90,6 +90,31 @@ class DistributionSourceTest {
         .hasMessageContaining("apt-get update failed (exit 100): E: no network");
   }
 
+  @Test
+  void doesNotSayWhatAReleaseListsIfItsListsCannotBeFetched(@TempDir Path dir) throws Exception {
+    apt(dir, "exit 0");
+    Scripts.script(
+        dir.resolve("bin/apt-get"),
+        "echo 'Failed to fetch' >&2; case \"$*\" in *Error-Mode=any*) exit 100;; esac");
+
+    assertThatThrownBy(() -> source(dir).find(VersionPrefix.parse("3.5")))
+        .hasMessageContaining("trixie: apt-get update failed (exit 100): Failed to fetch")
+        .hasMessageNotContaining("trixie does not list");
+  }
+
+  @Test
+  void usesTheFetchedListsIfAnotherSourceFails(@TempDir Path dir) throws Exception {
+    apt(
+        dir,
+        "case \"$*\" in *Dir::State::lists*)"
+            + " echo 'etcd-server | 3.4.23-4 | http://example.org bookworm/main Packages';; esac");
+    Scripts.script(
+        dir.resolve("bin/apt-get"),
+        "[ \"$1\" = download ] || exit 100; echo 3.4.23 > etcd-server.deb");
+
+    assertThat(source(dir).find(VersionPrefix.parse("3.4")).version()).isEqualTo("3.4.23");
+  }
+
   /** Installs fake apt tools. {@code madison} is the body of the apt-cache script. */
   static void apt(Path dir, String madison) throws Exception {
     Path bin = dir.resolve("bin");
