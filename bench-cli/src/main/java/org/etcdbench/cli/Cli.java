@@ -19,6 +19,7 @@ import org.etcdbench.cli.internal.help.CommandList;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.NoCacheException;
 import org.etcdbench.core.internal.Units;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -196,7 +197,9 @@ final class Cli {
         nearMiss(command.getCommandSpec(), result.originalArgs()).ifPresent(err::println);
         return ExitCode.USAGE;
       }
-      if (e instanceof FailedException || e instanceof ClusterException) {
+      if (e instanceof FailedException
+          || e instanceof ClusterException
+          || e instanceof NoCacheException) {
         err.println(e.getMessage());
         if (Verbosity.verbose(command.getCommandSpec())) {
           Stream.iterate(e.getCause(), Objects::nonNull, Throwable::getCause)

@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Directories;
 
 /**
  * Caches binaries at {@code <cache>/etcd/<version>/etcd}, each with a note of its origin.
@@ -48,6 +50,14 @@ final class BinaryCache {
   /** The directory that holds one directory for each version. */
   Path root() {
     return root;
+  }
+
+  /** Whether a binary could be added and then run. */
+  boolean takesBinaries() {
+    return Stream.iterate(root, Objects::nonNull, Path::getParent)
+        .filter(Files::exists)
+        .limit(1)
+        .anyMatch(Directories::takesPrograms);
   }
 
   /** Where a version's executable is, or would be. */

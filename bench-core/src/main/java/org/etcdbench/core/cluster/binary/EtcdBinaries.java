@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.etcdbench.core.internal.CacheLocation;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -92,24 +93,13 @@ public final class EtcdBinaries {
 
   /**
    * The cache directory of these environment variables: ETCD_BENCH_CACHE, or etcd-bench in
-   * XDG_CACHE_HOME, or .cache/etcd-bench in HOME.
+   * XDG_CACHE_HOME, or .cache/etcd-bench in HOME. A user without a home directory gets a private
+   * directory in the temporary directory.
+   *
+   * @throws java.io.UncheckedIOException if that cannot be created
    */
   public static Path defaultCacheDir(Map<String, String> environment) {
-    return value(environment, "ETCD_BENCH_CACHE")
-        .map(Path::of)
-        .orElseGet(() -> userCache(environment).resolve("etcd-bench"));
-  }
-
-  private static Path userCache(Map<String, String> environment) {
-    // the XDG Base Directory Specification requires ignoring relative paths
-    return value(environment, "XDG_CACHE_HOME")
-        .map(Path::of)
-        .filter(Path::isAbsolute)
-        .orElseGet(
-            () ->
-                Path.of(
-                    value(environment, "HOME").orElseGet(() -> System.getProperty("user.home")),
-                    ".cache"));
+    return new CacheLocation(environment, System.getProperties()).directory();
   }
 
   private static Optional<String> value(Map<String, String> environment, String name) {
@@ -171,7 +161,7 @@ public final class EtcdBinaries {
   private EtcdNotFoundException notFound(
       VersionPrefix wanted, String byDefault, List<String> reasons) {
     return new EtcdNotFoundException(
-        NotFoundMessage.text(wanted, byDefault, reasons, cache.root()));
+        NotFoundMessage.text(wanted, byDefault, reasons, cache.root(), cache.takesBinaries()));
   }
 
   /** Why a binary does not accept these command-line arguments; empty if it does. */

@@ -225,6 +225,16 @@ class EtcdBinariesTest {
   }
 
   @Test
+  void suggestsAnotherCacheIfNothingCanBeStoredInIt(@TempDir Path dir) throws Exception {
+    // unlike a directory's mode, this also stops root
+    Files.createFile(dir.resolve("cache"));
+
+    assertThatThrownBy(() -> binaries(Map.of(), dir).resolve(new BinaryRequest(null, "3.5")))
+        .hasMessageContaining("following:\n  - set ETCD_BENCH_CACHE to a directory")
+        .hasMessageNotContaining("copy a binary");
+  }
+
+  @Test
   void namesTheReleaseThatCouldNotBeFetched(@TempDir Path dir) throws Exception {
     Files.createSymbolicLink(
         Files.createDirectories(dir.resolve("bin")).resolve("tar"), Components.program("tar"));
