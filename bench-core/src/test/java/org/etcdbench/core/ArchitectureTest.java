@@ -1,11 +1,13 @@
 package org.etcdbench.core;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.ENUMS;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.RECORDS;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
@@ -25,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.binary.Offending;
+import org.etcdbench.core.internal.NativeLibraries;
 import org.etcdbench.core.tier.LintRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -443,6 +447,30 @@ class ArchitectureTest {
   @MethodSource("all")
   void holds(ArchRule rule) {
     rule.check(PRODUCTION);
+  }
+
+  @Test
+  void choosesTheDirectoryOfNativeLibrariesBeforeNettyCanLoadOne() {
+    classes()
+        .that(describe("can load a native library", ArchitectureTest::loadsNativeLibrary))
+        .should()
+        .callMethod(NativeLibraries.class, "prepare")
+        .check(PRODUCTION);
+  }
+
+  private static boolean loadsNativeLibrary(JavaClass type) {
+    List<String> loading =
+        List.of(
+            "io.netty.channel.epoll.Epoll",
+            "io.netty.handler.ssl.OpenSsl",
+            "io.netty.handler.ssl.SslContextBuilder",
+            "io.grpc.netty.NettyChannelBuilder",
+            "io.grpc.netty.NettyServerBuilder",
+            "io.etcd.jetcd.Client");
+    return type.getMethodCallsFromSelf().stream()
+        .filter(call -> loading.contains(call.getTargetOwner().getName()))
+        .flatMap(call -> call.getTarget().resolveMember().stream())
+        .anyMatch(method -> method.getModifiers().contains(JavaModifier.STATIC));
   }
 
   @Test

@@ -23,12 +23,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collections;
+import org.etcdbench.core.internal.NativeLibraries;
 
 /**
  * A fake etcd server on loopback that responds immediately and stores nothing. Every read returns
  * the requested key with the value passed to {@link #serve}.
  */
 final class LoopbackServer implements AutoCloseable {
+  static {
+    NativeLibraries.prepare();
+  }
+
   private static final ResponseHeader HEADER =
       ResponseHeader.newBuilder()
           .setClusterId(1)

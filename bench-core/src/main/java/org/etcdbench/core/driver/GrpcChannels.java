@@ -3,9 +3,14 @@ package org.etcdbench.core.driver;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import org.etcdbench.core.access.TlsMaterial;
+import org.etcdbench.core.internal.NativeLibraries;
 
 /** Opens grpc-java channels, each pinned to one member. */
 public final class GrpcChannels {
+  static {
+    NativeLibraries.prepare();
+  }
+
   private final TlsMaterial tls;
   private final TlsOnDemand context;
   private final TokenHeader header;

@@ -5,6 +5,7 @@ import io.etcd.jetcd.ClientBuilder;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.etcdbench.core.internal.NativeLibraries;
 import org.etcdbench.core.internal.ResponseLimit;
 
 /**
@@ -13,6 +14,10 @@ import org.etcdbench.core.internal.ResponseLimit;
  * and fail fast when a member is down.
  */
 final class JetcdDriver implements Driver {
+  static {
+    NativeLibraries.prepare();
+  }
+
   private final DriverSettings settings;
   private final TlsOnDemand tls;
   private final DirectExecutorService direct = new DirectExecutorService();

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.driver.http2.TcpDialer;
+import org.etcdbench.core.internal.NativeLibraries;
 
 /**
  * The default driver: a minimal HTTP/2 and gRPC client on a few shared event loops. Requests are
@@ -28,6 +29,9 @@ import org.etcdbench.core.driver.http2.TcpDialer;
 // The channel reports write and close failures.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class LeanDriver implements Driver {
+  static {
+    NativeLibraries.prepare();
+  }
 
   private final MultiThreadIoEventLoopGroup group;
   private final ExecutorService resolver =

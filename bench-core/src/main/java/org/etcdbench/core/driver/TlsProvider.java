@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLException;
 import org.etcdbench.core.access.TlsMaterial;
+import org.etcdbench.core.internal.NativeLibraries;
 
 /**
  * The implementations of TLS that a driver can use. Both verify certificates with the same code.
@@ -17,6 +18,10 @@ public enum TlsProvider {
   JDK,
   /** Netty's native library, which is bundled for Linux on x86-64 and arm64. */
   BORINGSSL;
+
+  static {
+    NativeLibraries.prepare();
+  }
 
   /**
    * Creates a client context for HTTP/2.

@@ -36,6 +36,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.internal.NativeLibraries;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
 
@@ -46,6 +47,10 @@ import org.etcdbench.core.time.Time;
 // channel events report the outcome of each operation
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class Relay implements AutoCloseable {
+  static {
+    NativeLibraries.prepare();
+  }
+
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final AttributeKey<Boolean> UNANSWERED = AttributeKey.valueOf("unanswered");
 

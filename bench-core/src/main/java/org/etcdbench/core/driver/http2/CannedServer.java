@@ -25,12 +25,17 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.etcdbench.core.internal.NativeLibraries;
 
 /**
  * A server on loopback for warming up the lean driver. It has almost no code of its own, whereas a
  * gRPC server would keep the JIT compilers busy for longer than the driver does.
  */
 public final class CannedServer implements AutoCloseable {
+  static {
+    NativeLibraries.prepare();
+  }
+
   private final EventLoopGroup loop;
   private final int port;
 

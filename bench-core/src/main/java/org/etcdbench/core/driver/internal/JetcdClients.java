@@ -8,9 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.driver.NettyTls;
+import org.etcdbench.core.internal.NativeLibraries;
 
 /** Configures jetcd clients for library users. */
 public final class JetcdClients {
+  static {
+    NativeLibraries.prepare();
+  }
+
   private JetcdClients() {}
 
   /** Returns a builder with jetcd's defaults, except for the endpoints, TLS and the user. */

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.access.TlsMaterial;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.TlsProvider;
+import org.etcdbench.core.internal.NativeLibraries;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +73,9 @@ public record TlsChoice(TlsProvider provider, Optional<String> whyNotNative) {
       context = TlsProvider.BORINGSSL.context(tls);
     } catch (IllegalStateException e) {
       log.debug("BoringSSL is unavailable", e);
-      return Optional.of("BoringSSL could not be loaded");
+      return Optional.of(
+          "BoringSSL could not be loaded"
+              + NativeLibraries.obstacle().map(" from "::concat).orElse(""));
     }
     return TrialHandshakes.findIncompatible(context, tls.serverName(), members)
         .map(url -> "BoringSSL does not support a key or cipher of the connection to " + url);
