@@ -453,6 +453,8 @@ class ArchitectureTest {
   void choosesTheDirectoryOfNativeLibrariesBeforeNettyCanLoadOne() {
     classes()
         .that(describe("can load a native library", ArchitectureTest::loadsNativeLibrary))
+        .and()
+        .areTopLevelClasses()
         .should()
         .callMethod(NativeLibraries.class, "prepare")
         .check(PRODUCTION);
