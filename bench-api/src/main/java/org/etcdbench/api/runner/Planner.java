@@ -392,6 +392,7 @@ record Planner(
         there -> new ReachableTargets(there).require(jobs.get(0).plan(), options.invocation()));
     List<String> all = new ArrayList<>(warnings);
     unmeasurable.ifPresent(all::add);
+    MemoryCheck.checkHere(jobs, options).ifPresent(all::add);
     if (jobs.get(0).plan().machine().pairing() == Pairing.SIDE_BY_SIDE
         && !jobs.get(0).sideBySide()) {
       all.add(

@@ -166,7 +166,8 @@ record ResourceCheck(
         .sum();
   }
 
-  private static double indexBytes(Scenario test) {
+  /** Returns a lower bound on the memory that a member needs to index a test's keys. */
+  static double indexBytes(Scenario test) {
     return ScenarioWrites.prefilled(test)
         .mapToDouble(data -> (double) data.keySpace() * (data.keySizeBytes() + INDEX_BYTES))
         .sum();

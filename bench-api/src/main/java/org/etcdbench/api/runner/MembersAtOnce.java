@@ -1,0 +1,64 @@
+package org.etcdbench.api.runner;
+
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.CpuDemand;
+import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.Pairing;
+import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.WhatIf;
+
+/**
+ * Counts the local members that run during a test. The exact number depends on the CPU limits that
+ * turn out to be available, so there are two bounds.
+ *
+ * @param variants the number of compared configurations, including this job's
+ * @param cpus the CPUs of this machine
+ * @param alone whether this is the only worker
+ */
+record MembersAtOnce(Job job, int variants, int cpus, boolean alone) {
+  /** So many members can have simultaneous quotas even on one CPU. */
+  private static final int ALWAYS_TOGETHER = 12;
+
+  int atLeast(Scenario test) {
+    return test.saturates() && sizesRunTogether()
+        ? job.cpuDemand().total()
+        : test.members() * sideBySide(test);
+  }
+
+  int atMost(Scenario test) {
+    CpuDemand demand = job.cpuDemand();
+    return test.saturates() && sizesMayRunTogether()
+        ? demand.total()
+        : demand.largest() * sideBySide(test);
+  }
+
+  private int sideBySide(Scenario test) {
+    return test.saturates() && job.sideBySide() ? variants : 1;
+  }
+
+  private boolean sizesMayRunTogether() {
+    CpuDemand demand = job.cpuDemand();
+    return demand.pairing() == Pairing.SIMULTANEOUS && demand.asked() != CpuShare.Rule.SHARED;
+  }
+
+  /**
+   * Whether they do so under a quota, and also without one, in the extra runs on one CPU. Sizes
+   * alternate on dedicated CPUs, which a plan with {@code size-runs} does not take.
+   */
+  private boolean sizesRunTogether() {
+    Plan plan = job.plan();
+    CpuDemand demand = job.cpuDemand();
+    boolean mayDedicate = plan.sizeRuns() == null && cpus > demand.largest();
+    boolean mayEstimate =
+        plan.machine().whatIf().equals(WhatIf.NONE)
+            && plan.machine().peerDelay().none()
+            && plan.observe().metrics()
+            && variants == 1
+            && alone;
+    return demand.pairing() == Pairing.SIMULTANEOUS
+        && demand.asked() == CpuShare.Rule.EQUAL
+        && demand.total() <= ALWAYS_TOGETHER
+        && !mayDedicate
+        && mayEstimate;
+  }
+}
