@@ -42,13 +42,13 @@ record MembersAtOnce(Job job, int variants, int cpus, boolean alone) {
   }
 
   /**
-   * Whether they do so under a quota, and also without one, in the extra runs on one CPU. Sizes
-   * alternate on dedicated CPUs, which a plan with {@code size-runs} does not take.
+   * Whether they do so under a quota, and also without one, in the extra runs on one CPU. On
+   * dedicated CPUs, only a plan with {@code size-runs} has such runs.
    */
   private boolean sizesRunTogether() {
     Plan plan = job.plan();
     CpuDemand demand = job.cpuDemand();
-    boolean mayDedicate = plan.sizeRuns() == null && cpus > demand.largest();
+    boolean mayAlternate = plan.sizeRuns() == null && cpus > demand.largest();
     boolean mayEstimate =
         plan.machine().whatIf().equals(WhatIf.NONE)
             && plan.machine().peerDelay().none()
@@ -58,7 +58,7 @@ record MembersAtOnce(Job job, int variants, int cpus, boolean alone) {
     return demand.pairing() == Pairing.SIMULTANEOUS
         && demand.asked() == CpuShare.Rule.EQUAL
         && demand.total() <= ALWAYS_TOGETHER
-        && !mayDedicate
+        && !mayAlternate
         && mayEstimate;
   }
 }

@@ -47,13 +47,19 @@ public final class Directories {
    */
   public static Path privateIn(Path parent, String prefix) throws IOException {
     Path real = Files.exists(parent) ? parent.toRealPath() : created(parent).toRealPath();
+    UserPrincipal user = ownerOfNewFiles(real);
+    // in a user namespace, the system's directories do not belong to root
+    UserPrincipal system = Files.getOwner(real.getRoot());
     for (Path above = real; above != null; above = above.getParent()) {
+      UserPrincipal owner = Files.getOwner(above);
+      if (!owner.equals(user) && !owner.equals(system)) {
+        throw new IOException("the user " + owner.getName() + " can replace the files in " + above);
+      }
       int mode = (Integer) Files.getAttribute(above, "unix:mode");
       if ((mode & WRITABLE_BY_ALL) != 0 && (mode & STICKY) == 0) {
         throw new IOException("any user can replace the files in " + above);
       }
     }
-    UserPrincipal user = ownerOfNewFiles(real);
     Path directory = real.resolve(prefix + "-" + user.getName());
     try {
       return Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY));

@@ -205,7 +205,29 @@ public final class ResultSamples {
   /** Returns the sample environment with members that were made unequal by these settings. */
   public static Environment withWhatIf(String settings) {
     Environment usual = environment("3.6.4");
-    return new Environment(usual.toolVersion(), usual.driver(), usual.driverDetail(), usual.cluster(), usual.etcdVersion(), usual.etcdOrigin(), usual.osName(), usual.osVersion(), usual.arch(), usual.cpuModel(), usual.cpus(), usual.memoryBytes(), usual.jvm(), usual.jvmArgs(), usual.dataFileSystem(), null, null, null, null, null, null, settings);
+    return new Environment(
+        usual.toolVersion(),
+        usual.driver(),
+        usual.driverDetail(),
+        usual.cluster(),
+        usual.etcdVersion(),
+        usual.etcdOrigin(),
+        usual.osName(),
+        usual.osVersion(),
+        usual.arch(),
+        usual.cpuModel(),
+        usual.cpus(),
+        usual.memoryBytes(),
+        usual.jvm(),
+        usual.jvmArgs(),
+        usual.dataFileSystem(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        settings);
   }
 
   /** Returns the sample environment with these CPUs for its members. */

@@ -56,7 +56,8 @@ class ExplanationTest {
   void callsNoMemberSlowIfAllShareOneDiskAndNoneWasSlowedOnPurpose() {
     BenchResult result = slowSyncs().build();
 
- Explanation explanation = IdenticalMembers.explanation(List.of(result), Comparison.by(ScenarioKey.MEMBERS, result));
+    Explanation explanation =
+        IdenticalMembers.explanation(List.of(result), Comparison.by(ScenarioKey.MEMBERS, result));
 
     assertThat(explanation.sizes()).hasSize(2).allMatch(size -> size.test().slow().isEmpty());
     assertThat(explanation.answer()).isEmpty();

@@ -56,8 +56,11 @@ final class RandomResults {
       rows.add(random.row(ResultSamples.put(members), 100));
       rows.add(random.row(ResultSamples.range(members, Consistency.SERIALIZABLE), 100));
     }
-    BenchResult result = seed % 4 == 0 ? SizeSamples.withSlowDisks(random.cpus, rows) : SizeSamples.of(random.cpus, rows);
- return result.withObjectives(List.of(Slo.parse("put.mean<10ms"), Slo.parse("range.qps>5000")));
+    BenchResult result =
+        seed % 4 == 0
+            ? SizeSamples.withSlowDisks(random.cpus, rows)
+            : SizeSamples.of(random.cpus, rows);
+    return result.withObjectives(List.of(Slo.parse("put.mean<10ms"), Slo.parse("range.qps>5000")));
   }
 
   private ScenarioResult row(Scenario like, int clients) {

@@ -1,6 +1,5 @@
 package org.etcdbench.core.cluster.local;
 
-import org.jspecify.annotations.Nullable;
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import java.io.IOException;
@@ -23,6 +22,7 @@ import org.etcdbench.core.result.PeerDelayResult;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.scenario.WhatIf;
 import org.etcdbench.core.time.Time;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

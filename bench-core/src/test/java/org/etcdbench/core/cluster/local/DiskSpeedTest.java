@@ -51,7 +51,8 @@ class DiskSpeedTest {
   @ParameterizedTest
   @CsvSource({"10, false", "11, true"})
   void aDiskIsSlowIfItsSyncsTakeOverTenMilliseconds(long syncMs, boolean slow) throws Exception {
-    assertThat(DiskSpeed.isSlow(directory, new StepTime(Duration.ofMillis(syncMs)))).isEqualTo(slow);
+    assertThat(DiskSpeed.isSlow(directory, new StepTime(Duration.ofMillis(syncMs))))
+        .isEqualTo(slow);
     assertThat(directory).isEmptyDirectory();
   }
 

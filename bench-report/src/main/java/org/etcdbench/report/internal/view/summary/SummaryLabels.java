@@ -138,7 +138,7 @@ public final class SummaryLabels {
             .summaryStatistics();
     return subject
         + " ("
-        + (runs.getMin() < runs.getMax() ? runs.getMin() + " to " : "")
+        + (runs.getMin() < runs.getMax() ? runs.getMin() + "-" : "")
         + Units.count(runs.getMax(), "run")
         + "; "
         + UNCERTAIN
