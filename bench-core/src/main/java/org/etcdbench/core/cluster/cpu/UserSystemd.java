@@ -26,6 +26,8 @@ final class UserSystemd implements CpuLimits {
   /** systemd has no property for the burst, but the files of a scope belong to the user. */
   private static final String BURST = "cpu.max.burst";
 
+  private static final long HUNDREDTHS_OF_PERCENT = 10_000;
+
   /** Names are not reused, because a scope outlives its member for a moment. */
   private static final AtomicInteger SCOPES = new AtomicInteger();
 
@@ -84,7 +86,7 @@ final class UserSystemd implements CpuLimits {
     if (held.contains(cluster)) {
       quota().forEach(property -> whole.add("--property=" + property));
       // kernels before 5.14 have no burst
-      String script = "echo " + share.quotaUs() + " 2>/dev/null >\"$0\"; exec \"$@\"";
+      String script = "echo " + burstUs() + " 2>/dev/null >\"$0\"; exec \"$@\"";
       whole.addAll(
           List.of("--", "sh", "-c", script, slice.resolve(scope).resolve(BURST).toString()));
     } else {
@@ -104,12 +106,22 @@ final class UserSystemd implements CpuLimits {
       command.addAll(quota());
       try {
         Commands.run(command);
+        ControlGroups.writeIfExists(slice.resolve(scope), BURST, burstUs());
       } catch (IOException e) {
         throw new IOException("cannot set the CPU quota of " + scope + ": " + e.getMessage(), e);
       }
-      ControlGroups.writeIfExists(slice.resolve(scope), BURST, share.quotaUs());
     }
     starting.remove(cluster);
+  }
+
+  /**
+   * The quota as systemd derives it from a percentage with two decimals. It rounds down, and the
+   * kernel refuses a burst that is even 1 us above the quota.
+   */
+  private long burstUs() {
+    return Math.round(share.cpus() * HUNDREDTHS_OF_PERCENT)
+        * share.periodUs()
+        / HUNDREDTHS_OF_PERCENT;
   }
 
   private List<String> asUser(String program) {

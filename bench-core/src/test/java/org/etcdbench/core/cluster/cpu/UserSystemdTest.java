@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.etcdbench.core.result.MemberCpus;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the commands. {@code .ci/kernels} runs them. */
 class UserSystemdTest {
@@ -28,6 +30,21 @@ class UserSystemdTest {
     assertThat(systemd.within("a", 3, ETCD))
         .contains("--property=CPUQuota=10.00%", "--property=CPUQuotaPeriodSec=40000us")
         .anyMatch(word -> word.endsWith(".scope/cpu.max.burst"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.1, 4000", "0.12, 3999", "0.24, 4000", "0.36, 3999", "0.48, 3999", "1.5, 6000"})
+  void keepsTheBurstWithinTheQuotaThatSystemdRoundsDown(double cpus, int burstUs)
+      throws IOException {
+    UserSystemd laptop =
+        new UserSystemd(
+            new Share(cpus, 7, MemberCpus.Method.SIMULTANEOUS_QUOTA),
+            Path.of("/run"),
+            Path.of("/user"));
+    laptop.hold("a");
+
+    assertThat(laptop.within("a", 0, ETCD))
+        .anyMatch(word -> word.startsWith("echo " + burstUs + " "));
   }
 
   @Test
