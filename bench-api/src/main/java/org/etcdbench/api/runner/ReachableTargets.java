@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Endpoint;
-import org.etcdbench.core.internal.ProfileTexts;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.run.Plan;
@@ -45,7 +44,7 @@ record ReachableTargets(ExistingMembers cluster) {
   private static boolean isBuiltIn(RunProfile profile) {
     return BuiltInProfiles.names().stream()
         .flatMap(name -> BuiltInProfiles.text(name).stream())
-        .anyMatch(text -> ProfileTexts.haveSameSettings(text, profile.text()));
+        .anyMatch(profile.text()::equals);
   }
 
   /** The profile, with another target if it is built in and cannot run as written. */

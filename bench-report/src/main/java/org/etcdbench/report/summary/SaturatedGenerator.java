@@ -43,7 +43,7 @@ record SaturatedGenerator(BenchResult result, List<ScenarioResult> rows) {
       return start + "Give the members less CPU, so that it can keep up.";
     }
     return start
-        + (rows.stream().map(ScenarioResult::scenario).allMatch(this::hasTooFewConns)
+        + (haveTooFewConns()
             ? "Use more connections, because one thread serves each."
             : "Use a lighter load, a machine with more CPUs, or several generators (docs/guides/workers.md).");
   }
@@ -54,7 +54,12 @@ record SaturatedGenerator(BenchResult result, List<ScenarioResult> rows) {
     return result
         .environment()
         .sharesOfMembers()
-        .filter(cpus -> closed && result.kind() == ResultKind.RUN && !cpus.sideBySide())
+        .filter(
+            cpus ->
+                closed
+                    && !haveTooFewConns()
+                    && result.kind() == ResultKind.RUN
+                    && !cpus.sideBySide())
         .filter(cpus -> rows.stream().allMatch(row -> cpus.appliesTo(row.scenario())))
         .flatMap(cpus -> cpus.equalShare().map(SaturatedGenerator::half))
         .filter(cpus -> cpus >= CpuShare.Cpus.LEAST)
@@ -68,6 +73,10 @@ record SaturatedGenerator(BenchResult result, List<ScenarioResult> rows) {
 
   private static String label(double cpus) {
     return BigDecimal.valueOf(cpus).stripTrailingZeros().toPlainString();
+  }
+
+  private boolean haveTooFewConns() {
+    return rows.stream().map(ScenarioResult::scenario).allMatch(this::hasTooFewConns);
   }
 
   /** The generator has a thread for at least every fourth CPU. */

@@ -225,7 +225,7 @@ final class Standings {
                 FailedCalls.assertion(results).stream(),
                 errors.sentences().stream(),
                 Stream.of(invalid(tests)),
-                Stream.of("The estimate comes from other runs, which are valid.")
+                Stream.of("The estimate comes from other runs, and is not affected.")
                     .filter(any -> validEstimate),
                 Stream.of(new RateAdvice(last).text()).filter(advice -> overloaded && !kubernetes),
                 blocked(results).stream(),
