@@ -25,7 +25,7 @@ record MemoryCheck(MachineMemory machine, int generators) {
 
   private static final long USUAL_IDLE_BYTES = 32 * MIB;
 
-  /** The same in a throughput test. */
+  /** A member's anonymous memory in a throughput test. */
   private static final long LEAST_LOADED_BYTES = 16 * MIB;
 
   private static final long USUAL_LOADED_BYTES = 72 * MIB;

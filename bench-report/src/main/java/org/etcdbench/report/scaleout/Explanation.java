@@ -286,7 +286,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
   public static List<String> sentences(Size size) {
     List<String> sentences = new ArrayList<>();
     if (size.test().slow().isEmpty() && size.members() > 1) {
-      // see IdenticalMembers
+      // timings stand out without a slow member only if IdenticalMembers cleared it
       boolean queued =
           !SlowMembers.in(size.test().runs().stream().map(QuorumRun::quorum).toList())
               .disks()

@@ -36,7 +36,7 @@ record SaturatedGenerator(BenchResult result, List<ScenarioResult> rows) {
         .toList();
   }
 
-  /** One sentence, which introduces any {@link #command}. */
+  /** Sentences that name the cause and introduce any {@link #command}. */
   String advice() {
     String start = "The load generator was saturated. ";
     if (command().isPresent()) {

@@ -16,6 +16,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a measured headline, in which 7 members take twice as long as 3 for a write. */
 class SharedDiskTest {
@@ -77,13 +78,17 @@ class SharedDiskTest {
     assertThat(headline.conditions()).filteredOn(text -> text.contains("'predict'")).hasSize(1);
   }
 
-  @Test
-  void aRatioIsNotExpectedIfNeitherTheCpusNorTheDiskWereTheLimit() {
+  @ParameterizedTest
+  @ValueSource(doubles = {60, 2})
+  void aRatioIsNotExpectedIfNeitherTheCpusNorTheDiskWereTheLimit(double cpuPct) {
     baseSyncMs = 1;
     largerSyncMs = 2;
 
     Headline headline =
-        headline(SizeSamples.DEDICATED, row(3, Cause.Kind.NONE, 60), row(7, Cause.Kind.NONE, 70));
+        headline(
+            SizeSamples.DEDICATED,
+            row(3, Cause.Kind.NONE, cpuPct),
+            row(7, Cause.Kind.NONE, cpuPct));
 
     assertThat(headline.conclusion()).doesNotContain("expect");
     assertThat(headline.conditions()).noneMatch(text -> text.contains("disk"));

@@ -17,6 +17,9 @@ public final class MemberResources {
   /** A write waits for the sync in progress, and then for its own. */
   private static final int SYNCS_PER_WRITE = 2;
 
+  /** With a smaller share of the response time, writes mostly waited for something else. */
+  private static final double MIN_SYNC_SHARE = 0.25;
+
   private MemberResources() {}
 
   /**
@@ -41,7 +44,9 @@ public final class MemberResources {
   public static boolean syncsWereTheLimit(ScenarioResult row) {
     double responseMs = row.ok().meanNs() / Units.NS_PER_MS;
     double cpuMs = responseMs * busiestPct(row).orElse(Double.NaN) / 100;
-    return hasDiskCause(row) || (row.scenario().saturates() && syncsOutlast(row, cpuMs));
+    return hasDiskCause(row)
+        || (row.scenario().saturates()
+            && syncsOutlast(row, Math.max(cpuMs, MIN_SYNC_SHARE * responseMs)));
   }
 
   /** Whether the test writes, and the syncs that a write waits for take longer than this. */
