@@ -34,7 +34,7 @@ public record LocalMethod(MemberCpus cpus, PlannedRuns runs) {
     }
     try (CpuLimits limits = CpuLimits.prepare(plan.cpuDemand(), time)) {
       PlannedRuns runs = PlannedRuns.of(plan, limits.memberCpus());
-      boolean possible = !runs.oneCpu() || limits.onOneCpu().isPresent();
+      boolean possible = !runs.oneCpu() || CpuLimits.oneCpu().isPresent();
       return Optional.of(
           new LocalMethod(limits.memberCpus(), possible ? runs : PlannedRuns.only(plan)));
     }

@@ -2,7 +2,6 @@ package org.etcdbench.api.runner;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.result.MemberCpus;
 
@@ -26,11 +25,6 @@ record BorrowedLimits(CpuLimits limits) implements CpuLimits {
   @Override
   public void release(String cluster) throws InterruptedException {
     limits.release(cluster);
-  }
-
-  @Override
-  public Optional<CpuLimits> onOneCpu() throws InterruptedException {
-    return limits.onOneCpu();
   }
 
   @Override

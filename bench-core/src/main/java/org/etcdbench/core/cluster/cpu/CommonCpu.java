@@ -2,7 +2,6 @@ package org.etcdbench.core.cluster.cpu;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.MemberCpus;
 
@@ -46,11 +45,6 @@ record CommonCpu(List<String> prefix, MemberCpus memberCpus) implements CpuLimit
   private static CommonCpu unpinned(IOException cause) {
     String how = "on any CPU, which is less precise (" + cause.getMessage() + ")";
     return new CommonCpu(List.of(), new MemberCpus(null, how, SHARE.method()));
-  }
-
-  /** These limits; empty if pinning is not available. */
-  Optional<CpuLimits> ifPinned() {
-    return prefix.isEmpty() ? Optional.empty() : Optional.of(this);
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.etcdbench.core.cluster.cpu;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
@@ -38,16 +39,6 @@ public interface CpuLimits extends AutoCloseable {
   /** Removes a cluster's limits after its members have exited. */
   void release(String cluster) throws InterruptedException;
 
-  /**
-   * Other limits, which run all members on one CPU. If members have dedicated cores, it is one of
-   * those, so no cluster under these limits may run at the same time.
-   *
-   * @return empty if this machine cannot pin processes
-   */
-  default Optional<CpuLimits> onOneCpu() throws InterruptedException {
-    return oneCpu();
-  }
-
   /** Removes all remaining limits. */
   @Override
   void close();
@@ -63,9 +54,17 @@ public interface CpuLimits extends AutoCloseable {
     return prepare(CpuDemand.of(asked, largest), time);
   }
 
-  /** Runs all members on the same CPU; empty if this machine cannot pin processes. */
+  /**
+   * Runs all members on the same CPU; empty if this machine cannot pin processes. While members
+   * have dedicated cores, it is one of those, so their clusters must not run at the same time.
+   */
   static Optional<CpuLimits> oneCpu() throws InterruptedException {
-    return CommonCpu.open(CpuList.HERE).ifPinned();
+    OptionalInt ofMember = DedicatedCpus.commonCpu();
+    CommonCpu cpu =
+        ofMember.isPresent()
+            ? CommonCpu.open(CpuList.HERE, ofMember.getAsInt())
+            : CommonCpu.open(CpuList.HERE);
+    return cpu.prefix().isEmpty() ? Optional.empty() : Optional.of(cpu);
   }
 
   /** Selects a limiting mechanism for a whole plan's demand. */

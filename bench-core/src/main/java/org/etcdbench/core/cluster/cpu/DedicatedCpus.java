@@ -3,7 +3,7 @@ package org.etcdbench.core.cluster.cpu;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.etcdbench.core.affinity.GeneratorCpus;
 import org.etcdbench.core.result.MemberCpus;
@@ -22,14 +22,16 @@ final class DedicatedCpus implements CpuLimits {
   /** taskset fails if a thread exits while it iterates over the threads. */
   private static final int MAX_TRIES = 3;
 
-  private final CpuList cpus;
+  /** Static, like the affinity of this process, which only one instance may narrow. */
+  private static volatile OptionalInt commonCpu = OptionalInt.empty();
+
   private final Share share;
   private final CoreAssignment cores;
   private final List<Integer> before;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private DedicatedCpus(CpuList cpus, Share share) throws IOException {
-    this.cpus = cpus;
+
     this.share = share;
     this.cores = CoreAssignment.of(cpus, share);
     this.before = cpus.allowed("self");
@@ -53,12 +55,18 @@ final class DedicatedCpus implements CpuLimits {
     try {
       pinThisProcess(own.cores.generator());
       moved = true;
+      commonCpu = OptionalInt.of(own.cores.commonCpu());
       return own;
     } finally {
       if (!moved) {
         own.close();
       }
     }
+  }
+
+  /** A member's CPU, which this process may not use itself; empty unless cores are dedicated. */
+  static OptionalInt commonCpu() {
+    return commonCpu;
   }
 
   static List<Integer> allowed(CpuList cpus, long process) {
@@ -99,12 +107,6 @@ final class DedicatedCpus implements CpuLimits {
     return whole;
   }
 
-  /** This process may use only the generator's CPUs, so the default would choose one of those. */
-  @Override
-  public Optional<CpuLimits> onOneCpu() throws InterruptedException {
-    return CommonCpu.open(cpus, cores.commonCpu()).ifPinned();
-  }
-
   @Override
   public void hold(String cluster) {
     // the affinity applies from process start
@@ -120,6 +122,7 @@ final class DedicatedCpus implements CpuLimits {
     if (closed.getAndSet(true)) {
       return;
     }
+    commonCpu = OptionalInt.empty();
     try {
       pinThisProcess(before);
       GeneratorCpus.unpin();

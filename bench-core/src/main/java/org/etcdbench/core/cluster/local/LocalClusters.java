@@ -200,7 +200,7 @@ public final class LocalClusters implements ClusterProvider {
    */
   @Override
   public Optional<ClusterProvider> onOneCpu() throws InterruptedException {
-    Optional<CpuLimits> cpu = starter.limits().onOneCpu();
+    Optional<CpuLimits> cpu = CpuLimits.oneCpu();
     if (cpu.isEmpty()) {
       return Optional.empty();
     }

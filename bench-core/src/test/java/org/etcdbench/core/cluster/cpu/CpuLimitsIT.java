@@ -125,7 +125,7 @@ class CpuLimitsIT {
     try (CpuLimits limits = CpuLimits.prepare(new CpuShare.Cpus(1), 1, Time.SYSTEM)) {
       Assumptions.assumeTrue(limits instanceof DedicatedCpus, "too few cores to dedicate one");
 
-      assertThat(cpusOfAMember(limits.onOneCpu().orElseThrow()))
+      assertThat(cpusOfAMember(CpuLimits.oneCpu().orElseThrow()))
           .isEqualTo(cpusOfAMember(limits))
           .doesNotContainAnyElementsOf(CpuList.HERE.allowed("self"));
     }
