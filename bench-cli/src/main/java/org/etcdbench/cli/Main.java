@@ -10,6 +10,7 @@ import org.etcdbench.cli.console.PasswordPrompt;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.StandardStreams;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.core.internal.HeapReserve;
 import org.etcdbench.core.time.Time;
 
 /** The entry point of the command line. */
@@ -32,6 +33,7 @@ public final class Main {
     // sanitize the output of libraries too
     System.setErr(streams.errStream());
     silenceGrpc();
+    Thread.setDefaultUncaughtExceptionHandler(Main::uncaught);
     Path home = Path.of(System.getProperty("etcdbench.home", "."));
     Leftovers leftovers = new Leftovers();
     Interruption interruption =
@@ -53,6 +55,16 @@ public final class Main {
       interruption.finished(code);
     }
     System.exit(code);
+  }
+
+  /** A load that runs out of memory says so once, instead of once for each of its threads. */
+  private static void uncaught(Thread thread, Throwable failure) {
+    if (failure instanceof OutOfMemoryError) {
+      HeapReserve.giveUp();
+    } else {
+      System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+      failure.printStackTrace(System.err);
+    }
   }
 
   static void silenceGrpc() {

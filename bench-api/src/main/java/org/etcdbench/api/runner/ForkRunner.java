@@ -51,7 +51,12 @@ record ForkRunner(
         Path own = Files.createDirectories(folder.resolve(Integer.toString(fork)));
         int code = runChild(new Fork(fork, own));
         Optional<BenchResult> measured = add(own, forks);
-        status = measured.map(BenchResult::status).orElse(Status.FAILED);
+        // a killed process leaves a partial result
+        status =
+            measured
+                .map(BenchResult::status)
+                .filter(ended -> ended != Status.PARTIAL)
+                .orElse(Status.FAILED);
         if (code == INTERRUPTED) {
           status = Status.INTERRUPTED;
         }

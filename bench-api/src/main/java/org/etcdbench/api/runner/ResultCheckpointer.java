@@ -14,6 +14,7 @@ import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.result.store.IntervalEntry;
@@ -49,8 +50,9 @@ final class ResultCheckpointer implements RunListener {
   private final Consumer<String> warnings;
   private final UnaryOperator<BenchResult> complete;
   private long nextNs;
+  private long nextInRunNs;
   private int checkpoints;
-  private @Nullable IOException failure;
+  private volatile @Nullable IOException failure;
   private @Nullable BenchResult latest;
 
   /**
@@ -67,6 +69,7 @@ final class ResultCheckpointer implements RunListener {
     this.complete = complete;
     this.time = time;
     this.nextNs = time.nanoTime();
+    this.nextInRunNs = nextNs;
     this.store = store;
     this.warnings = warnings;
   }
@@ -125,6 +128,33 @@ final class ResultCheckpointer implements RunListener {
     }
     try {
       store.appendSeries(scenario.id(), run, points);
+    } catch (IOException e) {
+      failure = e;
+    }
+  }
+
+  @Override
+  public void runProgressed(
+      Scenario scenario, int run, List<SeriesPoint> points, BenchResult soFar) {
+    long beganNs = time.nanoTime();
+    if (failure != null) {
+      return;
+    }
+    try {
+      store.appendProvisionalSeries(scenario.id(), run, points);
+      if (beganNs - nextInRunNs >= 0) {
+        store.checkpoint(complete.apply(soFar));
+        nextInRunNs = beganNs + INTERVAL_FACTOR * (time.nanoTime() - beganNs);
+      }
+    } catch (IOException e) {
+      failure = e;
+    }
+  }
+
+  @Override
+  public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
+    try {
+      store.discardProvisionalSeries();
     } catch (IOException e) {
       failure = e;
     }

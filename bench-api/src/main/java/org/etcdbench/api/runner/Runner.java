@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -300,6 +301,7 @@ public final class Runner {
         test -> options.ownTests().orElseThrow().driver(test),
         Optional.empty(),
         images,
-        Map.of());
+        Map.of(),
+        Optional.of(to.directory()).filter(Files::isDirectory));
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.driver;
 
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.etcdbench.core.affinity.GeneratorCpus;
@@ -36,15 +37,18 @@ final class EventLoops {
    * @param rangeBytes the measured size of a response with existing keys
    */
   static int of(Scenario scenario, OptionalLong rangeBytes, int max) {
-    double bytes =
-        scenario.kinds().stream().mapToDouble(kind -> bytes(kind, rangeBytes)).max().orElse(0);
-    double needed =
-        perSec(scenario) * (1 + scenario.eventsPerWrite()) * (1 + bytes / BYTES) / PER_SEC;
-    // each call of a mix has its own histograms on every loop, and they must fit in the heap
-    double forClients =
-        Math.min(
-            (double) scenario.clients().orElse(0) / CLIENTS_PER_LOOP,
-            (double) MAX_LOOPS / scenario.kinds().size());
+    List<Scenario> kinds = scenario.kinds();
+    double requestsPerSec = 0;
+    for (int i = 0; i < kinds.size(); i++) {
+      Scenario kind = kinds.get(i);
+      double perSec =
+          kind.load() instanceof OpenLoad open
+              ? open.peakPerSec()
+              : scenario.clients().orElseThrow() * CLIENT_PER_SEC * share(scenario, i);
+      requestsPerSec += perSec * (1 + bytes(kind, rangeBytes) / BYTES);
+    }
+    double needed = requestsPerSec * (1 + scenario.eventsPerWrite()) / PER_SEC;
+    double forClients = (double) scenario.clients().orElse(0) / CLIENTS_PER_LOOP;
     return (int) Math.max(1, Math.min(max, Math.ceil(Math.max(needed, forClients))));
   }
 
@@ -66,12 +70,7 @@ final class EventLoops {
     return (double) keys * kind.data().valueSizeBytes();
   }
 
-  private static double perSec(Scenario scenario) {
-    return scenario.load() instanceof OpenLoad open
-        ? scenario.phases().stream()
-            .mapToDouble(phase -> Math.max(phase.fromPerSec(), phase.toPerSec()))
-            .max()
-            .orElse(open.warmupPerSec())
-        : scenario.clients().orElseThrow() * CLIENT_PER_SEC;
+  private static double share(Scenario scenario, int kind) {
+    return scenario.mixed().map(mix -> mix.share(mix.calls().get(kind))).orElse(1.0);
   }
 }

@@ -10,11 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.internal.SpillFile;
+import org.etcdbench.core.load.internal.ReleasedWindow;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecorder;
 import org.etcdbench.core.record.IterationRecording;
@@ -85,7 +88,7 @@ final class ClosedLoop implements WindowedLoop {
     this.numbers = numbers;
     this.limits = limits;
     this.window = window;
-    this.recorders = Stream.generate(IterationRecorder::inOrder).limit(workload.kinds()).toList();
+    this.recorders = Stream.generate(IterationRecorder::new).limit(workload.kinds()).toList();
     this.outside = Stream.generate(OutsideRequests::new).limit(workload.kinds()).toList();
     this.active = new AtomicInteger(clients);
     this.sampler = new InFlightSampler(time.nanoTime(), SAMPLES);
@@ -283,6 +286,26 @@ final class ClosedLoop implements WindowedLoop {
     for (int left = paused.size(); left > 0; left--) {
       paused.remove().start();
     }
+  }
+
+  @Override
+  public List<ReleasedWindow> release(SpillFile file) {
+    Instant now = time.now();
+    long openNs = window.sinceOpenedNs(time.nanoTime());
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(openNs - FINISHED_AFTER_NS);
+    if (seconds <= 0) {
+      return List.of();
+    }
+    List<IterationRecording> kinds =
+        recorders.stream().map(kind -> kind.release(seconds, file)).toList();
+    return window.closed()
+        ? List.of()
+        : List.of(
+            ReleasedWindow.of(
+                now.minusNanos(openNs),
+                TimeUnit.SECONDS.toNanos(seconds),
+                kinds,
+                workload.mixed()));
   }
 
   @Override

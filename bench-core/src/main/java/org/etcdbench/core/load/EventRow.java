@@ -3,6 +3,7 @@ package org.etcdbench.core.load;
 import java.util.List;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.scenario.Outcome;
 
@@ -45,6 +46,11 @@ final class EventRow {
 
   void collect() {
     recording.recorder().collect();
+  }
+
+  /** See {@link OpenRecording#release}. */
+  List<IterationRecording> release(List<Long> lengthsNs, SpillFile file) {
+    return recording.release(lengthsNs, file);
   }
 
   /** Returns one part for each window that the load began. */

@@ -9,6 +9,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.internal.SpillFile;
+import org.etcdbench.core.load.internal.ReleasedWindow;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
@@ -50,6 +52,7 @@ public final class Loops {
   private Duration settling = Duration.ZERO;
   private boolean wholeLoads;
   private @Nullable Consumer<String> phaseListener;
+  private volatile @Nullable ReleasingLoop newest;
 
   /** Creates the factory for repetition {@code run}, which seeds the Poisson arrivals. */
   public Loops(Time time, Scenario scenario, Workload workload, int run) {
@@ -140,6 +143,15 @@ public final class Loops {
   /** The number of requests sent by all loops so far. */
   public long sent() {
     return numbers.given();
+  }
+
+  /**
+   * Moves the finished seconds of the running loop from the heap to a file, and returns them. Call
+   * it on one thread, which sends no requests.
+   */
+  public List<ReleasedWindow> release(SpillFile file) {
+    ReleasingLoop loop = newest;
+    return loop == null ? List.of() : loop.release(file);
   }
 
   /** Describes any violations of etcd's lease guarantees observed so far. */
@@ -265,10 +277,13 @@ public final class Loops {
   private LoadLoop watched(
       WindowedLoop load, Limits limits, LoadWatch followed, Optional<Duration> rewatchAt) {
     load.setListener(listener);
-    return watchers == null
-        ? load
-        : new WatchedLoop(
-            time, load, watchers, limits, followed, rewatchAt, this::lastsUntilLastEvent);
+    ReleasingLoop loop =
+        watchers == null
+            ? load
+            : new WatchedLoop(
+                time, load, watchers, limits, followed, rewatchAt, this::lastsUntilLastEvent);
+    newest = loop;
+    return loop;
   }
 
   /**

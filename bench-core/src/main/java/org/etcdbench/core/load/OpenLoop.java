@@ -5,8 +5,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.internal.SpillFile;
+import org.etcdbench.core.load.internal.ReleasedWindow;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.record.RequestListener;
@@ -63,6 +66,7 @@ final class OpenLoop implements WindowedLoop {
   /** Reading of the clock when the load begins. */
   private volatile long startedNs = Long.MAX_VALUE;
 
+  private volatile Instant began = Instant.EPOCH;
   private volatile long stopNs = Long.MAX_VALUE;
   private RequestListener listener = RequestListener.NONE;
   private volatile boolean abandoned;
@@ -115,7 +119,7 @@ final class OpenLoop implements WindowedLoop {
         Collector.start(time, COLLECT, () -> recordings.forEach(kind -> kind.recorder().collect()));
     StopReason reason;
     boolean waited;
-    Instant began = time.now();
+    began = time.now();
     startedNs = time.nanoTime();
     watch.began(startedNs);
     try {
@@ -144,7 +148,7 @@ final class OpenLoop implements WindowedLoop {
     } finally {
       collector.close();
     }
-    return results(began, waited ? reason : StopReason.interrupted(), waited);
+    return results(waited ? reason : StopReason.interrupted(), waited);
   }
 
   /**
@@ -303,7 +307,7 @@ final class OpenLoop implements WindowedLoop {
     return (dropping || backlog() == 0) && lanes.stream().allMatch(Lane::idle);
   }
 
-  private List<LoopResult> results(Instant began, @Nullable StopReason reason, boolean waited) {
+  private List<LoopResult> results(@Nullable StopReason reason, boolean waited) {
     List<List<IterationRecording>> kinds = recordings.stream().map(OpenRecording::finish).toList();
     List<OpenWindow> begun = windows.all().stream().filter(OpenWindow::closed).toList();
     List<LoopResult> results = new ArrayList<>();
@@ -324,6 +328,30 @@ final class OpenLoop implements WindowedLoop {
               last ? reason : null));
     }
     return results;
+  }
+
+  @Override
+  public List<ReleasedWindow> release(SpillFile file) {
+    long untilNs = startedNs == Long.MAX_VALUE ? 0 : sinceStartNs() - FINISHED_AFTER_NS;
+    List<OpenWindow.Span> begun = spans().stream().filter(span -> span.fromNs() < untilNs).toList();
+    if (begun.isEmpty()) {
+      return List.of();
+    }
+    List<Long> lengthsNs = begun.stream().map(span -> span.lengthBeforeNs(untilNs)).toList();
+    List<List<IterationRecording>> kinds =
+        recordings.stream().map(kind -> kind.release(lengthsNs, file)).toList();
+    if (stopNs != Long.MAX_VALUE) {
+      return List.of();
+    }
+    return IntStream.range(0, begun.size())
+        .mapToObj(
+            i ->
+                ReleasedWindow.of(
+                    began.plusNanos(begun.get(i).fromNs()),
+                    lengthsNs.get(i),
+                    kinds.stream().map(kind -> kind.get(i)).toList(),
+                    workload.mixed()))
+        .toList();
   }
 
   /** Counts due requests that neither completed nor were dropped. */

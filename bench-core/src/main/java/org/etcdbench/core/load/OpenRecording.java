@@ -1,9 +1,13 @@
 package org.etcdbench.core.load;
 
+import com.google.common.collect.Iterators;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.etcdbench.core.internal.SpillFile;
+import org.etcdbench.core.internal.SpilledList;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.record.IterationRecorder;
 import org.etcdbench.core.record.IterationRecording;
@@ -67,17 +71,38 @@ final class OpenRecording {
 
   /** Returns each window's recording. All threads must have stopped recording. */
   List<IterationRecording> finish() {
-    IterationRecording all = recorder.finish();
+    return byWindow(recorder.finish(), spans.size());
+  }
+
+  /**
+   * Releases the first windows, and returns what was not released before.
+   *
+   * @param lengthsNs how much of each; all but the last must be whole
+   */
+  List<IterationRecording> release(List<Long> lengthsNs, SpillFile file) {
+    int last = lengthsNs.size() - 1;
+    long second = firstSecond[last] + (lengthsNs.get(last) + NS_PER_S - 1) / NS_PER_S;
+    return byWindow(recorder.release(second, file), lengthsNs.size());
+  }
+
+  private List<IterationRecording> byWindow(IterationRecording all, int count) {
+    List<IntervalRecording> intervals = all.intervals();
     List<IterationRecording> windows = new ArrayList<>();
-    for (int i = 0; i < spans.size(); i++) {
+    int to = 0;
+    for (int i = 0; i < count; i++) {
       long first = firstSecond[i];
-      long end = firstSecond[i + 1];
-      List<IntervalRecording> intervals =
-          all.intervals().stream()
-              .filter(interval -> interval.second() >= first && interval.second() < end)
-              .map(interval -> interval.earlier(first))
-              .toList();
-      windows.add(IterationRecording.of(intervals, texts(all, i)));
+      int from = to;
+      while (to < intervals.size() && intervals.get(to).second() < firstSecond[i + 1]) {
+        to++;
+      }
+      if (first == 0 && to == intervals.size()) {
+        windows.add(new IterationRecording(all.outcomes(), texts(all, i), intervals));
+      } else {
+        Iterator<IntervalRecording> own =
+            Iterators.transform(intervals.subList(from, to).iterator(), one -> one.earlier(first));
+        windows.add(
+            IterationRecording.of(SpilledList.derive(own, List.of(intervals)), texts(all, i)));
+      }
     }
     return windows;
   }

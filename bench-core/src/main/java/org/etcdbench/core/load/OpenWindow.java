@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.result.GeneratorResult;
@@ -43,7 +44,14 @@ final class OpenWindow {
   }
 
   /** A window's time range, with an exclusive end. */
-  record Span(long fromNs, long toNs) {}
+  record Span(long fromNs, long toNs) {
+    /** The whole seconds before this time, or the window's length if it has ended by then. */
+    long lengthBeforeNs(long atNs) {
+      return atNs >= toNs
+          ? toNs - fromNs
+          : TimeUnit.SECONDS.toNanos(TimeUnit.NANOSECONDS.toSeconds(atNs - fromNs));
+    }
+  }
 
   Span span() {
     return span;

@@ -6,6 +6,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.SpillFile;
+import org.etcdbench.core.load.internal.ReleasedWindow;
+import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.watch.Events;
@@ -15,7 +18,7 @@ import org.etcdbench.core.watch.Watchers;
  * Adds watchers to a load. An event belongs to the window in which its write was due, and is timed
  * from that moment. The load ends when the last event has arrived.
  */
-final class WatchedLoop implements LoadLoop {
+final class WatchedLoop implements ReleasingLoop {
   private static final Duration COLLECT = Duration.ofMillis(200);
 
   private final Time time;
@@ -25,6 +28,7 @@ final class WatchedLoop implements LoadLoop {
   private final LoadWatch watch;
   private final List<EventRow> rows;
   private Optional<Duration> rewatchAt;
+  private volatile boolean ended;
 
   /**
    * Wraps an unstarted load.
@@ -64,6 +68,7 @@ final class WatchedLoop implements LoadLoop {
       windows = load.run();
       stopped = awaitEvents(windows.get(windows.size() - 1), startedNs);
     } finally {
+      ended = true;
       collector.close();
       watchers.tell(Events.NONE);
     }
@@ -77,6 +82,22 @@ final class WatchedLoop implements LoadLoop {
                         events.stream().map(row -> row.get(i)).toList(),
                         i == windows.size() - 1 ? stopped.orElse(null) : null))
         .toList();
+  }
+
+  @Override
+  public List<ReleasedWindow> release(SpillFile file) {
+    List<ReleasedWindow> writes = load.release(file);
+    if (writes.isEmpty()) {
+      return writes;
+    }
+    List<Long> lengthsNs = writes.stream().map(ReleasedWindow::lengthNs).toList();
+    List<List<IterationRecording>> events =
+        rows.stream().map(row -> row.release(lengthsNs, file)).toList();
+    return ended
+        ? List.of()
+        : IntStream.range(0, writes.size())
+            .mapToObj(i -> writes.get(i).with(events.stream().map(row -> row.get(i)).toList()))
+            .toList();
   }
 
   private void poll(long startedNs) {

@@ -4,7 +4,7 @@ import java.util.List;
 import org.etcdbench.core.record.RequestListener;
 
 /** A load that maps a request's intended time to a measurement window, on any thread. */
-interface WindowedLoop extends LoadLoop {
+interface WindowedLoop extends ReleasingLoop {
   /** The windows, relative to the start. An open-ended window uses its latest possible end. */
   List<OpenWindow.Span> spans();
 

@@ -1,5 +1,6 @@
 package org.etcdbench.core.observe;
 
+import com.google.common.primitives.ImmutableLongArray;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.NavigableMap;
@@ -22,7 +23,10 @@ public final class PauseMeter implements AutoCloseable {
   private static final Duration MACOS_TIMER_LEEWAY = INTERVAL.dividedBy(4);
 
   private static final long NS_PER_MS = 1_000_000;
-  private static final int INITIAL_CAPACITY = 1024;
+  private static final long NS_PER_US = 1_000;
+
+  /** Shorter delays are only counted, so that a long run does not keep every sample. */
+  private static final long PAUSE_NS = NS_PER_MS;
 
   private final Time time;
   private final Thread thread;
@@ -31,8 +35,15 @@ public final class PauseMeter implements AutoCloseable {
   /** The part of each delay that the timer may have caused, which does not count as a pause. */
   private final long leewayNs;
 
-  private long[] lateNs = new long[INITIAL_CAPACITY];
+  /** The number of delays below {@link #PAUSE_NS}, by their whole microseconds. */
+  private final long[] briefByUs = new long[(int) (PAUSE_NS / NS_PER_US)];
+
+  /** The number of each sample that was delayed for longer, from 1, and its delay. */
+  private final ImmutableLongArray.Builder pausedSamples = ImmutableLongArray.builder();
+
+  private final ImmutableLongArray.Builder pausedForNs = ImmutableLongArray.builder();
   private int samples;
+  private long longestNs;
   private long recentNs;
 
   private PauseMeter(Time time, long leewayNs) {
@@ -81,11 +92,15 @@ public final class PauseMeter implements AutoCloseable {
   }
 
   private synchronized void note(long delayNs) {
-    if (samples == lateNs.length) {
-      lateNs = Arrays.copyOf(lateNs, 2 * samples);
-    }
     long pausedNs = Math.max(0, delayNs - leewayNs);
-    lateNs[samples++] = pausedNs;
+    samples++;
+    if (pausedNs < PAUSE_NS) {
+      briefByUs[(int) (pausedNs / NS_PER_US)]++;
+    } else {
+      pausedSamples.add(samples);
+      pausedForNs.add(pausedNs);
+    }
+    longestNs = Math.max(longestNs, pausedNs);
     recentNs = Math.max(recentNs, pausedNs);
   }
 
@@ -100,10 +115,12 @@ public final class PauseMeter implements AutoCloseable {
   public synchronized NavigableMap<Long, Long> pausesNs(long originNs) {
     NavigableMap<Long, Long> pausesNs = new TreeMap<>();
     long lastEndNs = Long.MIN_VALUE;
-    for (int sample = 0; sample < samples; sample++) {
-      long dueNs = startedNs - originNs + (sample + 1) * INTERVAL.toNanos();
-      if (lateNs[sample] >= NS_PER_MS && dueNs > lastEndNs) {
-        lastEndNs = dueNs + lateNs[sample];
+    ImmutableLongArray numbers = pausedSamples.build();
+    ImmutableLongArray delaysNs = pausedForNs.build();
+    for (int i = 0; i < numbers.length(); i++) {
+      long dueNs = startedNs - originNs + numbers.get(i) * INTERVAL.toNanos();
+      if (dueNs > lastEndNs) {
+        lastEndNs = dueNs + delaysNs.get(i);
         pausesNs.put(dueNs, lastEndNs);
       }
     }
@@ -112,11 +129,11 @@ public final class PauseMeter implements AutoCloseable {
 
   /** All delays so far. */
   synchronized Hiccups hiccups() {
-    long[] sorted = Arrays.copyOf(lateNs, samples);
+    long[] sorted = pausedForNs.build().toArray();
     Arrays.sort(sorted);
     return new Hiccups(
         samples,
-        quantile(sorted, 1),
+        longestNs,
         quantile(sorted, 0.99),
         quantile(sorted, 0.999),
         atLeast(sorted, NS_PER_MS),
@@ -124,9 +141,16 @@ public final class PauseMeter implements AutoCloseable {
         atLeast(sorted, 100 * NS_PER_MS));
   }
 
-  /** Returns the nearest-rank quantile, or 0 for an empty array. */
-  private static long quantile(long[] sorted, double q) {
-    return sorted.length == 0 ? 0 : sorted[(int) Math.ceil(q * sorted.length) - 1];
+  /** Returns the nearest-rank quantile, or 0 without samples. */
+  private long quantile(long[] sortedPausesNs, double q) {
+    long rank = (long) Math.ceil(q * samples);
+    for (int us = 0; us < briefByUs.length; us++) {
+      rank -= briefByUs[us];
+      if (rank <= 0) {
+        return us * NS_PER_US;
+      }
+    }
+    return sortedPausesNs[(int) rank - 1];
   }
 
   private static long atLeast(long[] sorted, long boundNs) {

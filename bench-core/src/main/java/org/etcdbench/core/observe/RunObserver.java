@@ -4,6 +4,7 @@ import static org.etcdbench.core.internal.Units.NS_PER_MS;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.SSLContext;
 import org.etcdbench.core.cluster.cpu.CpuQuotas;
 import org.etcdbench.core.observe.logs.LogWatch;
@@ -56,7 +59,7 @@ public final class RunObserver implements AutoCloseable {
   private final ThrottlingWatch throttling;
   private final CpuWaits waits;
   private final ProcessUse use;
-  private final List<SeriesPoint> generator = new ArrayList<>();
+  private final Queue<SeriesPoint> generator = new ConcurrentLinkedQueue<>();
   private final Thread thread;
   private final long startedNs;
   private final boolean wholeAtStart;
@@ -168,6 +171,13 @@ public final class RunObserver implements AutoCloseable {
         List<SeriesPoint> points) {
       this(members, logs, pauses, machine, whole, points, List.of());
     }
+  }
+
+  /** Removes the points so far from the series that {@link #end} returns. Thread-safe. */
+  public List<SeriesPoint> takePoints() {
+    List<SeriesPoint> points = new ArrayList<>(scraper.takePoints());
+    Iterables.consumingIterable(generator).forEach(points::add);
+    return points;
   }
 
   /** Stops observing and returns the observations. */

@@ -1,7 +1,7 @@
 package org.etcdbench.core.observe;
 
 /**
- * A cluster problem that requires the load to stop.
+ * A problem that requires the load to stop.
  *
  * @param sentence describes the problem, the member and the time
  */
@@ -20,6 +20,8 @@ public record Trouble(Kind kind, String sentence) {
     /** The leader changed, which blocked writes during the election. */
     LEADER_CHANGED,
     /** The latency for other clients exceeded its limit. */
-    PROBE_LATENCY
+    PROBE_LATENCY,
+    /** The load generator's own heap is full. */
+    OUT_OF_MEMORY
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.record;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Map;
@@ -61,17 +62,33 @@ public record IntervalRecording(
         second - seconds, outcome, response, service, startDelay, okByTenth, okByMember);
   }
 
-  /** Merges with another recording of the same second and outcome. */
-  IntervalRecording plus(IntervalRecording more) {
+  /** Merges one or more recordings of the same second and outcome. */
+  static IntervalRecording merge(List<IntervalRecording> parts) {
+    IntervalRecording first = parts.get(0);
+    if (parts.size() == 1) {
+      return first;
+    }
     return new IntervalRecording(
-        second,
-        outcome,
-        Latency.merge(List.of(response, more.response)),
-        Latency.merge(List.of(service, more.service)),
-        Latency.merge(List.of(startDelay, more.startDelay)),
-        okByTenth == null || more.okByTenth == null
-            ? null
-            : Streams.zip(okByTenth.stream(), more.okByTenth.stream(), Long::sum).toList(),
-        MemberLatency.merge(List.of(okByMember, more.okByMember)));
+        first.second,
+        first.outcome,
+        Latency.merge(Lists.transform(parts, IntervalRecording::response)),
+        Latency.merge(Lists.transform(parts, IntervalRecording::service)),
+        Latency.merge(Lists.transform(parts, IntervalRecording::startDelay)),
+        okByTenth(parts),
+        MemberLatency.merge(Lists.transform(parts, IntervalRecording::okByMember)));
+  }
+
+  private static @Nullable List<Long> okByTenth(List<IntervalRecording> parts) {
+    @Nullable List<Long> sums = null;
+    for (IntervalRecording part : parts) {
+      if (part.okByTenth == null) {
+        return null;
+      }
+      sums =
+          sums == null
+              ? part.okByTenth
+              : Streams.zip(sums.stream(), part.okByTenth.stream(), Long::sum).toList();
+    }
+    return sums;
   }
 }

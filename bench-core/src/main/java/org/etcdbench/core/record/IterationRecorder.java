@@ -1,57 +1,55 @@
 package org.etcdbench.core.record;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records one iteration. Any thread may call {@link #record}, which uses thread-local state and no
- * locks. Only one thread may call {@link #collect} and {@link #finish}.
+ * locks. Other threads {@link #collect} the requests and {@link #release} finished seconds.
  *
- * <p>Finished seconds are compressed, so an hour of one outcome takes a few megabytes.
+ * <p>Its memory follows the number of requests in the last few seconds. Older seconds are
+ * compressed, and take 0.5 to 5 kB each until they are released.
  */
 public final class IterationRecorder {
-  /** Seconds to wait for an open load's out-of-order completions after a stall or timeout. */
-  private static final int FINISHED_AFTER = 20;
-
   private static final long NS_PER_TENTH = 100_000_000L;
 
   /** The age at which a second is compressed. Later additions are merged at the end. */
   private static final long LATE_SECONDS = 15;
 
-  private final ConcurrentLinkedQueue<Slice> finished = new ConcurrentLinkedQueue<>();
   private final List<ThreadRecorder> parts = new CopyOnWriteArrayList<>();
   private final ThreadLocal<ThreadRecorder> part = ThreadLocal.withInitial(this::newPart);
 
-  private final TreeMap<Long, Slice> open = new TreeMap<>();
-  private final Map<Outcome, Times> totals = new EnumMap<>(Outcome.class);
-  private final List<IntervalRecording> intervals = new ArrayList<>();
+  // Guarded by this recorder.
+  private final NavigableMap<Long, Slice> open = new TreeMap<>();
+  private final List<IntervalRecording> compressed = new ArrayList<>();
 
-  private final int finishedAfter;
+  /** Guards {@link #released} apart from the rest, so that a slow disk cannot delay collecting. */
+  private final Object disk = new Object();
 
-  /** Creates a recorder that accepts requests out of order and several seconds late. */
-  public IterationRecorder() {
-    this(FINISHED_AFTER);
-  }
+  private @Nullable ReleasedSeconds released;
 
-  private IterationRecorder(int finishedAfter) {
-    this.finishedAfter = finishedAfter;
-  }
+  /** Creates a recorder that accepts requests out of order, however late. */
+  public IterationRecorder() {}
 
-  /** Creates a recorder for threads that record nearly in order, and so hold few seconds each. */
+  /**
+   * Creates a recorder.
+   *
+   * @deprecated The order of the requests no longer matters; use the constructor.
+   */
+  @Deprecated(since = "0.1.0")
   public static IterationRecorder inOrder() {
-    return new IterationRecorder(0);
+    return new IterationRecorder();
   }
 
   private ThreadRecorder newPart() {
-    ThreadRecorder recorder = new ThreadRecorder(finished, finishedAfter);
+    ThreadRecorder recorder = new ThreadRecorder();
     parts.add(recorder);
     return recorder;
   }
@@ -95,77 +93,65 @@ public final class IterationRecorder {
     part.get().errorText(heading, text);
   }
 
-  /** Merges the seconds that threads have finished, and compresses old ones. */
-  public void collect() {
-    for (Slice slice = finished.poll(); slice != null; slice = finished.poll()) {
-      merge(slice);
+  /** Merges the requests that threads have handed over, and compresses old seconds. */
+  public synchronized void collect() {
+    for (ThreadRecorder recorder : parts) {
+      recorder.drainTo(second -> open.computeIfAbsent(second, Slice::forAny));
     }
-    while (!open.isEmpty() && open.firstKey() < open.lastKey() - LATE_SECONDS) {
-      compress(open.pollFirstEntry().getValue());
-    }
-  }
-
-  private void merge(Slice slice) {
-    Slice known = open.putIfAbsent(slice.second, slice);
-    if (known != null) {
-      known.add(slice);
+    if (!open.isEmpty()) {
+      compressBefore(open.lastKey() - LATE_SECONDS);
     }
   }
 
-  private void compress(Slice slice) {
-    slice
-        .outcomes()
-        .forEach(
-            (outcome, times) -> {
-              totals.computeIfAbsent(outcome, o -> new Times()).add(times);
-              intervals.add(
-                  new IntervalRecording(
-                      slice.second,
-                      outcome,
-                      times.response.toLatency(),
-                      times.service.toLatency(),
-                      times.startDelay.toLatency(),
-                      outcome == Outcome.OK ? slice.okByTenth() : null,
-                      outcome == Outcome.OK ? slice.okByMember() : Map.of()));
-            });
+  private void compressBefore(long second) {
+    while (!open.isEmpty() && open.firstKey() < second) {
+      compressed.addAll(open.pollFirstEntry().getValue().compress());
+    }
   }
 
-  /** The number of one-second slices that recording threads still hold. */
-  int heldByThreads() {
-    return parts.stream().mapToInt(ThreadRecorder::held).sum();
+  /** Removes the earlier seconds from the heap's lists, and returns them in order. */
+  private synchronized List<IntervalRecording> takeBefore(long second) {
+    collect();
+    compressBefore(second);
+    List<IntervalRecording> taken =
+        compressed.stream().filter(interval -> interval.second() < second).toList();
+    compressed.removeIf(interval -> interval.second() < second);
+    return Intervals.merge(List.of(taken));
+  }
+
+  /**
+   * Moves the seconds before {@code second} to a file, from which {@link #finish} reads them back.
+   * Requests can still be added to them.
+   *
+   * @param file the same in every call
+   * @return the requests of those seconds that no earlier call returned, with all error messages so
+   *     far
+   */
+  public IterationRecording release(long second, SpillFile file) {
+    synchronized (disk) {
+      List<IntervalRecording> taken = takeBefore(second);
+      if (released == null) {
+        released = new ReleasedSeconds(file);
+      }
+      released.add(taken);
+      return IterationRecording.of(taken, errorTexts());
+    }
   }
 
   /** Returns the recording. All threads must have stopped recording. */
   public IterationRecording finish() {
     parts.forEach(ThreadRecorder::flush);
-    collect();
-    open.values().forEach(this::compress);
-    open.clear();
+    synchronized (disk) {
+      List<IntervalRecording> last = takeBefore(Long.MAX_VALUE);
+      return IterationRecording.of(released == null ? last : released.finish(last), errorTexts());
+    }
+  }
+
+  private Map<String, Long> errorTexts() {
     Map<String, Long> texts = new TreeMap<>();
     for (ThreadRecorder recorder : parts) {
       recorder.errorTexts().forEach((text, count) -> texts.merge(text, count, Long::sum));
     }
-    List<OutcomeResult> outcomes =
-        totals.entrySet().stream().map(e -> outcome(e.getKey(), e.getValue())).toList();
-    return new IterationRecording(outcomes, texts, sorted());
-  }
-
-  /** Sorts the intervals, merging duplicates that stalled threads added late. */
-  private List<IntervalRecording> sorted() {
-    TreeMap<Long, Map<Outcome, IntervalRecording>> seconds = new TreeMap<>();
-    for (IntervalRecording interval : intervals) {
-      seconds
-          .computeIfAbsent(interval.second(), second -> new EnumMap<>(Outcome.class))
-          .merge(interval.outcome(), interval, IntervalRecording::plus);
-    }
-    return seconds.values().stream().flatMap(outcomes -> outcomes.values().stream()).toList();
-  }
-
-  private static OutcomeResult outcome(Outcome outcome, Times times) {
-    return new OutcomeResult(
-        outcome,
-        times.response.toLatency(),
-        times.service.toLatency(),
-        times.startDelay.toLatency());
+    return texts;
   }
 }

@@ -1,13 +1,15 @@
 package org.etcdbench.core.record;
 
-import java.util.ArrayList;
-import java.util.EnumMap;
+import com.google.common.collect.Lists;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.SpilledList;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.internal.OutcomeSums;
 import org.etcdbench.core.scenario.Outcome;
 
 /**
@@ -15,25 +17,30 @@ import org.etcdbench.core.scenario.Outcome;
  *
  * @param outcomes the totals for each outcome that occurred
  * @param errorTexts counts by error message
- * @param intervals one entry per second and outcome, in time order
+ * @param intervals one entry per second and outcome, in time order. Those of a long iteration are
+ *     read from a temporary file.
  */
 public record IterationRecording(
     List<OutcomeResult> outcomes, Map<String, Long> errorTexts, List<IntervalRecording> intervals) {
+  /** Bounds the seconds that are in the heap while they are added up. */
+  private static final int BATCH_SIZE = 256;
+
   public IterationRecording {
     outcomes = List.copyOf(outcomes);
     errorTexts = Map.copyOf(errorTexts);
-    intervals = List.copyOf(intervals);
+    intervals = SpilledList.copyOf(intervals);
   }
 
   /** Builds a recording by totaling the intervals. */
   public static IterationRecording of(
       List<IntervalRecording> intervals, Map<String, Long> errorTexts) {
-    Map<Outcome, List<IntervalRecording>> byOutcome = new EnumMap<>(Outcome.class);
-    intervals.forEach(
-        i -> byOutcome.computeIfAbsent(i.outcome(), outcome -> new ArrayList<>()).add(i));
-    List<OutcomeResult> outcomes =
-        byOutcome.entrySet().stream().map(e -> total(e.getKey(), e.getValue())).toList();
-    return new IterationRecording(outcomes, errorTexts, intervals);
+    List<OutcomeResult> totals = List.of();
+    for (List<IntervalRecording> batch : Lists.partition(intervals, BATCH_SIZE)) {
+      totals =
+          OutcomeSums.of(
+              Stream.concat(totals.stream(), batch.stream().map(IterationRecording::outcome)));
+    }
+    return new IterationRecording(totals, errorTexts, intervals);
   }
 
   /** Merges recordings of the same period. */
@@ -41,17 +48,11 @@ public record IterationRecording(
     if (parts.size() == 1) {
       return parts.get(0);
     }
-    TreeMap<Long, Map<Outcome, IntervalRecording>> seconds = new TreeMap<>();
     Map<String, Long> texts = new TreeMap<>();
     for (IterationRecording part : parts) {
-      for (IntervalRecording interval : part.intervals) {
-        seconds
-            .computeIfAbsent(interval.second(), second -> new EnumMap<>(Outcome.class))
-            .merge(interval.outcome(), interval, IntervalRecording::plus);
-      }
       part.errorTexts.forEach((text, count) -> texts.merge(text, count, Long::sum));
     }
-    return of(seconds.values().stream().flatMap(one -> one.values().stream()).toList(), texts);
+    return of(Intervals.merge(Lists.transform(parts, IterationRecording::intervals)), texts);
   }
 
   /** The number of completed requests, including failures. */
@@ -73,11 +74,8 @@ public record IterationRecording(
     return MemberLatency.merge(intervals.stream().map(IntervalRecording::okByMember).toList());
   }
 
-  private static OutcomeResult total(Outcome outcome, List<IntervalRecording> parts) {
+  private static OutcomeResult outcome(IntervalRecording interval) {
     return new OutcomeResult(
-        outcome,
-        Latency.merge(parts.stream().map(IntervalRecording::response).toList()),
-        Latency.merge(parts.stream().map(IntervalRecording::service).toList()),
-        Latency.merge(parts.stream().map(IntervalRecording::startDelay).toList()));
+        interval.outcome(), interval.response(), interval.service(), interval.startDelay());
   }
 }

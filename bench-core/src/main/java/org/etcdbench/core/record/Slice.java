@@ -4,19 +4,30 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.etcdbench.core.result.MemberLatency;
 import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** The requests recorded in one second of the window. Not thread-safe. */
 final class Slice {
   final long second;
+  private final boolean many;
   private final long[] okByTenth = new long[IntervalRecording.TENTHS];
   private final Map<Outcome, Times> outcomes = new EnumMap<>(Outcome.class);
   private final MemberSums okByMember = new MemberSums();
 
-  Slice(long second) {
+  private Slice(long second, boolean many) {
     this.second = second;
+    this.many = many;
+  }
+
+  /** A slice that grows with its requests. */
+  static Slice forAny(long second) {
+    return new Slice(second, false);
+  }
+
+  /** A slice that starts with histograms, so that a load's thread never has to convert it. */
+  static Slice forMany(long second) {
+    return new Slice(second, true);
   }
 
   void record(
@@ -34,7 +45,7 @@ final class Slice {
     }
     Times times = outcomes.get(outcome);
     if (times == null) {
-      times = new Times();
+      times = new Times(many);
       outcomes.put(outcome, times);
     }
     times.record(responseNs, serviceNs, startDelayNs);
@@ -47,18 +58,23 @@ final class Slice {
   }
 
   private Times of(Outcome outcome) {
-    return outcomes.computeIfAbsent(outcome, o -> new Times());
+    return outcomes.computeIfAbsent(outcome, o -> new Times(many));
   }
 
-  Map<Outcome, Times> outcomes() {
-    return outcomes;
+  /** Returns one compressed entry for each outcome. */
+  List<IntervalRecording> compress() {
+    return outcomes.entrySet().stream().map(e -> compress(e.getKey(), e.getValue())).toList();
   }
 
-  Map<String, MemberLatency> okByMember() {
-    return okByMember.toLatencies();
-  }
-
-  List<Long> okByTenth() {
-    return Arrays.stream(okByTenth).boxed().toList();
+  private IntervalRecording compress(Outcome outcome, Times times) {
+    boolean ok = outcome == Outcome.OK;
+    return new IntervalRecording(
+        second,
+        outcome,
+        times.response.toLatency(),
+        times.service.toLatency(),
+        times.startDelay.toLatency(),
+        ok ? Arrays.stream(okByTenth).boxed().toList() : null,
+        ok ? okByMember.toLatencies() : Map.of());
   }
 }

@@ -1,17 +1,18 @@
 package org.etcdbench.core.record;
 
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongFunction;
 import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread's part of a recording. Holds a few seconds at a time, and hands finished ones to the
- * collector.
+ * One thread's part of a recording. It passes each request to the collector, so that a rare request
+ * needs no histogram of its own. Only a busy second gets a slice, which keeps the collector's work
+ * bounded at any rate.
  */
 final class ThreadRecorder {
   /** The limit on distinct error messages per heading. Further messages share one count. */
@@ -19,30 +20,18 @@ final class ThreadRecorder {
 
   private static final String OTHER_TEXTS = "(other failures)";
 
-  /**
-   * The ring size, a power of two. After a stall or timeout, an open load's requests can complete
-   * many seconds out of order.
-   */
-  private static final int OPEN_SECONDS = 32;
+  /** The requests of one second that are passed on singly. A slice takes as much as 4,500. */
+  static final int SINGLE_REQUESTS = 1024;
 
-  private final ConcurrentLinkedQueue<Slice> finished;
-  private final int finishedAfter;
-  private final Map<String, Long> errorTexts = new TreeMap<>();
+  private final RequestQueue single = new RequestQueue();
+  private final Queue<Slice> finished = new ConcurrentLinkedQueue<>();
+  private final Map<String, Long> errorTexts = new ConcurrentSkipListMap<>();
   private final Map<String, Integer> kinds = new HashMap<>();
-  private final @Nullable Slice[] open = new @Nullable Slice[OPEN_SECONDS];
-  private long newest;
+  private long newestSecond;
+  private int singleInNewest;
 
-  /**
-   * Creates a recorder for one thread.
-   *
-   * @param finished receives the finished seconds
-   * @param finishedAfter the age in seconds after which a slice is finished; less than the ring
-   *     size
-   */
-  ThreadRecorder(ConcurrentLinkedQueue<Slice> finished, int finishedAfter) {
-    this.finished = finished;
-    this.finishedAfter = finishedAfter;
-  }
+  /** The further requests of the newest second; null while they are few. */
+  private @Nullable Slice busy;
 
   void record(
       long tenths,
@@ -51,39 +40,29 @@ final class ThreadRecorder {
       long responseNs,
       long serviceNs,
       long startDelayNs) {
-    long second = tenths / IntervalRecording.TENTHS;
-    Slice slice = open[(int) second & (OPEN_SECONDS - 1)];
-    if (slice == null || slice.second != second) {
-      slice = next(second);
+    Slice slice = sliceOf(tenths / IntervalRecording.TENTHS);
+    if (slice == null) {
+      single.add(tenths, outcome, member, responseNs, serviceNs, startDelayNs);
+    } else {
+      int tenth = (int) (tenths % IntervalRecording.TENTHS);
+      slice.record(tenth, outcome, member, responseNs, serviceNs, startDelayNs);
     }
-    slice.record(
-        Math.floorMod(tenths, IntervalRecording.TENTHS),
-        outcome,
-        member,
-        responseNs,
-        serviceNs,
-        startDelayNs);
   }
 
-  private Slice next(long second) {
-    int place = (int) second & (OPEN_SECONDS - 1);
-    flush(place);
-    Slice slice = new Slice(second);
-    open[place] = slice;
-    if (second > newest) {
-      newest = second;
-      flushFinished();
+  /** Returns null if the request is to be passed on singly. */
+  private @Nullable Slice sliceOf(long second) {
+    if (second < newestSecond) {
+      return null;
     }
-    return slice;
-  }
-
-  private void flushFinished() {
-    for (int place = 0; place < OPEN_SECONDS; place++) {
-      Slice slice = open[place];
-      if (slice != null && slice.second < newest - finishedAfter) {
-        flush(place);
-      }
+    if (second > newestSecond) {
+      flush();
+      newestSecond = second;
+      singleInNewest = 0;
     }
+    if (busy == null && singleInNewest++ >= SINGLE_REQUESTS) {
+      busy = Slice.forMany(second);
+    }
+    return busy;
   }
 
   void errorText(String heading, String text) {
@@ -98,26 +77,24 @@ final class ThreadRecorder {
         <= MAX_ERROR_TEXTS;
   }
 
-  /** Hands over all open seconds. Call on the recording thread, or after it has stopped. */
+  /** Hands over a busy second. Call on the recording thread, or after it has stopped. */
   void flush() {
-    for (int place = 0; place < OPEN_SECONDS; place++) {
-      flush(place);
-    }
-  }
-
-  private void flush(int place) {
-    Slice slice = open[place];
+    Slice slice = busy;
     if (slice != null) {
+      busy = null;
       finished.add(slice);
-      open[place] = null;
     }
   }
 
-  /** The number of open seconds. */
-  int held() {
-    return (int) Arrays.stream(open).filter(Objects::nonNull).count();
+  /** Adds what was handed over to the slices of its seconds. Collector only. */
+  void drainTo(LongFunction<Slice> slices) {
+    single.drainTo(slices);
+    for (Slice slice = finished.poll(); slice != null; slice = finished.poll()) {
+      slices.apply(slice.second).add(slice);
+    }
   }
 
+  /** The count of each message so far. Any thread may read it. */
   Map<String, Long> errorTexts() {
     return errorTexts;
   }

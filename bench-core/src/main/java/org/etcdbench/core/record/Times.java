@@ -9,9 +9,16 @@ final class Times {
 
   private static final long EXPECTED_DELAY_NS = 100_000;
 
-  final Distribution response = new Distribution(EXPECTED_LATENCY_NS);
-  final Distribution service = new Distribution(EXPECTED_LATENCY_NS);
-  final Distribution startDelay = new Distribution(EXPECTED_DELAY_NS);
+  final Distribution response;
+  final Distribution service;
+  final Distribution startDelay;
+
+  /** With {@code many}, starts with histograms instead of single values. */
+  Times(boolean many) {
+    response = new Distribution(EXPECTED_LATENCY_NS, many);
+    service = new Distribution(EXPECTED_LATENCY_NS, many);
+    startDelay = new Distribution(EXPECTED_DELAY_NS, many);
+  }
 
   void record(long responseNs, long serviceNs, long startDelayNs) {
     response.record(responseNs);

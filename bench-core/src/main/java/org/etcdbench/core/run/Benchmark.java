@@ -19,6 +19,7 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.listener.OneCpuListener;
 import org.etcdbench.core.run.internal.listener.SeriesBuffer;
@@ -27,6 +28,7 @@ import org.etcdbench.core.run.internal.order.PlannedRuns;
 import org.etcdbench.core.run.internal.order.Replacements;
 import org.etcdbench.core.run.internal.order.RunOrder;
 import org.etcdbench.core.run.internal.order.RunTask;
+import org.etcdbench.core.run.internal.order.RunsInProgress;
 import org.etcdbench.core.run.internal.order.SimultaneousRuns;
 import org.etcdbench.core.run.internal.scenario.HeldCluster;
 import org.etcdbench.core.run.internal.scenario.InitialWarmup;
@@ -235,6 +237,10 @@ public final class Benchmark {
       } catch (ClusterException e) {
         closeOwnCluster.accept(e);
         end = after(e);
+      } catch (OutOfMemoryError e) {
+        ClusterException failure = OutOfMemory.failure(e);
+        closeOwnCluster.accept(failure);
+        end = after(failure);
       } catch (RuntimeException e) {
         // for example, a listener threw between two runs
         pool.closeAfter(e);
@@ -298,10 +304,20 @@ public final class Benchmark {
 
     private List<SimultaneousRuns.Slot> slots(RunOrder.Turn turn, RunListener reportsTo) {
       List<SimultaneousRuns.Slot> slots = new ArrayList<>();
+      RunsInProgress inProgress =
+          new RunsInProgress(
+              rows,
+              judged -> Sessions.result(session, plan, startedAt, Status.PARTIAL, judged),
+              listener);
       for (RunOrder.Entry entry : turn.entries()) {
         RunTask task =
             new RunTask(
-                plan, session, pool, entry, upcoming().flatMap(then -> then.onClusterOf(entry)));
+                plan,
+                session,
+                pool,
+                entry,
+                upcoming().flatMap(then -> then.onClusterOf(entry)),
+                inProgress);
         slots.add(new SimultaneousRuns.Slot(task, reportsTo, ++position, totalRuns));
       }
       return slots;
@@ -335,6 +351,10 @@ public final class Benchmark {
           throw e;
         }
         // the interruption of the first run is what made a simultaneous one fail
+      } catch (OutOfMemoryError e) {
+        ClusterException failure = OutOfMemory.failure(e);
+        tasks.forEach(task -> task.closeAfter(failure));
+        throw failure;
       }
       return runs;
     }
@@ -382,6 +402,10 @@ public final class Benchmark {
         InterruptedException reason = new InterruptedException();
         pool.closeAfter(reason);
         end = new End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(reason));
+        return;
+      }
+      if (runs.stream().anyMatch(OutOfMemory::stopped)) {
+        end = after(OutOfMemory.failure());
         return;
       }
       Optional<String> lost = session.crew().flatMap(Crew::lost);

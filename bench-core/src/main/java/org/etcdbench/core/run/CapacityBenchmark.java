@@ -31,6 +31,7 @@ import org.etcdbench.core.run.internal.capacity.BetweenTrials;
 import org.etcdbench.core.run.internal.capacity.CautiousSearch;
 import org.etcdbench.core.run.internal.capacity.RateTrials;
 import org.etcdbench.core.run.internal.capacity.RecoveryProbe;
+import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.run.internal.prefill.InitialData;
 import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.run.internal.scenario.GeneratorWarmup;
@@ -114,12 +115,14 @@ public final class CapacityBenchmark {
       }
       return new Benchmark.End(result(startedAt, Status.COMPLETE), null);
     } catch (InterruptedException e) {
-      return new Benchmark.End(result(startedAt, Status.INTERRUPTED), null);
+      return new Benchmark.End(result(startedAt, Status.INTERRUPTED), HeldCluster.leftBehind(e));
     } catch (ClusterException e) {
+      String left = HeldCluster.leftBehind(e);
       // an interrupted RPC also throws ClusterException
       return Thread.interrupted()
-          ? new Benchmark.End(result(startedAt, Status.INTERRUPTED), null)
-          : new Benchmark.End(result(startedAt, Status.FAILED), String.valueOf(e.getMessage()));
+          ? new Benchmark.End(result(startedAt, Status.INTERRUPTED), left)
+          : new Benchmark.End(
+              result(startedAt, Status.FAILED), e.getMessage() + (left == null ? "" : "; " + left));
     }
   }
 
@@ -146,6 +149,8 @@ public final class CapacityBenchmark {
     } catch (ClusterException | InterruptedException | RuntimeException e) {
       held.closeAfter(e);
       throw e;
+    } catch (OutOfMemoryError e) {
+      throw held.closeAfter(e);
     }
     held.close();
     return result;
@@ -317,6 +322,9 @@ public final class CapacityBenchmark {
       MeasuredRun result =
           cluster.managed() ? measured.on(new SharedCluster(number, place)) : measured;
       rows.add(row, result);
+      if (OutOfMemory.stopped(result.run())) {
+        throw OutOfMemory.failure();
+      }
       return result;
     }
   }

@@ -92,6 +92,16 @@ public interface RunListener {
   /** Called for a failed or invalid run while its cluster is open, so that logs can be saved. */
   default void runWentWrong(Scenario scenario, int run, Cluster cluster) {}
 
+  /**
+   * Called about twice a minute once a run has lasted a minute, on another thread.
+   *
+   * @param points the new points of the run's time series. They are provisional: {@link #observed}
+   *     reports them again, unless the run is replaced.
+   * @param soFar the partial result, in which the runs in progress are marked as interrupted
+   */
+  default void runProgressed(
+      Scenario scenario, int run, List<SeriesPoint> points, BenchResult soFar) {}
+
   /** Called after measuring and before cleanup, which may be slow or interrupted. */
   default void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {}
 

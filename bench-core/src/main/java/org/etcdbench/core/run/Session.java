@@ -1,5 +1,6 @@
 package org.etcdbench.core.run;
 
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ import org.etcdbench.core.workers.Crew;
  * @param crew the workers that this process leads; empty for a single process
  * @param images databases that the members can start from; empty to fill them through the API
  * @param rangeBytes the measured size of the largest response with existing keys, by scenario ID
+ * @param directory where a long run keeps its temporary file; empty for the system's directory
  */
 public record Session(
     String id,
@@ -29,10 +31,35 @@ public record Session(
     Function<Scenario, Driver> ownDrivers,
     Optional<Crew> crew,
     Optional<DatabaseImages> images,
-    Map<String, Long> rangeBytes) {
+    Map<String, Long> rangeBytes,
+    Optional<Path> directory) {
 
   public Session {
     rangeBytes = Map.copyOf(rangeBytes);
+  }
+
+  /** Creates a session without a directory of its own. */
+  public Session(
+      String id,
+      ClusterProvider clusters,
+      String toolVersion,
+      Time time,
+      RunListener listener,
+      Function<Scenario, Driver> ownDrivers,
+      Optional<Crew> crew,
+      Optional<DatabaseImages> images,
+      Map<String, Long> rangeBytes) {
+    this(
+        id,
+        clusters,
+        toolVersion,
+        time,
+        listener,
+        ownDrivers,
+        crew,
+        images,
+        rangeBytes,
+        Optional.empty());
   }
 
   /** Creates a session that has not sized any existing keys. */
@@ -79,12 +106,21 @@ public record Session(
   /** Returns a copy that leads the given workers, if any. */
   public Session leading(Optional<Crew> workers) {
     return new Session(
-        id, clusters, toolVersion, time, listener, ownDrivers, workers, images, rangeBytes);
+        id,
+        clusters,
+        toolVersion,
+        time,
+        listener,
+        ownDrivers,
+        workers,
+        images,
+        rangeBytes,
+        directory);
   }
 
   /** Returns a copy with the given {@link #rangeBytes}. */
   public Session withRangeBytes(Map<String, Long> measured) {
     return new Session(
-        id, clusters, toolVersion, time, listener, ownDrivers, crew, images, measured);
+        id, clusters, toolVersion, time, listener, ownDrivers, crew, images, measured, directory);
   }
 }

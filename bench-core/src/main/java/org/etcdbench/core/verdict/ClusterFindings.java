@@ -33,6 +33,7 @@ public final class ClusterFindings {
           case QUOTA_NEAR -> Code.QUOTA_NEAR;
           case LEADER_CHANGED -> Code.LEADER_CHANGED;
           case PROBE_LATENCY -> Code.PROBE_LATENCY;
+          case OUT_OF_MEMORY -> Code.RUN_FAILED;
         },
         trouble.sentence());
   }

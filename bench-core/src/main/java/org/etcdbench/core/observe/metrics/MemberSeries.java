@@ -117,6 +117,13 @@ final class MemberSeries {
     return List.copyOf(points);
   }
 
+  /** Returns the points so far, and forgets them. */
+  List<SeriesPoint> takePoints() {
+    List<SeriesPoint> taken = points();
+    points.clear();
+    return taken;
+  }
+
   /** Summarizes all scrapes. */
   MemberMetrics metrics() {
     Map<String, MetricReading> metrics = new HashMap<>();

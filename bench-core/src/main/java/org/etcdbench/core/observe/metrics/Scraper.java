@@ -154,6 +154,12 @@ public final class Scraper {
     return series.stream().map(MemberSeries::metrics).toList();
   }
 
+  /** Like {@link #points}, but later calls no longer return these points. */
+  public synchronized List<SeriesPoint> takePoints() {
+    readPending();
+    return series.stream().flatMap(member -> member.takePoints().stream()).toList();
+  }
+
   /** The time series so far, grouped by member. */
   public synchronized List<SeriesPoint> points() {
     readPending();

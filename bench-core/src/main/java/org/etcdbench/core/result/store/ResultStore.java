@@ -250,11 +250,31 @@ public final class ResultStore implements Closeable {
    */
   public synchronized void appendSeries(String scenario, int run, List<SeriesPoint> points)
       throws IOException {
+    series().append(scenario, run, points);
+  }
+
+  /**
+   * Appends the points of a run in progress. They are removed by {@link #appendSeries}, {@link
+   * #discardProvisionalSeries} and {@link #finish}.
+   */
+  public synchronized void appendProvisionalSeries(
+      String scenario, int run, List<SeriesPoint> points) throws IOException {
+    series().appendProvisional(scenario, run, points);
+  }
+
+  /** Removes the points of runs in progress. */
+  public synchronized void discardProvisionalSeries() throws IOException {
+    if (series != null) {
+      series.discardProvisional();
+    }
+  }
+
+  private SeriesLog series() throws IOException {
     checkOpen();
     if (series == null) {
       series = SeriesLog.create(directory.resolve(TIME_SERIES));
     }
-    series.append(scenario, run, points);
+    return series;
   }
 
   /**

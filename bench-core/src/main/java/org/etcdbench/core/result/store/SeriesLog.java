@@ -1,9 +1,9 @@
 package org.etcdbench.core.result.store;
 
+import com.google.common.collect.Lists;
 import java.io.Closeable;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
@@ -21,14 +21,18 @@ final class SeriesLog implements Closeable {
   private static final MathContext DIGITS = new MathContext(15);
 
   private static final int DECIMALS = 4;
+  private static final int LINES_PER_WRITE = 1000;
 
   /** The columns that every line has, before those of {@link SeriesColumn}. */
   static final List<String> FIRST = List.of("time", "scenario", "run", "source");
 
   private final Path target;
-  private final FileOutputStream file;
+  private final RandomAccessFile file;
 
-  private SeriesLog(Path target, FileOutputStream file) {
+  /** The length of the file without its provisional lines. */
+  private long finalBytes;
+
+  private SeriesLog(Path target, RandomAccessFile file) {
     this.target = target;
     this.file = file;
   }
@@ -38,8 +42,9 @@ final class SeriesLog implements Closeable {
     try {
       // Avoid a channel, because an interrupt (Ctrl-C) would close it.
       SeriesLog log =
-          new SeriesLog(target, new FileOutputStream(AtomicFile.partial(target).toFile()));
-      write(log.file, header());
+          new SeriesLog(target, new RandomAccessFile(AtomicFile.partial(target).toFile(), "rw"));
+      log.write(header());
+      log.finalBytes = log.file.getFilePointer();
       return log;
     } catch (IOException e) {
       throw IoErrors.describe("write", target, e);
@@ -53,14 +58,36 @@ final class SeriesLog implements Closeable {
         + "\n";
   }
 
-  /** Appends a line for each point. */
+  /** Appends a line for each point, in place of any provisional lines. */
   void append(String scenario, int run, List<SeriesPoint> points) throws IOException {
-    String lines =
-        points.stream().map(point -> line(scenario, run, point)).collect(Collectors.joining());
+    discardProvisional();
+    appendProvisional(scenario, run, points);
+    finalBytes = file.getFilePointer();
+  }
+
+  /** Appends lines that remain only if the process is killed before it writes the final ones. */
+  void appendProvisional(String scenario, int run, List<SeriesPoint> points) throws IOException {
     try {
-      write(file, lines);
+      for (List<SeriesPoint> batch : Lists.partition(points, LINES_PER_WRITE)) {
+        write(
+            batch.stream().map(point -> line(scenario, run, point)).collect(Collectors.joining()));
+      }
     } catch (IOException e) {
       throw IoErrors.describe("write", target, e);
+    }
+  }
+
+  void discardProvisional() throws IOException {
+    try {
+      truncate();
+    } catch (IOException e) {
+      throw IoErrors.describe("write", target, e);
+    }
+  }
+
+  private void truncate() throws IOException {
+    if (file.getFilePointer() > finalBytes) {
+      file.setLength(finalBytes);
     }
   }
 
@@ -99,13 +126,14 @@ final class SeriesLog implements Closeable {
     return rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
   }
 
-  private static void write(OutputStream to, String text) throws IOException {
-    to.write(text.getBytes(StandardCharsets.UTF_8));
+  private void write(String text) throws IOException {
+    file.write(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Syncs and closes the file, and moves it to its final name. */
   void finish() throws IOException {
     try (file) {
+      truncate();
       file.getFD().sync();
       AtomicFile.move(AtomicFile.partial(target), target);
     } catch (IOException e) {

@@ -74,6 +74,13 @@ final class BucketCounts {
     return 0;
   }
 
+  /** The bucket of a value that is not negative. It may lie beyond the last one. */
+  static int bucketOf(long valueNs) {
+    long units = valueNs >> NARROWEST_BITS;
+    int doublings = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(units) - DOUBLING_BITS - 1);
+    return (doublings << DOUBLING_BITS) + (int) (units >> doublings);
+  }
+
   static long highestNs(int bucket) {
     return lowestNs(bucket + 1) - 1;
   }

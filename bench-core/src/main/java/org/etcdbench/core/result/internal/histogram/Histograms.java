@@ -53,6 +53,30 @@ public final class Histograms {
     return Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), length));
   }
 
+  /**
+   * Encodes values as if they had been recorded in a histogram from {@link #create}, without
+   * allocating one. Sorts the array.
+   *
+   * @return empty if a value lies outside that histogram's initial range
+   */
+  public static Optional<String> encodeValues(long[] valuesNs) {
+    Arrays.sort(valuesNs);
+    BucketCounts counts = new BucketCounts(valuesNs.length);
+    int next = 0;
+    while (next < valuesNs.length) {
+      int first = next;
+      if (valuesNs[first] < 0 || valuesNs[first] > HIGHEST_NS) {
+        return Optional.empty();
+      }
+      int bucket = BucketCounts.bucketOf(valuesNs[first]);
+      while (next < valuesNs.length && valuesNs[next] <= BucketCounts.highestNs(bucket)) {
+        next++;
+      }
+      counts.append(bucket, next - first);
+    }
+    return BucketEncoding.write(counts);
+  }
+
   /** The inverse of {@link #encode}. */
   public static Histogram decode(String histogram) {
     try {

@@ -1,6 +1,8 @@
 package org.etcdbench.core.run.internal.disturb;
 
+import com.google.common.base.Throwables;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -140,6 +142,7 @@ final class DisturbedLoad implements LoadWatch, AutoCloseable {
     try {
       return results.get().get(0);
     } catch (ExecutionException e) {
+      Throwables.throwIfInstanceOf(Objects.requireNonNull(e.getCause()), OutOfMemoryError.class);
       throw new CompletionException(e.getCause());
     }
   }

@@ -190,6 +190,8 @@ public final class DisturbedRun {
     } catch (ClusterException | InterruptedException | RuntimeException e) {
       held.closeAfter(e);
       throw e;
+    } catch (OutOfMemoryError e) {
+      throw held.closeAfter(e);
     }
     try {
       held.close(interrupted);

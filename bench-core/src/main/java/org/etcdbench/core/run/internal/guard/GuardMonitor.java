@@ -12,6 +12,7 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.HeapReserve;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.observe.ClusterWatch;
 import org.etcdbench.core.observe.Trouble;
@@ -30,6 +31,7 @@ public final class GuardMonitor implements AutoCloseable {
   private final RunGuards guards;
   private final ClusterWatch watch;
   private final @Nullable LatencyProbe probe;
+  private final HeapReserve reserve = HeapReserve.hold();
   private final List<WriteRoom> rooms = new ArrayList<>();
   private OptionalLong stoppedAtNs = OptionalLong.empty();
 
@@ -80,6 +82,9 @@ public final class GuardMonitor implements AutoCloseable {
 
   /** Why all loads must stop; empty while they may continue. Call it about every 20 ms. */
   public synchronized Optional<Trouble> check() {
+    if (reserve.lost()) {
+      watch.report(OutOfMemory.trouble());
+    }
     WriteRoom.lookTogether(rooms);
     List<String> changes = guards.rules().leaderChange() ? watch.leaderChanges() : List.of();
     if (!changes.isEmpty()) {

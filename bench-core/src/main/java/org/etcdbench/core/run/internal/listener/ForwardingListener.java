@@ -99,6 +99,12 @@ abstract class ForwardingListener implements RunListener {
   }
 
   @Override
+  public void runProgressed(
+      Scenario scenario, int run, List<SeriesPoint> points, BenchResult soFar) {
+    forward(to -> to.runProgressed(scenario, run, points, soFar));
+  }
+
+  @Override
   public void runMeasured(Scenario scenario, RunResult run, BenchResult soFar) {
     forward(to -> to.runMeasured(scenario, run, soFar));
   }

@@ -1,8 +1,10 @@
 package org.etcdbench.core.run.internal.listener;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -35,6 +37,12 @@ public final class RepetitionListener extends ForwardingListener {
   @Override
   public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
     super.oneCpuRunStarted(scenario, run, runsBefore + position, runsBefore + total + runsAfter);
+  }
+
+  @Override
+  public void runProgressed(
+      Scenario scenario, int run, List<SeriesPoint> points, BenchResult soFar) {
+    super.runProgressed(scenario, run, points, whole.apply(soFar));
   }
 
   @Override

@@ -22,6 +22,7 @@ import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.internal.calls.RetryingDriver;
+import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.kubernetes.ApiServerDriver;
 import org.etcdbench.core.load.Limits;
@@ -29,6 +30,7 @@ import org.etcdbench.core.load.LoadLoop;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
+import org.etcdbench.core.load.internal.ReleasedWindow;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
@@ -329,6 +331,11 @@ public final class ActiveLoad implements AutoCloseable {
       }
     }
     return order.loop(loops, connections.all(), agreed);
+  }
+
+  /** See {@link Loops#release}. */
+  public List<ReleasedWindow> release(SpillFile file) {
+    return loops.release(file);
   }
 
   /** Runs this many clients at full speed, whatever the scenario's own load is. */

@@ -2,12 +2,13 @@ package org.etcdbench.core.run.internal.load;
 
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
+import com.google.common.collect.Iterators;
+import com.google.common.collect.PeekingIterator;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.SeriesColumn;
@@ -23,17 +24,38 @@ public final class LoadSeries {
 
   private LoadSeries() {}
 
-  /** Returns one point per second, including empty seconds; the last may be partial. */
+  /**
+   * Returns one point per second, including empty seconds; the last may be partial.
+   *
+   * @param intervals in time order
+   */
   public static List<SeriesPoint> of(IterationResult iteration, List<IntervalRecording> intervals) {
-    Map<Long, List<IntervalRecording>> bySecond =
-        intervals.stream().collect(Collectors.groupingBy(IntervalRecording::second));
+    return from(0, iteration, intervals);
+  }
+
+  /** Like {@link #of}, without the earlier seconds. */
+  public static List<SeriesPoint> from(
+      long firstSecond, IterationResult iteration, List<IntervalRecording> intervals) {
+    PeekingIterator<IntervalRecording> rest = Iterators.peekingIterator(intervals.iterator());
     List<SeriesPoint> points = new ArrayList<>();
     // failures recorded after the end of the window are omitted
     long untilNs = iteration.windowNs() - (iteration.windowNs() > NS_PER_S ? SHORTEST_NS : 0);
-    for (long second = 0; second * NS_PER_S < untilNs; second++) {
-      points.add(point(iteration, second, bySecond.getOrDefault(second, List.of())));
+    for (long second = firstSecond; second * NS_PER_S < untilNs; second++) {
+      points.add(point(iteration, second, take(second, rest)));
     }
     return points;
+  }
+
+  private static List<IntervalRecording> take(
+      long second, PeekingIterator<IntervalRecording> rest) {
+    List<IntervalRecording> taken = new ArrayList<>();
+    while (rest.hasNext() && rest.peek().second() <= second) {
+      IntervalRecording next = rest.next();
+      if (next.second() == second) {
+        taken.add(next);
+      }
+    }
+    return taken;
   }
 
   private static SeriesPoint point(

@@ -9,9 +9,11 @@ import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.run.internal.scenario.Lockstep;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.run.internal.scenario.RunContext;
+import org.etcdbench.core.run.internal.scenario.RunProgress;
 import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ public final class RunTask {
   private final ClusterPool pool;
   private final RunOrder.Entry entry;
   private final Optional<RunOrder.Entry> next;
+  private final RunProgress progress;
   private ClusterPool.@Nullable Loan loan;
   private @Nullable MeasuredRun measured;
   private @Nullable Exception failure;
@@ -41,12 +44,14 @@ public final class RunTask {
       Session session,
       ClusterPool pool,
       RunOrder.Entry entry,
-      Optional<RunOrder.Entry> next) {
+      Optional<RunOrder.Entry> next,
+      RunsInProgress inProgress) {
     this.plan = plan;
     this.session = session;
     this.pool = pool;
     this.entry = entry;
     this.next = next;
+    this.progress = inProgress.of(entry);
   }
 
   /**
@@ -69,12 +74,14 @@ public final class RunTask {
               entry.run(),
               position,
               taken.held(),
-              new RunContext(edges, lockstep, entry.oneCpu()),
+              new RunContext(edges, lockstep, entry.oneCpu(), progress),
               LoadWatch.NONE);
       SharedCluster place = taken.place();
       measured = place == null ? run : run.on(place);
     } catch (ClusterException | InterruptedException | RuntimeException e) {
       failure = e;
+    } catch (OutOfMemoryError e) {
+      failure = OutOfMemory.failure(e);
     } finally {
       lockstep.end();
     }

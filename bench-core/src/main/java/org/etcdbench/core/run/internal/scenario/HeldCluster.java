@@ -14,6 +14,7 @@ import org.etcdbench.core.cluster.LeftBehindException;
 import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.run.internal.load.CustomStates;
 import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.run.internal.load.ScenarioDrivers;
@@ -89,6 +90,8 @@ public record HeldCluster(
       } catch (ClusterException | InterruptedException | RuntimeException e) {
         held.closeAfter(e);
         throw e;
+      } catch (OutOfMemoryError e) {
+        throw held.closeAfter(e);
       }
       held.prefill().assumeWritten(data.loads());
     }
@@ -146,6 +149,15 @@ public record HeldCluster(
     } catch (ClusterException e) {
       failure.addSuppressed(e);
     }
+  }
+
+  /** Closes the cluster after memory ran out, and returns the failure to throw. */
+  public ClusterException closeAfter(OutOfMemoryError error) {
+    ClusterException failure = OutOfMemory.failure(error);
+    // the load may have ended without waiting for its requests
+    cluster.lateWrites().expect();
+    closeAfter(failure);
+    return failure;
   }
 
   /** Describes the cleanup errors suppressed by a failure; null if there are none. */

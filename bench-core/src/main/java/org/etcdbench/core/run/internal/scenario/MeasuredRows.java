@@ -97,6 +97,15 @@ public final class MeasuredRows {
         });
   }
 
+  /** Returns a copy, to which runs can be added without changing these rows. */
+  public MeasuredRows copy() {
+    MeasuredRows copy = new MeasuredRows(judge, List.of());
+    runs.forEach((scenario, row) -> copy.runs.put(scenario, new ArrayList<>(row)));
+    copy.judged.putAll(judged);
+    copy.onOneCpuById.putAll(onOneCpuById);
+    return copy;
+  }
+
   /** Returns the non-empty rows with their verdicts. */
   public List<ScenarioResult> judged() {
     List<ScenarioResult> rows = new ArrayList<>();

@@ -8,11 +8,13 @@ import org.etcdbench.core.verdict.ClusterEdges;
  * @param edges checks the cluster before and after the run
  * @param lockstep synchronizes simultaneous runs
  * @param onlyCpuTime whether the run serves only to measure the members' CPU time per request
+ * @param progress receives a long run before it ends
  */
-public record RunContext(ClusterEdges edges, Lockstep lockstep, boolean onlyCpuTime) {
+public record RunContext(
+    ClusterEdges edges, Lockstep lockstep, boolean onlyCpuTime, RunProgress progress) {
 
   /** The context of an ordinary run, during which no other takes place. */
   public static RunContext alone(ClusterEdges edges) {
-    return new RunContext(edges, Lockstep.alone(), false);
+    return new RunContext(edges, Lockstep.alone(), false, RunProgress.NONE);
   }
 }

@@ -2,7 +2,6 @@ package org.etcdbench.core.run.internal.scenario;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +41,7 @@ final class RunObservation implements AutoCloseable {
   private final Cluster cluster;
   private final Scenario scenario;
   private final List<MetricsTarget> targets;
-  private final List<SeriesPoint> load = new ArrayList<>();
+
   private long sentBefore;
   private boolean onlyCpuTime;
   private @Nullable RunObserver observer;
@@ -132,9 +131,14 @@ final class RunObservation implements AutoCloseable {
     }
   }
 
-  /** Adds a measured iteration to the time series. */
-  void measured(List<SeriesPoint> points) {
-    load.addAll(points);
+  /** Removes and returns the points of the members and the generator so far. */
+  List<SeriesPoint> takePoints() {
+    return observer == null ? List.of() : observer.takePoints();
+  }
+
+  /** The points that remained when the observation ended. */
+  List<SeriesPoint> lastPoints() {
+    return observed == null ? List.of() : observed.points();
   }
 
   /**
@@ -232,16 +236,6 @@ final class RunObservation implements AutoCloseable {
   private boolean isOwnQuota(CpuThrottling throttling) {
     return cluster.memberCpus().flatMap(MemberCpus::equalShare).isPresent()
         && cluster.processIds().keySet().containsAll(throttling.processes());
-  }
-
-  /** Returns the per-second series of the members, generator and load, sorted by time. */
-  List<SeriesPoint> points() {
-    List<SeriesPoint> points = new ArrayList<>(load);
-    if (observed != null) {
-      points.addAll(observed.points());
-    }
-    points.sort(Comparator.comparing(SeriesPoint::at));
-    return points;
   }
 
   @Override

@@ -9,15 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.Leadership;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
+import org.etcdbench.core.load.internal.ReleasedWindow;
 import org.etcdbench.core.observe.ClusterWatch;
+import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.observe.metrics.HttpProbe;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
@@ -27,11 +33,13 @@ import org.etcdbench.core.result.IterationResult.Kind;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.result.internal.DriverOverhead;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
+import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
 import org.etcdbench.core.run.internal.load.DriverOpener;
@@ -67,6 +75,11 @@ final class ScenarioRun {
   /** Two to three mean latencies of the slowest test under a quota. */
   private static final Duration THROTTLED_LEAD_IN = Duration.ofMillis(500);
 
+  private static final Finding NOT_FINISHED =
+      new Finding(
+          Code.INTERRUPTED,
+          "the run had not ended when it was saved, so its last seconds and the checks of the members and the generator are missing");
+
   private final Time time;
   private final RunListener listener;
   private final Duration iterationLimit;
@@ -87,6 +100,9 @@ final class ScenarioRun {
   private final List<Finding> findings = new ArrayList<>();
 
   private final long createdNs;
+  private final SpillFile spill;
+  private final RunSeries series;
+  private final SavePoints savePoints;
 
   /**
    * When the load was measured, counted from {@link #createdNs}, because the clock may wrap around.
@@ -96,7 +112,13 @@ final class ScenarioRun {
   private int position;
   private Lockstep lockstep = Lockstep.alone();
   private List<Endpoint> pinned = List.of();
+  private Unfinished unfinished = (running, points) -> {};
   private Compactions compactions = new Compactions(List.of());
+
+  /** Saves the run, with what the iteration in progress has released. */
+  private interface Unfinished {
+    void save(ProvisionalIterations running, List<SeriesPoint> points);
+  }
 
   /**
    * Creates a run.
@@ -104,6 +126,7 @@ final class ScenarioRun {
    * @param driver opens the driver, which the run closes
    * @param load observes the requests of a measured open load, and may stop it
    * @param crew the workers that share the load; empty for a single process
+   * @param spill receives the finished seconds of a long run
    */
   ScenarioRun(
       Time time,
@@ -116,7 +139,8 @@ final class ScenarioRun {
       ObserveSettings observe,
       StopRules stopRules,
       LoadWatch load,
-      Optional<Crew> crew)
+      Optional<Crew> crew,
+      SpillFile spill)
       throws ClusterException {
     this.followed = load;
     this.team = new Team(crew, scenario);
@@ -135,6 +159,9 @@ final class ScenarioRun {
     this.clusterFindings = new ClusterFindings(cluster);
     this.observation = new RunObservation(time, cluster, scenario, observe);
     this.stopRules = stopRules;
+    this.spill = spill;
+    this.series = new RunSeries(spill);
+    this.savePoints = new SavePoints(time);
   }
 
   /**
@@ -151,6 +178,8 @@ final class ScenarioRun {
     Instant startedAt = time.now();
     findings.addAll(caveats);
     ClusterSnapshot before = edges.before(findings);
+    unfinished =
+        (running, points) -> context.progress().measured(soFar(startedAt, before, running), points);
     RunGuards guards = RunGuards.all(cluster, before, stopRules, time);
     LearnerChecks.leftOut(scenario.target(), guards.learners()).ifPresent(findings::add);
     EndpointChecks.leftOut(scenario.target(), before).ifPresent(findings::add);
@@ -164,7 +193,7 @@ final class ScenarioRun {
     }
     SpaceFindings.of(iterations).ifPresent(findings::add);
     findings.addAll(observation.findings(findings));
-    listener.observed(scenario, run, observation.points());
+    listener.observed(scenario, run, series.finish(observation.lastPoints()));
     ClusterSnapshot after = edges.after(iterations, findings);
     if (findings.stream().noneMatch(finding -> finding.code() == Code.INTERRUPTED)) {
       observation.findLostHosts(after);
@@ -227,6 +256,34 @@ final class ScenarioRun {
         .at(observation.hosts());
   }
 
+  /** The run as if it had been interrupted now. */
+  private MeasuredRun soFar(
+      Instant startedAt, ClusterSnapshot before, ProvisionalIterations running) {
+    BiFunction<List<IterationResult>, List<IterationResult>, RunResult> row =
+        (ended, more) ->
+            result(
+                startedAt,
+                before,
+                ClusterSnapshot.NONE,
+                Stream.concat(ended.stream(), more.stream()).toList(),
+                null);
+    return new MeasuredRun(
+            row.apply(iterations, running.whole()).by(team.results()),
+            IntStream.range(0, parts.size())
+                .mapToObj(i -> row.apply(ofParts.get(i), running.part(i)))
+                .toList())
+        .with(NOT_FINISHED);
+  }
+
+  /** Releases the finished seconds from the heap, and saves the measured ones. */
+  private void save(ProvisionalIterations running, List<ReleasedWindow> measured) {
+    List<SeriesPoint> points = series.release(observation.takePoints(), running.add(measured));
+    if (!running.whole().isEmpty()
+        || iterations.stream().anyMatch(one -> one.kind() == Kind.MEASUREMENT)) {
+      unfinished.save(running, points);
+    }
+  }
+
   private void measure(RunGuards guards, RoundTripCache roundTrips, boolean onlyCpuTime)
       throws ClusterException, InterruptedException {
     Leadership leadership = Elections.await(cluster.control(), time, () -> false);
@@ -279,6 +336,7 @@ final class ScenarioRun {
           leadership = now;
           steps.leaderChanged();
         }
+        savePoints.betweenIterations(() -> save(provisional(0), List.of()));
         // waiting twice keeps the wait for a slower run out of what is observed
         lockstep.await();
         if (step.get().kind() == Kind.MEASUREMENT) {
@@ -359,14 +417,26 @@ final class ScenarioRun {
     Order order = new Order(shared, pinned, step.kind(), step.index(), step.length());
     var loop =
         team.prepare(order, load.limits(), agreed -> load.loop(order, agreed), followed::add);
-    long startedNs = time.nanoTime();
-    List<LoopResult> results = loop.run();
+    ProvisionalIterations running = provisional(step.index());
+    // Other workers report only at the end, and a mass expiry arranges its own windows.
+    boolean complete =
+        step.kind() == Kind.MEASUREMENT
+            && team.share().workers() == 1
+            && !scenario.operation().endsLeasesAtOnce();
+    List<LoopResult> results;
+    try (SavePoints.Saver saver =
+        savePoints.duringIteration(() -> release(load, running, complete))) {
+      long startedNs = time.nanoTime();
+      results = loop.run();
+      if (step.kind() == Kind.MEASUREMENT) {
+        measuredNs.add(Range.closed(startedNs - createdNs, time.nanoTime() - createdNs));
+      }
+    }
     compactions = new Compactions(load.compactions());
     if (step.kind() == Kind.WARMUP) {
       recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
       return results.get(0);
     }
-    measuredNs.add(Range.closed(startedNs - createdNs, time.nanoTime() - createdNs));
     for (int i = 0; i < results.size(); i++) {
       recordIteration(step.kind(), step.index() + i, steadyPart(step.index() + i, results.get(i)));
     }
@@ -374,6 +444,15 @@ final class ScenarioRun {
         .leaderChange(step.index(), before, watch, changesBefore)
         .ifPresent(findings::add);
     return results.get(results.size() - 1);
+  }
+
+  private ProvisionalIterations provisional(int firstIndex) {
+    return new ProvisionalIterations(firstIndex, usesSeveralMembers());
+  }
+
+  private void release(ActiveLoad load, ProvisionalIterations running, boolean complete) {
+    List<ReleasedWindow> released = load.release(spill);
+    save(running, complete ? released : List.of());
   }
 
   /** Trims an unsteady start, except for phased loads, mass lease expiry and stopped loads. */
@@ -394,7 +473,7 @@ final class ScenarioRun {
     iterations.add(iteration);
     listener.iterationEnded(scenario, iteration);
     if (kind == Kind.MEASUREMENT) {
-      observation.measured(
+      series.measured(
           compactions.markedIn(
               LoadSeries.of(iteration, result.recording().intervals()), iteration));
       listener.intervals(scenario, run, iteration, result.recording().intervals());
@@ -449,14 +528,17 @@ final class ScenarioRun {
     Optional<StopReason> stopped = result.stopped();
     stopped
         .filter(reason -> reason.kind() != StopReason.Kind.DECIDED)
-        .ifPresent(
-            reason ->
-                findings.add(
-                    new Finding(
-                        code(reason.kind(), watch),
-                        (step.kind() == Kind.WARMUP ? "during warm-up: " : "")
-                            + reason.message())));
+        .ifPresent(reason -> findings.add(finding(step, reason, watch)));
     return stopped.isEmpty() && result.unanswered() == 0;
+  }
+
+  private static Finding finding(Step step, StopReason reason, ClusterWatch watch) {
+    if (reason.kind() == StopReason.Kind.CLUSTER
+        && watch.trouble().orElseThrow().kind() == Trouble.Kind.OUT_OF_MEMORY) {
+      return OutOfMemory.FINDING;
+    }
+    String when = step.kind() == Kind.WARMUP ? "during warm-up: " : "";
+    return new Finding(code(reason.kind(), watch), when + reason.message());
   }
 
   private static Code code(StopReason.Kind kind, ClusterWatch watch) {

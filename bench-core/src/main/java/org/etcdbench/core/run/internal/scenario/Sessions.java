@@ -1,10 +1,12 @@
 package org.etcdbench.core.run.internal.scenario;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -14,6 +16,7 @@ import org.etcdbench.core.run.FreshMembers;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
+import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Operations on a {@link Session} that all kinds of benchmark share. */
@@ -30,7 +33,8 @@ public final class Sessions {
         session.ownDrivers(),
         session.crew(),
         session.images(),
-        session.rangeBytes());
+        session.rangeBytes(),
+        session.directory());
   }
 
   /** Returns a copy that gets its clusters from another provider. */
@@ -44,7 +48,8 @@ public final class Sessions {
         session.ownDrivers(),
         session.crew(),
         session.images(),
-        session.rangeBytes());
+        session.rangeBytes(),
+        session.directory());
   }
 
   /**
@@ -80,7 +85,8 @@ public final class Sessions {
                   plan.observe(),
                   plan.stopRules(),
                   load,
-                  session.crew())
+                  session.crew(),
+                  new SpillFile(session.directory().orElseGet(Sessions::temporaryDirectory)))
               .execute(position, Caveats.of(session.clusters(), cluster, scenario), held, context);
       if (result.run().findings().stream().anyMatch(Finding::invalidates)) {
         session.listener().runWentWrong(scenario, run, cluster);
@@ -89,7 +95,15 @@ public final class Sessions {
     } catch (ClusterException e) {
       session.listener().runWentWrong(scenario, run, cluster);
       throw e;
+    } catch (OutOfMemoryError e) {
+      // the load ended without waiting for its requests
+      cluster.lateWrites().expect();
+      throw OutOfMemory.failure(e);
     }
+  }
+
+  private static Path temporaryDirectory() {
+    return Path.of(System.getProperty("java.io.tmpdir"));
   }
 
   /** Builds a result from the rows measured so far. */

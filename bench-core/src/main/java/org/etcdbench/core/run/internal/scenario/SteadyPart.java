@@ -1,9 +1,11 @@
 package org.etcdbench.core.run.internal.scenario;
 
-import java.util.ArrayList;
+import com.google.common.collect.Iterators;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.internal.SpilledList;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.record.IterationRecording;
@@ -75,19 +77,19 @@ record SteadyPart(LoopResult result, long trimmedNs, @Nullable Finding finding) 
   }
 
   private static LoopResult.Part trimmed(LoopResult.Part whole, int seconds) {
-    List<IntervalRecording> kept = new ArrayList<>();
-    long cut = 0;
-    for (IntervalRecording interval : whole.recording().intervals()) {
-      if (interval.second() >= seconds) {
-        kept.add(interval.earlier(seconds));
-      } else {
-        cut += interval.response().count();
-      }
-    }
+    List<IntervalRecording> all = whole.recording().intervals();
+    Iterator<IntervalRecording> later =
+        Iterators.transform(
+            Iterators.filter(all.iterator(), interval -> interval.second() >= seconds),
+            interval -> interval.earlier(seconds));
+    IterationRecording kept =
+        IterationRecording.of(
+            SpilledList.derive(later, List.of(all)), whole.recording().errorTexts());
+    long cut = whole.recording().requests() - kept.requests();
     GeneratorResult generator = whole.generator();
     Long windowNs = whole.windowNs();
     return new LoopResult.Part(
-        IterationRecording.of(kept, whole.recording().errorTexts()),
+        kept,
         generator == null ? null : without(generator, cut),
         windowNs == null ? null : Math.max(1, windowNs - seconds * NS_PER_S));
   }

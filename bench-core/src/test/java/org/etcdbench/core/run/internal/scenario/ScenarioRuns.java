@@ -1,11 +1,13 @@
 package org.etcdbench.core.run.internal.scenario;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.run.ObserveSettings;
@@ -43,7 +45,8 @@ public final class ScenarioRuns {
             observe,
             StopRules.NEVER,
             LoadWatch.NONE,
-            Optional.empty())
+            Optional.empty(),
+            new SpillFile(Path.of(System.getProperty("java.io.tmpdir"))))
         .execute(
             position,
             caveats,

@@ -1,0 +1,96 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.SpillFile;
+import org.etcdbench.core.internal.SpilledList;
+import org.etcdbench.core.result.SeriesColumn;
+import org.etcdbench.core.result.SeriesPoint;
+
+/** The time series of one run. In a long run, its points wait in a file until the end. */
+final class RunSeries {
+  private final SpilledList.Builder<SeriesPoint> released;
+
+  /** The load's points of finished iterations that are not released yet. */
+  private final List<SeriesPoint> load = new ArrayList<>();
+
+  /** The time of the last point of the load that {@link #release} returned. */
+  private Instant loadUntil = Instant.MIN;
+
+  RunSeries(SpillFile file) {
+    this.released = new SpilledList.Builder<>(file, new Codec());
+  }
+
+  /** Adds the load's points of a finished iteration. */
+  void measured(List<SeriesPoint> points) {
+    load.addAll(points);
+  }
+
+  /**
+   * Moves the points so far to the file, and returns those that are new, in time order.
+   *
+   * @param observed the new points of the members and the generator
+   * @param provisional the load's new points in a running iteration, which its final ones replace
+   */
+  List<SeriesPoint> release(List<SeriesPoint> observed, List<SeriesPoint> provisional) {
+    List<SeriesPoint> ofLoad =
+        Stream.concat(load.stream(), provisional.stream())
+            .filter(point -> point.at().isAfter(loadUntil))
+            .toList();
+    if (!ofLoad.isEmpty()) {
+      // The final points of the same seconds differ by the moment at which the clocks were read.
+      loadUntil = ofLoad.get(ofLoad.size() - 1).at().plusMillis(100);
+    }
+    load.forEach(released::add);
+    load.clear();
+    observed.forEach(released::add);
+    return sorted(List.of(ofLoad, observed));
+  }
+
+  /** Returns all points in time order, with the last ones of the members and the generator. */
+  List<SeriesPoint> finish(List<SeriesPoint> observed) {
+    return sorted(List.of(released.build(), load, observed));
+  }
+
+  private static List<SeriesPoint> sorted(List<List<SeriesPoint>> lists) {
+    return lists.stream()
+        .flatMap(List::stream)
+        .sorted(Comparator.comparing(SeriesPoint::at))
+        .toList();
+  }
+
+  private static final class Codec implements SpilledList.Codec<SeriesPoint> {
+    private static final List<SeriesColumn> COLUMNS = List.of(SeriesColumn.values());
+
+    @Override
+    public void write(SeriesPoint point, DataOutput to) throws IOException {
+      to.writeLong(point.at().getEpochSecond());
+      to.writeInt(point.at().getNano());
+      to.writeUTF(point.source());
+      to.writeByte(point.values().size());
+      for (Map.Entry<SeriesColumn, Double> value : point.values().entrySet()) {
+        to.writeByte(COLUMNS.indexOf(value.getKey()));
+        to.writeDouble(value.getValue());
+      }
+    }
+
+    @Override
+    public SeriesPoint read(DataInput from) throws IOException {
+      Instant at = Instant.ofEpochSecond(from.readLong(), from.readInt());
+      String source = from.readUTF();
+      Map<SeriesColumn, Double> values = new EnumMap<>(SeriesColumn.class);
+      for (int left = from.readByte(); left > 0; left--) {
+        values.put(COLUMNS.get(from.readByte()), from.readDouble());
+      }
+      return new SeriesPoint(at, source, values);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package org.etcdbench.core.run.internal.scenario;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
+import org.etcdbench.core.time.Time;
+
+/**
+ * Decides when a long run saves what it has measured. A write could disturb members on the same
+ * disk, so none takes place during an iteration of a minute or less, or in a run that short.
+ */
+final class SavePoints {
+  /** Leaves room for the lead-in and lead-out of an iteration of one minute. */
+  private static final Duration FIRST = Duration.ofSeconds(62);
+
+  /** With the 15 s that a second takes to finish, a killed process loses less than a minute. */
+  private static final Duration PERIOD = Duration.ofSeconds(30);
+
+  private final Time time;
+  private volatile long nextNs;
+
+  /** A thread that saves. Closing it waits for a save in progress. */
+  interface Saver extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /** Counts the run's time from now. */
+  SavePoints(Time time) {
+    this.time = time;
+    this.nextNs = time.nanoTime() + FIRST.toNanos();
+  }
+
+  /** Saves if that is due. Call while no load is running. */
+  void betweenIterations(Runnable save) {
+    if (time.nanoTime() - nextNs >= 0) {
+      save(save);
+    }
+  }
+
+  /** Saves periodically on another thread, if the iteration that starts now lasts long enough. */
+  Saver duringIteration(Runnable save) {
+    long firstNs = time.nanoTime() + FIRST.toNanos();
+    Thread thread = new Thread(() -> saveFrom(firstNs, save), "saver");
+    thread.setDaemon(true);
+    thread.start();
+    return () -> {
+      thread.interrupt();
+      Uninterruptibles.joinUninterruptibly(thread);
+    };
+  }
+
+  private void saveFrom(long firstNs, Runnable save) {
+    try {
+      time.sleepUntil(firstNs);
+      while (!Thread.currentThread().isInterrupted()) {
+        save(save);
+        time.sleepUntil(nextNs);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void save(Runnable save) {
+    save.run();
+    nextNs = time.nanoTime() + PERIOD.toNanos();
+  }
+}
