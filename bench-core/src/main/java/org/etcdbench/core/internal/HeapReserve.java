@@ -1,6 +1,7 @@
 package org.etcdbench.core.internal;
 
 import java.lang.ref.SoftReference;
+import java.util.function.BooleanSupplier;
 
 /**
  * Memory that is set aside for stopping a load and cleaning up after it. The JVM clears all soft
@@ -9,33 +10,69 @@ import java.lang.ref.SoftReference;
  */
 public final class HeapReserve {
   private static final long MAX_BYTES = 16L << 20;
-  private static final int HEAP_FRACTION = 8;
+  private static final int HEAP_FRACTION = 16;
 
   /** The heap belongs to the process, so this is shared by all of its loads. */
-  private static HeapReserve current = new HeapReserve(new SoftReference<>(null));
+  private static HeapReserve current = new HeapReserve(HeapReserve::heapMostlyUsed);
 
-  private final SoftReference<byte[]> memory;
+  private final BooleanSupplier heapMostlyUsed;
+  private SoftReference<byte[]> memory = new SoftReference<>(null);
+  private boolean lost;
 
-  private HeapReserve(SoftReference<byte[]> memory) {
-    this.memory = memory;
+  HeapReserve(BooleanSupplier heapMostlyUsed) {
+    this.heapMostlyUsed = heapMostlyUsed;
   }
 
-  /** Returns the reserve, after setting it aside if there is none. */
+  /** Returns the reserve for a load that starts now. An earlier shortage does not count for it. */
   public static synchronized HeapReserve hold() {
-    if (current.lost()) {
-      long bytes = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / HEAP_FRACTION);
-      current = new HeapReserve(new SoftReference<>(new byte[(int) bytes]));
+    if (current.wasLost()) {
+      current = new HeapReserve(HeapReserve::heapMostlyUsed);
     }
+    current.setAside();
     return current;
   }
 
   /** Gives up the reserve, which stops the running loads. */
   public static synchronized void giveUp() {
-    current.memory.clear();
+    current.lose();
   }
 
-  /** Whether memory ran out. Call it often: the JVM also clears references that are not used. */
-  public boolean lost() {
-    return memory.get() == null;
+  /** Whether memory has run out. */
+  public synchronized boolean lost() {
+    if (!lost && memory.get() == null) {
+      // The JVM may also clear the reference for its age, if collections are minutes apart.
+      if (heapMostlyUsed.getAsBoolean()) {
+        lose();
+      } else {
+        setAside();
+      }
+    }
+    return lost;
+  }
+
+  private synchronized boolean wasLost() {
+    return lost;
+  }
+
+  synchronized void setAside() {
+    if (memory.get() == null) {
+      long bytes = Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / HEAP_FRACTION);
+      memory = new SoftReference<>(new byte[(int) bytes]);
+    }
+  }
+
+  /** Does what the collector does. */
+  synchronized void clear() {
+    memory.clear();
+  }
+
+  private synchronized void lose() {
+    lost = true;
+    clear();
+  }
+
+  private static boolean heapMostlyUsed() {
+    Runtime runtime = Runtime.getRuntime();
+    return runtime.totalMemory() - runtime.freeMemory() > runtime.maxMemory() / 2;
   }
 }

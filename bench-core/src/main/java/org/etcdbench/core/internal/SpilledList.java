@@ -139,7 +139,7 @@ public final class SpilledList<T> extends AbstractList<T> implements RandomAcces
 
     /** The elements so far. */
     public List<T> build() {
-      return new SpilledList<>(this);
+      return blocks.isEmpty() ? List.copyOf(rest) : new SpilledList<>(this);
     }
   }
 }

@@ -1,4 +1,6 @@
 package org.etcdbench.core.observe;
+import java.util.stream.Stream;
+import com.google.common.collect.ImmutableList;
 
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 import static org.etcdbench.core.internal.Units.PERCENT;
@@ -175,9 +177,9 @@ public final class RunObserver implements AutoCloseable {
 
   /** Removes the points so far from the series that {@link #end} returns. Thread-safe. */
   public List<SeriesPoint> takePoints() {
-    List<SeriesPoint> points = new ArrayList<>(scraper.takePoints());
-    Iterables.consumingIterable(generator).forEach(points::add);
-    return points;
+    // A point of the generator follows a scrape, so this order leaves no earlier point behind.
+    List<SeriesPoint> ofGenerator = ImmutableList.copyOf(Iterables.consumingIterable(generator));
+    return Stream.concat(scraper.takePoints().stream(), ofGenerator.stream()).toList();
   }
 
   /** Stops observing and returns the observations. */

@@ -39,7 +39,7 @@ public record WatchCreations(IterationResult iteration, List<IntervalRecording> 
   static WatchCreations measure(
       Watchers watchers, int count, List<Connection> connections, Limits limits, Time time)
       throws ClusterException, InterruptedException {
-    IterationRecorder recorder = IterationRecorder.inOrder();
+    IterationRecorder recorder = new IterationRecorder();
     AtomicLong lastNs = new AtomicLong();
     AtomicInteger confirmed = new AtomicInteger();
     Instant startedAt = time.now();

@@ -1,4 +1,6 @@
 package org.etcdbench.core.run.internal.scenario;
+import com.google.common.collect.Iterables;
+import java.time.Duration;
 
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -17,16 +19,24 @@ import org.etcdbench.core.result.SeriesPoint;
 
 /** The time series of one run. In a long run, its points wait in a file until the end. */
 final class RunSeries {
-  private final SpilledList.Builder<SeriesPoint> released;
+  private static final Comparator<SeriesPoint> BY_TIME = Comparator.comparing(SeriesPoint::at);
+
+  /** A second's final point differs from its provisional one by when the clocks were read. */
+  private static final Duration SAME_SECOND = Duration.ofMillis(100);
+
+  // The load's points are final only when their iteration ends, so they have a list of their own.
+  private final SpilledList.Builder<SeriesPoint> releasedOfLoad;
+  private final SpilledList.Builder<SeriesPoint> releasedObserved;
 
   /** The load's points of finished iterations that are not released yet. */
   private final List<SeriesPoint> load = new ArrayList<>();
 
-  /** The time of the last point of the load that {@link #release} returned. */
+  /** {@link #release} has returned the load's points up to this time. */
   private Instant loadUntil = Instant.MIN;
 
   RunSeries(SpillFile file) {
-    this.released = new SpilledList.Builder<>(file, new Codec());
+    this.releasedOfLoad = new SpilledList.Builder<>(file, new Codec());
+    this.releasedObserved = new SpilledList.Builder<>(file, new Codec());
   }
 
   /** Adds the load's points of a finished iteration. */
@@ -46,25 +56,23 @@ final class RunSeries {
             .filter(point -> point.at().isAfter(loadUntil))
             .toList();
     if (!ofLoad.isEmpty()) {
-      // The final points of the same seconds differ by the moment at which the clocks were read.
-      loadUntil = ofLoad.get(ofLoad.size() - 1).at().plusMillis(100);
+      loadUntil = ofLoad.get(ofLoad.size() - 1).at().plus(SAME_SECOND);
     }
-    load.forEach(released::add);
+    load.forEach(releasedOfLoad::add);
     load.clear();
-    observed.forEach(released::add);
-    return sorted(List.of(ofLoad, observed));
+    observed.stream().sorted(BY_TIME).forEach(releasedObserved::add);
+    return sorted(ofLoad, observed);
   }
 
   /** Returns all points in time order, with the last ones of the members and the generator. */
   List<SeriesPoint> finish(List<SeriesPoint> observed) {
-    return sorted(List.of(released.build(), load, observed));
+    List<SeriesPoint> last = sorted(load, observed);
+    List<List<SeriesPoint>> lists = List.of(releasedOfLoad.build(), releasedObserved.build(), last);
+    return SpilledList.derive(Iterables.mergeSorted(lists, BY_TIME).iterator(), lists);
   }
 
-  private static List<SeriesPoint> sorted(List<List<SeriesPoint>> lists) {
-    return lists.stream()
-        .flatMap(List::stream)
-        .sorted(Comparator.comparing(SeriesPoint::at))
-        .toList();
+  private static List<SeriesPoint> sorted(List<SeriesPoint> first, List<SeriesPoint> second) {
+    return Stream.concat(first.stream(), second.stream()).sorted(BY_TIME).toList();
   }
 
   private static final class Codec implements SpilledList.Codec<SeriesPoint> {

@@ -1,4 +1,5 @@
 package org.etcdbench.core.run.internal.scenario;
+import org.etcdbench.core.scenario.IterationLength;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
@@ -30,9 +31,10 @@ final class SavePoints {
     this.nextNs = time.nanoTime() + FIRST.toNanos();
   }
 
-  /** Saves if that is due. Call while no load is running. */
-  void betweenIterations(Runnable save) {
-    if (time.nanoTime() - nextNs >= 0) {
+  /** Saves if that would be due by the end of an iteration. Call while no load is running. */
+  void beforeIteration(IterationLength length, Runnable save) {
+    long lengthNs = length instanceof IterationLength.Time timed ? timed.duration().toNanos() : 0;
+    if (time.nanoTime() + lengthNs - nextNs >= 0) {
       save(save);
     }
   }

@@ -336,7 +336,7 @@ final class ScenarioRun {
           leadership = now;
           steps.leaderChanged();
         }
-        savePoints.betweenIterations(() -> save(provisional(0), List.of()));
+        savePoints.beforeIteration(step.get().length(), () -> save(provisional(0), List.of()));
         // waiting twice keeps the wait for a slower run out of what is observed
         lockstep.await();
         if (step.get().kind() == Kind.MEASUREMENT) {

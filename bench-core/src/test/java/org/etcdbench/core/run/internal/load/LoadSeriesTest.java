@@ -18,7 +18,7 @@ class LoadSeriesTest {
   private static final long NS_PER_MS = 1_000_000;
   private static final long NS_PER_S = 1_000_000_000;
 
-  private final IterationRecorder recorder = IterationRecorder.inOrder();
+  private final IterationRecorder recorder = new IterationRecorder();
 
   private List<SeriesPoint> points(long windowNs) {
     IterationRecording recording = recorder.finish();

@@ -20,7 +20,7 @@ class ThroughputSlicesTest {
 
   /** One request in each millisecond. */
   private static IterationRecording recording(Outcome outcome, long fromMs, long toMs) {
-    IterationRecorder recorder = IterationRecorder.inOrder();
+    IterationRecorder recorder = new IterationRecorder();
     for (long ms = fromMs; ms < toMs; ms++) {
       recorder.record(outcome, ms * MS, MS, MS, 0);
     }
