@@ -14,6 +14,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BusyMachine;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
+import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
@@ -141,6 +142,31 @@ class ProcessIT {
       assertThat(Repo.names(work)).hasSize(2).contains(".etcd-bench.lock");
       theNextRunRemovesWhatWasLeft();
     }
+  }
+
+  @Test
+  @SystemTest
+  void keepsAllButTheLastMinuteOfALongIterationWhenItIsKilled() throws Exception {
+    try (Child child = start("-p", "operation=range", "-p", "measurement.time=5m")) {
+      child.awaitIteration(1);
+      Path saved = result().resolve("run.json");
+      Await.until("the first save", () -> Files.exists(saved));
+
+      child.signal("KILL");
+      child.exitWithin(Await.LIMIT);
+    }
+
+    BenchResult kept = ResultStore.load(result());
+    assertThat(kept.status()).isEqualTo(BenchResult.Status.PARTIAL);
+    RunResult cut = kept.scenarios().get(0).runs().get(0);
+    assertThat(cut.findings()).extracting(Finding::code).contains(Finding.Code.INTERRUPTED);
+    assertThat(cut.ok().count()).isPositive();
+    assertThat(cut.measured().get(0).windowNs()).isGreaterThan(40_000_000_000L);
+    assertThat(ResultStore.loadSeries(result()))
+        .filteredOn(entry -> entry.point().source().equals(SeriesPoint.LOAD))
+        .hasSizeGreaterThan(40);
+    CliRun report = CliRun.run("report", "--full", result().toString()).endsWith(ExitCode.OK);
+    assertThat(report.out()).contains("PARTIAL", "INTERRUPTED", "etcd.range");
   }
 
   private void partialAfterItsFirstRun() throws IOException {

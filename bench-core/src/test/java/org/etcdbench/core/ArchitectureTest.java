@@ -135,7 +135,7 @@ class ArchitectureTest {
         knows("result.internal", "result", "result.internal.histogram", "scenario"),
         knows("result.internal.histogram"),
         knows("cause..", "diagnosis.internal", "result", "result.member..", "scenario.."),
-        knows("record..", "result", "scenario.."),
+        knows("record..", "result", "result.internal", "result.internal.histogram", "scenario.."),
         knows(
             "observe",
             "fault.internal",

@@ -16,6 +16,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.run.internal.order.PlannedRuns.ExtraRuns;
 import org.jspecify.annotations.Nullable;
 
@@ -193,6 +194,7 @@ public final class Resumption {
 
   private static boolean cutShort(RunResult run) {
     return !run.lostHosts().isEmpty()
+        || OutOfMemory.stopped(run)
         || run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
   }
 }

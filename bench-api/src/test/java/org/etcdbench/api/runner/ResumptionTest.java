@@ -16,6 +16,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,18 @@ class ResumptionTest {
   @Test
   void repeatsTheRunInWhichAHostWasLost() {
     assertThat(finishedRunsAfterLosingAMemberOn(new MemberHost("m2", "h2", null, true))).isOne();
+  }
+
+  @Test
+  void repeatsTheRunInWhichTheHeapWasFull() {
+    Scenario put = ResultSamples.put(3);
+    ResultSamples samples = new ResultSamples();
+    List<RunResult> runs =
+        List.of(samples.run(put, 1, 1.6, 0), samples.run(put, 2, 1.6, 0, OutOfMemory.FINDING));
+
+    Resumption resumption = new Resumption(Path.of("result"), samples.row(put, runs).build());
+
+    assertThat(resumption.finishedRuns(TestProfiles.gentle("quick").with(List.of(put)))).isOne();
   }
 
   @ParameterizedTest

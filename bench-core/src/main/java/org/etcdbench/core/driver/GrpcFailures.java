@@ -1,9 +1,11 @@
 package org.etcdbench.core.driver;
 
+import com.google.common.base.Throwables;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.Status;
 import java.util.Locale;
 import java.util.Optional;
+import org.etcdbench.core.internal.HeapReserve;
 import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +33,14 @@ public final class GrpcFailures {
     return outcome(status(failure));
   }
 
-  /** Classifies a status other than OK. */
+  /** Classifies a status other than OK. If the generator ran out of memory, stops its loads. */
   static Outcome outcome(Status status) {
+    // Netty passes this error on as a broken connection. The heap's limit applies to its buffers
+    // too.
+    if (status.getCause() != null
+        && Throwables.getRootCause(status.getCause()) instanceof OutOfMemoryError) {
+      HeapReserve.giveUp();
+    }
     // etcd has no distinct status code for this error.
     if (String.valueOf(status.getDescription()).contains("too many requests")) {
       return Outcome.REJECTED;

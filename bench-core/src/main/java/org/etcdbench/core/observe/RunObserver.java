@@ -1,11 +1,10 @@
 package org.etcdbench.core.observe;
-import java.util.stream.Stream;
-import com.google.common.collect.ImmutableList;
 
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.etcdbench.core.cluster.cpu.CpuQuotas;
 import org.etcdbench.core.observe.logs.LogWatch;

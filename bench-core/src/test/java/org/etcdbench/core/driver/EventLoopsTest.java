@@ -47,6 +47,33 @@ class EventLoopsTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "conns: 16 | rate: 900 | rate: 1 | 1",
+        "conns: 16 | rate: 900 | rate: 100 | 3",
+        "load: 2/2 | share: 99.9 | share: 0.1 | 1",
+        "load: 2/2 | share: 1 | share: 99 | 16",
+        "load: 32/32 | share: 99.9 | share: 0.1 | 16"
+      })
+  void weighTheSizeOfEachCallByItsOwnRate(String load, String puts, String lists, int loops)
+      throws ProfileException {
+    String profile =
+        """
+        scenarios:
+          - %s
+            key-space: 500
+            mix:
+              - { operation: put, keys: small, %s }
+              - { operation: list, keys: large, value-size: 8KiB, %s }
+        """
+            .formatted(load, puts, lists);
+    Scenario mix = Profiles.parse("p", profile, List.of(), MemberNames.ours()).scenarios().get(0);
+
+    assertThat(EventLoops.of(mix, OptionalLong.empty(), 16)).isEqualTo(loops);
+  }
+
+  @ParameterizedTest
   @CsvSource({"4, 1, 1", "9, 2, 2", "16, 9, 9", "64, 36, 16"})
   void useEveryCoreThatThePinnedGeneratorHasToItself(int cpus, int ownCores, int loops) {
     assertThat(EventLoops.max(cpus, OptionalInt.of(ownCores), true)).isEqualTo(loops);

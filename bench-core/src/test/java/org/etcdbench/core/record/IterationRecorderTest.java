@@ -2,17 +2,23 @@ package org.etcdbench.core.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.Allocations;
+import org.etcdbench.core.internal.SpillFile;
+import org.etcdbench.core.internal.SpilledList;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.scenario.Outcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -219,20 +225,86 @@ class IterationRecorderTest {
   }
 
   @Test
-  void holdsOneSecondAtATimeOfRequestsThatAreRecordedInOrder() {
-    IterationRecorder ordered = IterationRecorder.inOrder();
-    for (int second = 0; second < 30; second++) {
-      ordered.record(Outcome.OK, second * NS_PER_S, 10, 10, 0);
-      ordered.record(Outcome.OK, second * NS_PER_S + 1, 10, 10, 0);
-      ordered.collect();
-      recorder.record(Outcome.OK, second * NS_PER_S, 10, 10, 0);
-      recorder.record(Outcome.OK, second * NS_PER_S + 1, 10, 10, 0);
-      recorder.collect();
+  void needsNoHistogramForARareRequest() {
+    int seconds = 100;
+    Runnable work =
+        () -> {
+          for (int second = 0; second < seconds; second++) {
+            recorder.record(Outcome.OK, second * NS_PER_S, NS_PER_MS, NS_PER_MS, 0);
+            recorder.collect();
+          }
+        };
+    work.run();
+
+    // One histogram takes 80 kB. This includes the compression of the seconds.
+    assertThat(Allocations.bytesOf(work) / seconds).isLessThan(20_000);
+  }
+
+  /** The counts lie around those at which a thread and the collector change to histograms. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 31, 32, 33, 1023, 1024, 1025, 8192, 8193, 20_000})
+  void storesWhatOneHistogramWouldHoldAtAnyRate(int perSecond) {
+    SplittableRandom random = new SplittableRandom(perSecond);
+    Histogram expected = Latency.newHistogram();
+    LongSummaryStatistics exact = new LongSummaryStatistics();
+    // the requests of second 0 are late, so each is passed on singly
+    for (long second : new long[] {1, 0}) {
+      for (int i = 0; i < perSecond; i++) {
+        long valueNs = (long) Math.pow(2, random.nextDouble(perSecond % 2 == 0 ? 33 : 37));
+        recorder.record(Outcome.OK, second * NS_PER_S, valueNs, 1, 0);
+        expected.recordValue(valueNs);
+        exact.accept(valueNs);
+      }
     }
 
-    assertThat(ordered.heldByThreads()).isEqualTo(1);
-    assertThat(recorder.heldByThreads()).isEqualTo(21);
-    assertThat(ordered.finish()).isEqualTo(recorder.finish());
+    Latency stored = recorder.finish().outcomes().get(0).response();
+
+    assertExact(stored, exact.getCount(), exact.getSum(), exact.getMin(), exact.getMax());
+    assertThat(stored.decode()).isEqualTo(expected);
+  }
+
+  @Test
+  void givesTheSameRecordingIfItsSecondsWereReleased(@TempDir Path directory) {
+    IterationRecorder releasing = new IterationRecorder();
+
+    List<IterationRecording> released = recordInBoth(releasing, new SpillFile(directory));
+
+    IterationRecording recording = releasing.finish();
+    assertThat(recording.intervals()).isInstanceOf(SpilledList.class);
+    assertThat(recording).isEqualTo(recorder.finish());
+    assertThat(IterationRecording.merge(released).outcomes()).isEqualTo(recording.outcomes());
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void losesNothingIfItsFileCannotBeWritten(@TempDir Path directory) {
+    IterationRecorder releasing = new IterationRecorder();
+
+    recordInBoth(releasing, new SpillFile(directory.resolve("absent")));
+
+    assertThat(releasing.finish()).isEqualTo(recorder.finish());
+  }
+
+  /** Some requests end long after their second was released. */
+  private List<IterationRecording> recordInBoth(IterationRecorder releasing, SpillFile file) {
+    SplittableRandom random = new SplittableRandom(1);
+    List<IterationRecording> released = new ArrayList<>();
+    for (long second = 0; second < 200; second++) {
+      for (int i = 0; i < 20; i++) {
+        long lateSeconds = i == 0 ? random.nextLong(Math.min(second, 60) + 1) : 0;
+        long atNs = (second - lateSeconds) * NS_PER_S + random.nextLong(NS_PER_S);
+        long tookNs = random.nextLong(NS_PER_S);
+        Outcome outcome = i % 7 == 0 ? Outcome.TIMEOUT : Outcome.OK;
+        recorder.record(outcome, "m" + i % 3, atNs, tookNs, tookNs / 2, tookNs / 2);
+        releasing.record(outcome, "m" + i % 3, atNs, tookNs, tookNs / 2, tookNs / 2);
+      }
+      releasing.collect();
+      if (second % 30 == 29) {
+        released.add(releasing.release(second - 15, file));
+      }
+    }
+    released.add(releasing.release(200, file));
+    return released;
   }
 
   @Test
@@ -250,7 +322,7 @@ class IterationRecorderTest {
   }
 
   @Test
-  void makesFewHistogramsHoweverSecondsAlternate() {
+  void makesNoHistogramForLateSecondsHoweverTheyAlternate() {
     // after a stall of 8 s, requests of each second come back in turn
     Runnable record =
         () -> {
@@ -260,7 +332,7 @@ class IterationRecorderTest {
         };
     record.run();
 
-    assertThat(Allocations.bytesOf(record)).isLessThan(10_000);
+    assertThat(Allocations.bytesOf(record) / 100_000).isLessThan(50);
     assertThat(recorder.finish().intervals()).hasSize(8);
   }
 

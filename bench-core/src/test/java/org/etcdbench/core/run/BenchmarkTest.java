@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
@@ -12,6 +14,7 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.FakeCluster;
 import org.etcdbench.core.cluster.NoClusters;
+import org.etcdbench.core.internal.HeapReserve;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
@@ -26,6 +29,8 @@ import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BenchmarkTest {
   private static final IterationLength SHORT = new IterationLength.Time(Duration.ofMillis(50));
@@ -184,6 +189,59 @@ class BenchmarkTest {
     assertThat(end.result().status()).isEqualTo(Status.FAILED);
     assertThat(runs(end.result())).containsExactly("m3 r1", "m7 r1");
     assertThat(clusters.opened).allMatch(FakeCluster::closed).hasSize(2);
+  }
+
+  @Test
+  void stopsTheLoadAndKeepsEarlierRunsWhenAnotherThreadRunsOutOfMemory() {
+    Scripted clusters = new Scripted(100, "");
+    AtomicInteger connected = new AtomicInteger();
+    Runnable inSecondRun =
+        () -> {
+          if (connected.incrementAndGet() == 2) {
+            HeapReserve.giveUp();
+          }
+        };
+    IterationLength endless = new IterationLength.Requests(1L << 39);
+
+    Benchmark.End end =
+        new Benchmark(
+                Plans.of(2, scenario(3, SHORT), scenario(7, endless)),
+                "test-id",
+                clusters,
+                "1.2.3",
+                Time.SYSTEM,
+                new RecordingListener(RecordingListener.Moment.CONNECTED, inSecondRun))
+            .run();
+
+    assertThat(end.result().status()).isEqualTo(Status.FAILED);
+    assertThat(end.failure()).containsOnlyOnce("-Xmx");
+    assertThat(runs(end.result())).containsExactly("m3 r1", "m7 r1");
+    assertThat(end.result().scenarios().get(1).verdict().label()).isEqualTo("RUN_FAILED");
+    assertThat(clusters.opened).allMatch(FakeCluster::closed).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run 2/4: m7 r1", "connected m1=1 m2=1 m3=1", "run ended: m3 r1"})
+  void closesItsClustersAndNamesWhatIsLeftWhenItsOwnThreadRunsOutOfMemory(String line) {
+    Scripted clusters = new Scripted(100, "", cluster -> cluster.cannotBeTidied("its keys stay"));
+    AtomicBoolean measured = new AtomicBoolean();
+    Consumer<String> fail =
+        now -> {
+          measured.compareAndSet(false, now.equals("run ended: m3 r1"));
+          if (measured.get() && now.equals(line)) {
+            throw new OutOfMemoryError("Java heap space");
+          }
+        };
+
+    Benchmark.End end =
+        run(Plans.of(2, scenario(3, SHORT), scenario(7, SHORT)), clusters, new LineRecorder(fail));
+
+    assertThat(end.result().status()).isEqualTo(Status.FAILED);
+    assertThat(end.failure()).containsOnlyOnce("-Xmx");
+    assertThat(end.failed().orElseThrow().contains("its keys stay"))
+        .isEqualTo(clusters.opened.size() == 2);
+    assertThat(runs(end.result())).containsExactly("m3 r1");
+    assertThat(clusters.opened).allMatch(FakeCluster::closed);
   }
 
   @Test

@@ -76,6 +76,24 @@ class SeriesLogTest {
   }
 
   @Test
+  void keepsProvisionalPointsOnlyUntilTheFinalOnesReplaceThem() throws IOException {
+    try (ResultStore store = ResultStore.create(root, StoreSamples.STARTED_AT, "quick")) {
+      store.appendSeries("a-scenario", 1, points().subList(0, 2));
+      store.appendProvisionalSeries("a-scenario", 2, points());
+      assertThat(ResultStore.loadSeries(store.directory())).hasSize(6);
+      store.discardProvisionalSeries();
+      assertThat(ResultStore.loadSeries(store.directory())).hasSize(2);
+      store.appendProvisionalSeries("a-scenario", 2, points());
+      store.appendSeries("a-scenario", 2, points().subList(2, 4));
+      store.appendProvisionalSeries("a-scenario", 3, points());
+
+      store.finish(StoreSamples.result(store.id(), Status.COMPLETE, List.of()));
+
+      assertThat(store.directory().resolve("timeseries.csv")).hasContent(golden());
+    }
+  }
+
+  @Test
   void roundTripsAnyMemberName() throws IOException {
     List<String> names = List.of("m1", "a,b", "\"quoted\", or not", "", "two\nlines");
     try (ResultStore store = ResultStore.create(root, StoreSamples.STARTED_AT, "quick")) {

@@ -1,10 +1,10 @@
 package org.etcdbench.core.run.internal.scenario;
-import com.google.common.collect.Iterables;
-import java.time.Duration;
 
+import com.google.common.collect.Iterables;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

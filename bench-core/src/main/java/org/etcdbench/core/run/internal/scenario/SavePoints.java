@@ -1,8 +1,8 @@
 package org.etcdbench.core.run.internal.scenario;
-import org.etcdbench.core.scenario.IterationLength;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
+import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.time.Time;
 
 /**

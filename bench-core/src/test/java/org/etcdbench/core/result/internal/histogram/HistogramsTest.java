@@ -38,6 +38,18 @@ class HistogramsTest {
   }
 
   @Test
+  void encodesValuesExactlyAsTheirHistogram() {
+    Random random = new Random(3);
+    for (int count = 1; count < 2000; count += 97) {
+      long[] valuesNs =
+          random.doubles(count, 0, 33).mapToLong(bits -> (long) Math.pow(2, bits) - 1).toArray();
+
+      assertThat(Histograms.encodeValues(valuesNs.clone())).contains(histogram(1, valuesNs));
+    }
+    assertThat(Histograms.encodeValues(new long[] {5, 1L << 40})).isEmpty();
+  }
+
+  @Test
   void readsTheFirstAndLastBucket() {
     String histogram = histogram(1, 0, (1L << 34) - 1);
 
