@@ -53,7 +53,7 @@ class OutOfMemoryIT {
       delimiter = '|',
       value = {
         "-Xmx64m | operation: put, load: 50/100000",
-        "-XX:MaxDirectMemorySize=16m | operation: list, driver: jetcd, load: 4/8, value-size: 512KiB"
+        "-XX:MaxDirectMemorySize=16m | operation: list, driver: jetcd, limit: 20, load: 4/8, value-size: 1MiB"
       })
   void keepsTheFirstRunAndCleansUpWhenMemoryRunsOut(String option, String test) throws Exception {
     String tests =

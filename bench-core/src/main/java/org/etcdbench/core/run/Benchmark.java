@@ -282,7 +282,7 @@ public final class Benchmark {
             listener.runEnded(task.entry().scenario(), run, result(startedAt, Status.PARTIAL));
             conclude(order.get(done - 1), List.of(run), upcoming());
           },
-          task::closeAfter);
+          failure -> abandon(task, failure));
     }
 
     private Optional<RunOrder.Turn> upcoming() {
@@ -345,7 +345,7 @@ public final class Benchmark {
           runs.add(run);
         }
       } catch (ClusterException | InterruptedException | RuntimeException e) {
-        tasks.forEach(task -> task.closeAfter(e));
+        tasks.forEach(task -> abandon(task, e));
         tasks.forEach(task -> restoreIfNotReplaced(task, series));
         if (runs.stream().noneMatch(Benchmark::interrupted)) {
           throw e;
@@ -353,10 +353,17 @@ public final class Benchmark {
         // the interruption of the first run is what made a simultaneous one fail
       } catch (OutOfMemoryError e) {
         ClusterException failure = OutOfMemory.failure(e);
-        tasks.forEach(task -> task.closeAfter(failure));
+        tasks.forEach(task -> abandon(task, failure));
         throw failure;
       }
       return runs;
+    }
+
+    /** Closes the cluster of a failed turn, and keeps what a long run has saved. */
+    private void abandon(RunTask task, Exception failure) {
+      task.closeAfter(failure);
+      Scenario test = task.entry().scenario();
+      task.savedBeforeFailure().ifPresent(run -> rows.add(test, replacements.attachTo(test, run)));
     }
 
     /** Puts a spoiled run back into the result if its replacement could not be measured. */

@@ -3,10 +3,12 @@ package org.etcdbench.core.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.Cluster;
@@ -21,6 +23,7 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.IterationLength;
@@ -242,6 +245,62 @@ class BenchmarkTest {
         .isEqualTo(clusters.opened.size() == 2);
     assertThat(runs(end.result())).containsExactly("m3 r1");
     assertThat(clusters.opened).allMatch(FakeCluster::closed);
+  }
+
+  @Test
+  void keepsWhatALongRunSavedBeforeItFailed() {
+    AtomicLong skippedNs = new AtomicLong();
+    List<BenchResult> saved = new ArrayList<>();
+    RunListener listener =
+        new RunListener() {
+          @Override
+          public void iterationEnded(Scenario scenario, IterationResult iteration) {
+            skippedNs.addAndGet(Duration.ofSeconds(70).toNanos());
+          }
+
+          @Override
+          public void runProgressed(
+              Scenario scenario, int run, List<SeriesPoint> points, BenchResult soFar) {
+            saved.add(soFar);
+            throw new OutOfMemoryError("Java heap space");
+          }
+        };
+    Plan plan = Plans.of(1, scenario(3, MANY));
+
+    BenchResult result =
+        new Benchmark(plan, "id", new NoClusters(), "1", new Ahead(skippedNs), listener)
+            .run()
+            .result();
+
+    assertThat(saved).extracting(BenchResult::status).containsExactly(Status.PARTIAL);
+    assertThat(result.status()).isEqualTo(Status.FAILED);
+    for (BenchResult one : List.of(saved.get(0), result)) {
+      assertThat(one.scenarios().get(0).requests()).isEqualTo(20_000);
+      assertThat(one.scenarios().get(0).verdict().label()).isEqualTo("INTERRUPTED");
+    }
+  }
+
+  /** The system's time, which a test can move on. */
+  private record Ahead(AtomicLong byNs) implements Time {
+    @Override
+    public long nanoTime() {
+      return SYSTEM.nanoTime() + byNs.get();
+    }
+
+    @Override
+    public Instant now() {
+      return SYSTEM.now().plusNanos(byNs.get());
+    }
+
+    @Override
+    public void sleep(Duration duration) throws InterruptedException {
+      SYSTEM.sleep(duration);
+    }
+
+    @Override
+    public void sleepUntil(long atNs) throws InterruptedException {
+      SYSTEM.sleepUntil(atNs - byNs.get());
+    }
   }
 
   @Test

@@ -13,7 +13,6 @@ import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.run.internal.scenario.Lockstep;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
 import org.etcdbench.core.run.internal.scenario.RunContext;
-import org.etcdbench.core.run.internal.scenario.RunProgress;
 import org.etcdbench.core.run.internal.scenario.Sessions;
 import org.etcdbench.core.verdict.ClusterEdges;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,7 @@ public final class RunTask {
   private final ClusterPool pool;
   private final RunOrder.Entry entry;
   private final Optional<RunOrder.Entry> next;
-  private final RunProgress progress;
+  private final RunsInProgress inProgress;
   private ClusterPool.@Nullable Loan loan;
   private @Nullable MeasuredRun measured;
   private @Nullable Exception failure;
@@ -51,7 +50,7 @@ public final class RunTask {
     this.pool = pool;
     this.entry = entry;
     this.next = next;
-    this.progress = inProgress.of(entry);
+    this.inProgress = inProgress;
   }
 
   /**
@@ -74,7 +73,7 @@ public final class RunTask {
               entry.run(),
               position,
               taken.held(),
-              new RunContext(edges, lockstep, entry.oneCpu(), progress),
+              new RunContext(edges, lockstep, entry.oneCpu(), inProgress.of(entry)),
               LoadWatch.NONE);
       SharedCluster place = taken.place();
       measured = place == null ? run : run.on(place);
@@ -106,6 +105,11 @@ public final class RunTask {
   /** Returns the measurements; empty if the run failed. */
   public Optional<MeasuredRun> measured() {
     return Optional.ofNullable(measured);
+  }
+
+  /** What a long run had saved when it failed; empty for any other run. */
+  public Optional<MeasuredRun> savedBeforeFailure() {
+    return measured == null ? inProgress.saved(entry.scenario()) : Optional.empty();
   }
 
   void correct(MeasuredRun corrected) {

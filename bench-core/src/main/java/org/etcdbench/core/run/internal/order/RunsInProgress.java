@@ -3,6 +3,7 @@ package org.etcdbench.core.run.internal.order;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -40,6 +41,10 @@ public final class RunsInProgress {
     return entry.oneCpu()
         ? RunProgress.NONE
         : (soFar, points) -> report(entry.scenario(), soFar, points);
+  }
+
+  synchronized Optional<MeasuredRun> saved(Scenario test) {
+    return Optional.ofNullable(running.get(test));
   }
 
   private synchronized void report(Scenario test, MeasuredRun soFar, List<SeriesPoint> points) {
