@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,10 +16,10 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
-import org.etcdbench.core.result.store.IntervalEntry;
 import org.etcdbench.core.result.store.IntervalTag;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -78,46 +77,41 @@ final class ResultCheckpointer implements RunListener {
   public void intervals(
       Scenario scenario, int run, IterationResult iteration, List<IntervalRecording> intervals) {
     try {
-      // one at a time: unpacked histograms are large
       for (IntervalRecording interval : intervals) {
-        store.appendIntervals(entries(scenario, run, iteration, interval));
+        append(scenario, run, iteration, interval);
       }
     } catch (IOException e) {
       failure = e;
     }
   }
 
-  private static List<IntervalEntry> entries(
-      Scenario scenario, int run, IterationResult iteration, IntervalRecording interval) {
+  private void append(
+      Scenario scenario, int run, IterationResult iteration, IntervalRecording interval)
+      throws IOException {
     Duration offset = SECOND.multipliedBy(interval.second());
     Instant start = iteration.startedAt().plus(offset);
     Duration left = Duration.ofNanos(iteration.windowNs()).minus(offset);
     // requests in flight at the end of the window can fail after it
     boolean last = left.compareTo(SECOND) < 0 && left.toMillis() > 0;
     Duration length = last ? left : SECOND;
-    List<IntervalEntry> entries = new ArrayList<>();
-    entries.add(
-        new IntervalEntry(
-            IntervalTag.response(
-                scenario, run, iteration.kind(), iteration.index(), interval.outcome()),
-            start,
-            length,
-            interval.response().decode()));
-    entries.add(
-        new IntervalEntry(
-            IntervalTag.service(
-                scenario, run, iteration.kind(), iteration.index(), interval.outcome()),
-            start,
-            length,
-            interval.service().decode()));
-    entries.add(
-        new IntervalEntry(
-            IntervalTag.startDelay(
-                scenario, run, iteration.kind(), iteration.index(), interval.outcome()),
-            start,
-            length,
-            interval.startDelay().decode()));
-    return entries;
+    IterationResult.Kind kind = iteration.kind();
+    int index = iteration.index();
+    Outcome outcome = interval.outcome();
+    store.appendInterval(
+        IntervalTag.response(scenario, run, kind, index, outcome),
+        start,
+        length,
+        interval.response());
+    store.appendInterval(
+        IntervalTag.service(scenario, run, kind, index, outcome),
+        start,
+        length,
+        interval.service());
+    store.appendInterval(
+        IntervalTag.startDelay(scenario, run, kind, index, outcome),
+        start,
+        length,
+        interval.startDelay());
   }
 
   @Override

@@ -129,12 +129,12 @@ public final class IterationRecorder {
    */
   public IterationRecording release(long second, SpillFile file) {
     synchronized (disk) {
-      List<IntervalRecording> taken = takeBefore(second);
+      IterationRecording taken = IterationRecording.of(takeBefore(second), errorTexts());
       if (released == null) {
         released = new ReleasedSeconds(file);
       }
       released.add(taken);
-      return IterationRecording.of(taken, errorTexts());
+      return taken;
     }
   }
 
@@ -142,8 +142,8 @@ public final class IterationRecorder {
   public IterationRecording finish() {
     parts.forEach(ThreadRecorder::flush);
     synchronized (disk) {
-      List<IntervalRecording> last = takeBefore(Long.MAX_VALUE);
-      return IterationRecording.of(released == null ? last : released.finish(last), errorTexts());
+      IterationRecording last = IterationRecording.of(takeBefore(Long.MAX_VALUE), errorTexts());
+      return released == null ? last : released.finish(last);
     }
   }
 

@@ -52,7 +52,10 @@ public record IterationRecording(
     for (IterationRecording part : parts) {
       part.errorTexts.forEach((text, count) -> texts.merge(text, count, Long::sum));
     }
-    return of(Intervals.merge(Lists.transform(parts, IterationRecording::intervals)), texts);
+    return new IterationRecording(
+        OutcomeSums.of(parts.stream().flatMap(part -> part.outcomes.stream())),
+        texts,
+        Intervals.merge(Lists.transform(parts, IterationRecording::intervals)));
   }
 
   /** The number of completed requests, including failures. */

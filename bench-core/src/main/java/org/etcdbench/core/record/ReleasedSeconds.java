@@ -2,8 +2,11 @@ package org.etcdbench.core.record;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.internal.SpilledList;
+import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.internal.OutcomeSums;
 
 /** The seconds that a recorder has moved out of the heap. Not thread-safe. */
 final class ReleasedSeconds {
@@ -12,6 +15,9 @@ final class ReleasedSeconds {
   /** Additions to seconds that were already written, from requests that took very long. */
   private final List<IntervalRecording> late = new ArrayList<>();
 
+  /** Kept up to date, so that the end of a long iteration need not read its seconds again. */
+  private List<OutcomeResult> totals = List.of();
+
   private long nextSecond;
 
   ReleasedSeconds(SpillFile file) {
@@ -19,9 +25,10 @@ final class ReleasedSeconds {
   }
 
   /** Adds seconds that are sorted, and have one entry for each outcome. */
-  void add(List<IntervalRecording> intervals) {
+  void add(IterationRecording more) {
+    totals = OutcomeSums.of(Stream.concat(totals.stream(), more.outcomes().stream()));
     long firstNew = nextSecond;
-    for (IntervalRecording interval : intervals) {
+    for (IntervalRecording interval : more.intervals()) {
       if (interval.second() < firstNew) {
         late.add(interval);
       } else {
@@ -32,8 +39,11 @@ final class ReleasedSeconds {
   }
 
   /** Adds the last seconds, and returns all of them in order. */
-  List<IntervalRecording> finish(List<IntervalRecording> last) {
+  IterationRecording finish(IterationRecording last) {
     add(last);
-    return late.isEmpty() ? inOrder.build() : Intervals.merge(List.of(inOrder.build(), late));
+    return new IterationRecording(
+        totals,
+        last.errorTexts(),
+        late.isEmpty() ? inOrder.build() : Intervals.merge(List.of(inOrder.build(), late)));
   }
 }

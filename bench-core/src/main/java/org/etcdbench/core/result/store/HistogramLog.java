@@ -8,11 +8,16 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.HdrHistogram.HistogramLogWriter;
+import org.etcdbench.core.result.Latency;
+import org.etcdbench.core.result.internal.histogram.Histograms;
 
 /**
  * Writes an HdrHistogram log in format 1.3 to {@code <name>.partial}, and renames it when finished.
@@ -90,6 +95,28 @@ final class HistogramLog implements Closeable {
           NS_PER_MS);
     }
     flush();
+  }
+
+  /**
+   * Appends the line of one interval. It takes over the encoded histogram, because unpacking and
+   * packing it again would take minutes for a long run.
+   */
+  void append(String tag, Instant start, Duration length, Latency latency) throws IOException {
+    long[] maxNs = {0};
+    Histograms.forEachBucket(latency.histogram(), (highestNs, count) -> maxNs[0] = highestNs);
+    appendLine(
+        String.join(
+            ",",
+            "Tag=" + IntervalTag.check(tag),
+            decimal(start.toEpochMilli() - baseMs, 3),
+            decimal(length.toMillis(), 3),
+            decimal(maxNs[0], 6),
+            latency.histogram()));
+  }
+
+  /** Divides by a power of ten, and keeps three decimals like {@link HistogramLogWriter}. */
+  private static String decimal(long value, int power) {
+    return BigDecimal.valueOf(value, power).setScale(3, RoundingMode.HALF_UP).toPlainString();
   }
 
   /** Appends a line of another log that has the same base time. */

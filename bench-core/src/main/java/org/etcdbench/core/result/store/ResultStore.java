@@ -9,6 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
@@ -212,6 +214,13 @@ public final class ResultStore implements Closeable {
   public synchronized void appendIntervals(List<IntervalEntry> entries) throws IOException {
     checkOpen();
     log(startedAt).append(entries);
+  }
+
+  /** Like {@link #appendIntervals}, for one interval. See {@link IntervalEntry} for the values. */
+  public synchronized void appendInterval(
+      String tag, Instant start, Duration length, Latency latency) throws IOException {
+    checkOpen();
+    log(startedAt).append(tag, start, length, latency);
   }
 
   private HistogramLog log(Instant baseTime) throws IOException {

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
 import org.etcdbench.core.result.IterationResult.Kind;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.scenario.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,32 @@ class HistogramLogTest {
           .isCloseTo(entry.start().toEpochMilli(), within(1L));
       assertThat(read.get(i).getEndTimeStamp())
           .isCloseTo(entry.start().plus(entry.length()).toEpochMilli(), within(2L));
+    }
+  }
+
+  @Test
+  void writesTheLineOfHdrHistogramForAnEncodedLatency() throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    List<Latency> latencies = new ArrayList<>();
+    try (HistogramLog log = HistogramLog.create(target, START, "x")) {
+      for (int i = 0; i < 50; i++) {
+        Latency latency = Latency.ofValues(random.longs(1 + i, 100, 200L << (i % 30)).toArray());
+        Instant start = START.plusNanos(random.nextLong(1L << 46));
+        Duration length = Duration.ofNanos(random.nextLong(1_000_000, 1_000_000_001));
+        log.append(List.of(new IntervalEntry(TAG, start, length, latency.decode())));
+        log.append(TAG, start, length, latency);
+        latencies.add(latency);
+      }
+      log.finish();
+    }
+
+    // HdrHistogram's writer compresses at another level.
+    List<String> fields =
+        Files.readAllLines(target).stream().skip(5).map(line -> line.split(",HIST", 2)[0]).toList();
+    List<Histogram> read = readLog(target);
+    for (int i = 0; i < latencies.size(); i++) {
+      assertThat(fields.get(2 * i + 1)).isEqualTo(fields.get(2 * i));
+      assertThat(read.get(2 * i + 1)).isEqualTo(latencies.get(i).decode());
     }
   }
 
