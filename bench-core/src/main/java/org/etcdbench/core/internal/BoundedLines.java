@@ -46,6 +46,11 @@ public final class BoundedLines {
     return begun.isEmpty() ? null : begun.toString();
   }
 
+  /** Whether the text has ended. A line that was returned with it had no LF or CR. */
+  public boolean ended() {
+    return end == 0;
+  }
+
   private int lineEnd(int from) {
     int stop = from;
     while (stop < end && buffer[stop] != '\n' && buffer[stop] != '\r') {

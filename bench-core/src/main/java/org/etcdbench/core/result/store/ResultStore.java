@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -168,8 +170,29 @@ public final class ResultStore implements Closeable {
    * @throws ResultFormatException naming the line that cannot be read
    */
   public static List<SeriesEntry> loadSeries(Path path) throws IOException {
-    return SeriesReader.read(
-        Files.isDirectory(path) ? path.resolve(TIME_SERIES) : path.resolveSibling(TIME_SERIES));
+    List<SeriesEntry> entries = new ArrayList<>();
+    readSeries(path, entries::add);
+    return entries;
+  }
+
+  /**
+   * Like {@link #loadSeries}, but passes on one entry at a time, so that a series of any length can
+   * be read. The entries before a malformed line are passed on too.
+   */
+  public static void readSeries(Path path, Consumer<SeriesEntry> action) throws IOException {
+    SeriesReader.read(
+        Files.isDirectory(path) ? path.resolve(TIME_SERIES) : path.resolveSibling(TIME_SERIES),
+        action::accept);
+  }
+
+  private void copySeries(Path other, int repetitions) throws IOException {
+    SeriesReader.read(
+        other.resolve(TIME_SERIES),
+        entry -> {
+          if (entry.run() <= repetitions) {
+            appendSeries(entry.scenario(), entry.run(), List.of(entry.point()));
+          }
+        });
   }
 
   public Path directory() {
@@ -245,11 +268,7 @@ public final class ResultStore implements Closeable {
     if (intervals.isPresent()) {
       intervals.get().copy(repetitions, this::log);
     }
-    for (SeriesEntry entry : loadSeries(other)) {
-      if (entry.run() <= repetitions) {
-        appendSeries(entry.scenario(), entry.run(), List.of(entry.point()));
-      }
-    }
+    copySeries(other, repetitions);
   }
 
   /**
@@ -294,9 +313,7 @@ public final class ResultStore implements Closeable {
    */
   public synchronized void appendAll(Path other) throws IOException {
     IntervalReader.read(other.resolve(LATENCY_LOG), this::appendIntervals);
-    for (SeriesEntry entry : loadSeries(other)) {
-      appendSeries(entry.scenario(), entry.run(), List.of(entry.point()));
-    }
+    copySeries(other, Integer.MAX_VALUE);
     Path logs = other.resolve(MEMBERS);
     if (Files.isDirectory(logs)) {
       try (Stream<Path> runs = Files.list(logs)) {

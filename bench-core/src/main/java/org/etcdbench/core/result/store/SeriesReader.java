@@ -1,60 +1,119 @@
 package org.etcdbench.core.result.store;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.io.UnsupportedEncodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.BoundedLines;
+import org.etcdbench.core.internal.TextStream;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the output of {@link SeriesLog}. Columns are matched by name, so files from other versions
- * may have extra or missing value columns.
+ * may have extra or missing value columns. Holds one line at a time, because the series of a day
+ * does not fit in the heap.
  */
 final class SeriesReader {
   /** Matches a quoted or unquoted CSV cell. */
   private static final Pattern CELL =
       Pattern.compile("(?:^|(?<=,))(?:\"((?:[^\"]|\"\")*)\"|([^,\"]*))(?=,|$)");
 
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  /** What a decoder puts in place of bytes that it cannot decode. */
+  private static final char UNDECODABLE = '\uFFFD';
+
   private final Path file;
   private final List<String> header;
+  private final Map<SeriesColumn, Integer> positions = new EnumMap<>(SeriesColumn.class);
 
-  private SeriesReader(Path file, List<String> header) {
+  private SeriesReader(Path file, String firstLine) throws ResultFormatException {
     this.file = file;
-    this.header = header;
+    this.header = cells(firstLine.startsWith(BYTE_ORDER_MARK) ? firstLine.substring(1) : firstLine);
+    for (String column : SeriesLog.FIRST) {
+      if (!header.contains(column)) {
+        String hint = firstLine.contains(column) ? "; separate the names with commas only" : "";
+        throw new ResultFormatException(
+            file, "line 1: the header has no column '" + column + "'" + hint);
+      }
+    }
+    for (SeriesColumn column : SeriesColumn.values()) {
+      if (header.contains(column.label())) {
+        positions.put(column, header.indexOf(column.label()));
+      }
+    }
+  }
+
+  /** Receives the entries of a file. */
+  interface Sink {
+    void accept(SeriesEntry entry) throws IOException;
   }
 
   /**
-   * Reads the finished file, or else the complete lines of the partial file.
+   * Passes on the entries of the finished file, or else the complete lines of the partial file, in
+   * file order. Does nothing if neither file exists.
    *
-   * @return the entries in file order; empty if neither file exists
    * @throws ResultFormatException if a line is malformed
    */
-  static List<SeriesEntry> read(Path target) throws IOException {
+  static void read(Path target, Sink sink) throws IOException {
     // Try the final name twice, because the file may be renamed between attempts.
     for (Path file : List.of(target, AtomicFile.partial(target), target)) {
-      Optional<String> text = text(file);
-      if (text.isPresent()) {
-        return parse(file, text.get());
+      Optional<InputStream> opened = open(file);
+      if (opened.isPresent()) {
+        try (InputStream bytes = opened.get()) {
+          read(file, lines(file, bytes), file.equals(target), sink);
+        }
+        return;
       }
     }
-    return List.of();
   }
 
-  private static Optional<String> text(Path file) throws IOException {
+  private static void read(Path file, BoundedLines lines, boolean finished, Sink sink)
+      throws IOException {
+    long openedBytes = file.toFile().length();
+    String first = next(file, lines);
+    if (first == null || lines.ended()) {
+      return;
+    }
+    SeriesReader reader = new SeriesReader(file, first);
+    long number = 1;
+    for (String line = next(file, lines); line != null; line = next(file, lines)) {
+      number++;
+      // an editor may drop the last line break of a finished file
+      boolean cutOff = lines.ended() && (!finished || cells(line).size() < reader.header.size());
+      if (cutOff || line.chars().allMatch(c -> c == ',' || c == ' ')) {
+        continue;
+      }
+      SeriesEntry entry;
+      try {
+        entry = reader.entry(number, line);
+      } catch (ResultFormatException e) {
+        // a run that ends replaces its provisional lines, which tears the line being read
+        if (!finished && file.toFile().length() != openedBytes) {
+          return;
+        }
+        throw e;
+      }
+      sink.accept(entry);
+    }
+  }
+
+  private static Optional<InputStream> open(Path file) throws IOException {
     try {
-      return Optional.of(Files.readString(file, StandardCharsets.UTF_8));
+      return Optional.of(Files.newInputStream(file));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
@@ -62,23 +121,22 @@ final class SeriesReader {
     }
   }
 
-  private static List<SeriesEntry> parse(Path file, String text) throws ResultFormatException {
-    String ended = text.substring(0, text.lastIndexOf('\n') + 1);
-    List<String> lines = ended.lines().toList();
-    if (lines.isEmpty()) {
-      return List.of();
+  private static BoundedLines lines(Path file, InputStream bytes) throws IOException {
+    try {
+      return new BoundedLines(TextStream.open(bytes));
+    } catch (UnsupportedEncodingException e) {
+      throw new ResultFormatException(file, "is a workbook or an archive, not CSV text", e);
+    } catch (IOException e) {
+      throw IoErrors.describe("read", file, e);
     }
-    SeriesReader reader = new SeriesReader(file, cells(lines.get(0)));
-    for (String column : SeriesLog.FIRST) {
-      if (!reader.header.contains(column)) {
-        throw new ResultFormatException(file, "line 1: the header has no column '" + column + "'");
-      }
+  }
+
+  private static @Nullable String next(Path file, BoundedLines lines) throws IOException {
+    try {
+      return lines.next();
+    } catch (IOException e) {
+      throw IoErrors.describe("read", file, e);
     }
-    List<SeriesEntry> entries = new ArrayList<>();
-    for (int i = 1; i < lines.size(); i++) {
-      entries.add(reader.entry(i + 1, cells(lines.get(i))));
-    }
-    return entries;
   }
 
   private static List<String> cells(String line) {
@@ -92,19 +150,24 @@ final class SeriesReader {
             .toList();
   }
 
-  private SeriesEntry entry(int line, List<String> cells) throws ResultFormatException {
+  private SeriesEntry entry(long line, String text) throws ResultFormatException {
+    if (text.indexOf(UNDECODABLE) >= 0) {
+      throw new ResultFormatException(
+          file, "line " + line + ": a character is in another encoding; save the file as UTF-8");
+    }
+    List<String> cells = cells(text);
     if (cells.size() != header.size()) {
       throw new ResultFormatException(
           file, "line " + line + ": expected " + header.size() + " cells, got: " + cells.size());
     }
     try {
       Map<SeriesColumn, Double> values = new EnumMap<>(SeriesColumn.class);
-      for (SeriesColumn column : SeriesColumn.values()) {
-        int index = header.indexOf(column.label());
-        if (index >= 0 && !cells.get(index).isEmpty()) {
-          values.put(column, number(column.label(), cells.get(index)));
-        }
-      }
+      positions.forEach(
+          (column, index) -> {
+            if (!cells.get(index).isEmpty()) {
+              values.put(column, number(header.get(index), cells.get(index)));
+            }
+          });
       Instant at = Instant.parse(cell(cells, "time"));
       int run = Integer.parseInt(cell(cells, "run"));
       SeriesPoint point = new SeriesPoint(at, cell(cells, "source"), values);

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.etcdbench.core.result.BenchResult.Status;
@@ -17,8 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SeriesReaderTest {
+  private static final String HEADER = "time,scenario,run,source,ok_per_sec";
+  private static final String LINE = "2026-01-31T12:00:01Z,a,1,load,10";
   private static final Instant AT = Instant.parse("2026-01-31T12:00:01.5Z");
   private static final SeriesPoint LOAD =
       new SeriesPoint(
@@ -128,5 +135,81 @@ class SeriesReaderTest {
     assertThatThrownBy(() -> ResultStore.loadSeries(root))
         .isInstanceOf(ResultFormatException.class)
         .hasMessage(file + ": line 1: the header has no column 'time'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void readsAFileThatAWindowsEditorSaved(String charset) throws IOException {
+    Files.writeString(
+        root.resolve("timeseries.csv"),
+        "\uFEFF" + HEADER + "\r\n" + LINE + "\r\n\r\n,,,,\r\n" + LINE,
+        Charset.forName(charset));
+
+    assertThat(ResultStore.loadSeries(root))
+        .extracting(entry -> entry.point().value(SeriesColumn.OK_PER_SEC).orElseThrow())
+        .containsExactly(10.0, 10.0);
+  }
+
+  @Test
+  void namesTheCauseIfTheSeparatorOrTheEncodingIsAnother() throws IOException {
+    Path file = root.resolve("timeseries.csv");
+    Files.writeString(file, HEADER.replace(',', ';') + "\n");
+    assertThatThrownBy(() -> ResultStore.loadSeries(root))
+        .hasMessageEndingWith("separate the names with commas only");
+
+    Files.writeString(
+        file, HEADER + "\n" + LINE.replace("load", "member:é") + "\n", StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> ResultStore.loadSeries(root))
+        .hasMessageEndingWith("line 2: a character is in another encoding; save the file as UTF-8");
+  }
+
+  @Test
+  void leavesOutALineThatAKillCutWithinACharacter() throws IOException {
+    byte[] text =
+        (HEADER + "\n" + LINE + "\n2026-01-31T12:00:02Z,a,1,member:é")
+            .getBytes(StandardCharsets.UTF_8);
+    Files.write(root.resolve("timeseries.csv.partial"), Arrays.copyOf(text, text.length - 1));
+
+    assertThat(ResultStore.loadSeries(root)).hasSize(1);
+  }
+
+  @Test
+  void passesOnEntriesBeforeItHasReadTheRest() throws IOException {
+    Files.writeString(root.resolve("timeseries.csv"), HEADER + "\n" + LINE + "\nmalformed\n");
+    List<SeriesEntry> passed = new ArrayList<>();
+
+    assertThatThrownBy(() -> ResultStore.readSeries(root, passed::add))
+        .hasMessageContaining("line 3");
+    assertThat(passed).hasSize(1);
+  }
+
+  @Test
+  void stopsAtATornLineIfTheRunReplacesItsLinesMeanwhile() throws IOException {
+    Path partial = root.resolve("timeseries.csv.partial");
+    int lines = 10_000;
+    Files.writeString(partial, HEADER + "\n" + (LINE + "\n").repeat(lines));
+    List<SeriesEntry> passed = new ArrayList<>();
+
+    SeriesReader.read(
+        root.resolve("timeseries.csv"),
+        entry -> {
+          if (passed.isEmpty()) {
+            Files.writeString(partial, HEADER + "\n" + (LINE + "0\n").repeat(lines));
+          }
+          passed.add(entry);
+        });
+
+    assertThat(passed).hasSizeBetween(1, lines - 1);
+  }
+
+  @Test
+  void readsOnAnInterruptedThread() throws IOException {
+    Files.writeString(root.resolve("timeseries.csv"), HEADER + "\n" + LINE + "\n");
+    Thread.currentThread().interrupt();
+    try {
+      assertThat(ResultStore.loadSeries(root)).hasSize(1);
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
   }
 }
