@@ -11,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.store.AtomicFile;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.text.TextFile;
@@ -65,12 +64,12 @@ public final class PredictionStore {
         || !ResultStore.load(directory).id().equals(result.id())) {
       return;
     }
-    List<SeriesEntry> series = ResultStore.loadSeries(directory);
+    StoredSeries series = StoredSeries.open(directory);
     for (String name : List.of("md", "html")) {
       ReportFormat format = leading(ReportFormats.byName(name), Optional.of(forecast));
       if (beside.contains(format.fileName())) {
         StringBuilder text = new StringBuilder();
-        format.write(result, series, beside, text);
+        series.write(format, result, beside, text);
         AtomicFile.replace(
             directory.resolve(format.fileName()),
             Printable.of(text).getBytes(StandardCharsets.UTF_8));

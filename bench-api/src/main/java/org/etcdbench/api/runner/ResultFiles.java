@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.etcdbench.api.internal.StoredSeries;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.report.format.ReportFormat;
@@ -78,13 +78,13 @@ public final class ResultFiles {
   }
 
   private static void writeReports(BenchResult result, ResultStore store) throws IOException {
-    List<SeriesEntry> series = ResultStore.loadSeries(store.directory());
+    StoredSeries series = StoredSeries.open(store.directory());
     List<ReportFormat> formats = NAMES.stream().map(ReportFormats::byName).toList();
     Set<String> beside = store.ownFiles();
     formats.forEach(format -> beside.add(format.fileName()));
     for (ReportFormat format : formats) {
       StringBuilder text = new StringBuilder();
-      format.write(result, series, beside, text);
+      series.write(format, result, beside, text);
       store.writeFile(format.fileName(), Printable.of(text));
     }
   }

@@ -2,13 +2,14 @@ package org.etcdbench.cli.results;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.etcdbench.api.internal.PredictionStore;
+import org.etcdbench.api.internal.StoredSeries;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.SeriesEntry;
-import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.internal.scaleout.SavedForecast;
 
 /**
@@ -17,20 +18,20 @@ import org.etcdbench.report.internal.scaleout.SavedForecast;
  * @param series the time series; empty if absent or not requested
  * @param forecast leads the reports; empty for none
  */
-record LoadedResult(
-    BenchResult result, List<SeriesEntry> series, Optional<SavedForecast> forecast) {
-
-  LoadedResult {
-    series = List.copyOf(series);
-  }
+record LoadedResult(BenchResult result, StoredSeries series, Optional<SavedForecast> forecast) {
 
   static LoadedResult load(Path path, boolean withSeries) {
     BenchResult result = ResultFiles.load(path);
     try {
       return new LoadedResult(
-          result, withSeries ? ResultStore.loadSeries(path) : List.of(), Optional.empty());
+          result, withSeries ? StoredSeries.open(path) : StoredSeries.NONE, Optional.empty());
     } catch (IOException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Writes the result with its forecast and series, as far as the format shows them. */
+  void write(ReportFormat format, Set<String> beside, Appendable out) throws IOException {
+    series.write(PredictionStore.leading(format, forecast), result, beside, out);
   }
 }

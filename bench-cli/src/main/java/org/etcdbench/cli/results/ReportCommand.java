@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.api.internal.PredictionStore;
@@ -194,10 +195,6 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   private void print(ReportFormat format, LoadedResult kept) {
-    CommandOutput.print(
-        spec,
-        out ->
-            PredictionStore.leading(format, kept.forecast())
-                .write(kept.result(), kept.series(), out));
+    CommandOutput.print(spec, out -> kept.write(format, Set.of(), out));
   }
 }

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
@@ -82,8 +81,7 @@ final class ReportFiles {
   private static String text(ReportFormat format, LoadedResult kept, Set<String> beside) {
     StringBuilder text = new StringBuilder();
     try {
-      PredictionStore.leading(format, kept.forecast())
-          .write(kept.result(), kept.series(), beside, text);
+      kept.write(format, beside, text);
     } catch (IOException e) {
       throw new FailedException("cannot write " + format.name() + ": " + e.getMessage(), e);
     }

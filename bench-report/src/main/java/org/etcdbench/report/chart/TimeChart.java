@@ -1,5 +1,6 @@
 package org.etcdbench.report.chart;
 
+import com.google.common.collect.Streams;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,9 @@ public record TimeChart(
 
   /** The approximate number of tooltip columns. */
   private static final int COLUMNS = 12;
+
+  /** From this length, figures of a run's points could differ much from those of its seconds. */
+  private static final int COARSE_POINT_SEC = 60;
 
   /**
    * Lines that share a y axis.
@@ -266,7 +270,11 @@ public record TimeChart(
     Stream<String> happened =
         EventMarks.chronological(events).stream()
             .map(e -> "At " + moment(e.atSec()) + " " + e.kind() + ": " + e.text() + ".");
-    return Stream.concat(panels.stream().map(Panel::sentence), happened)
+    Stream<String> reduced =
+        origin == null && pointSec >= COARSE_POINT_SEC
+            ? Stream.of("Medians, and ranges without shading, are of points of " + pointSec + " s.")
+            : Stream.empty();
+    return Streams.concat(panels.stream().map(Panel::sentence), reduced, happened)
         .collect(Collectors.joining(" "));
   }
 

@@ -12,13 +12,15 @@ import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.view.forecast.ForecastView;
 import org.etcdbench.report.internal.view.run.PageData;
+import org.etcdbench.report.internal.view.run.PageSeries;
 import org.etcdbench.report.internal.view.run.ReportContext;
 import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.write.HtmlWriter;
 import org.etcdbench.report.scaleout.Forecast;
 
 /** The full report with charts, as a self-contained HTML page. */
-record HtmlFormat(String title, Optional<SavedForecast> forecast) implements ReportFormat {
+record HtmlFormat(String title, Optional<SavedForecast> forecast)
+    implements ReportFormat, PageSeries.Format {
   @Override
   public ReportFormat titled(String other) {
     return new HtmlFormat(other, forecast);
@@ -58,6 +60,12 @@ record HtmlFormat(String title, Optional<SavedForecast> forecast) implements Rep
   @Override
   public void write(
       BenchResult result, List<SeriesEntry> series, Set<String> beside, Appendable out)
+      throws IOException {
+    write(result, PageSeries.of(series), beside, out);
+  }
+
+  @Override
+  public void write(BenchResult result, PageSeries series, Set<String> beside, Appendable out)
       throws IOException {
     ReportContext context = ReportContext.of(result);
     Document measured = Views.page(result, context, RunNotes.of(result), series, beside);

@@ -12,6 +12,7 @@ import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.view.run.FindingNotes;
 import org.etcdbench.report.internal.view.run.PageData;
+import org.etcdbench.report.internal.view.run.PageSeries;
 import org.etcdbench.report.internal.view.run.ReportContext;
 import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.write.HtmlWriter;
@@ -66,7 +67,12 @@ public final class HtmlReport {
       throws IOException {
     ReportContext context = ReportContext.of(result);
     Document page =
-        Views.page(result, context, notes(remarks.apply(context.comparison())), series, beside);
+        Views.page(
+            result,
+            context,
+            notes(remarks.apply(context.comparison())),
+            PageSeries.of(series),
+            beside);
     String tool = "etcd-bench " + result.environment().toolVersion();
     HtmlWriter.write(page.titled(title), PageData.of(result, context), tool, out);
   }

@@ -20,6 +20,7 @@ import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.run.PageSeries;
 import org.etcdbench.report.internal.view.run.ReportContext;
 import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.view.summary.SummaryView;
@@ -81,7 +82,7 @@ class ClientSweepTest {
   }
 
   @Test
-  void beginsItsPageWithCurvesThatEndAtTheQuota() {
+  void beginsItsPageWithCurvesThatEndAtTheQuota() throws IOException {
     List<CurveChart> charts = curves(limited);
 
     assertThat(charts).extracting(CurveChart::unit).containsExactly(Unit.PER_SEC, Unit.MS);
@@ -98,7 +99,7 @@ class ClientSweepTest {
   }
 
   @Test
-  void drawsWholeCurvesWithoutAQuota() {
+  void drawsWholeCurvesWithoutAQuota() throws IOException {
     assertThat(curves(SweepSamples.of(SizeSamples.UNAVAILABLE)).get(0).lines().get(0).segments())
         .map(List::size)
         .containsExactly(4);
@@ -112,9 +113,14 @@ class ClientSweepTest {
         .isEmpty();
   }
 
-  private static List<CurveChart> curves(BenchResult result) {
+  private static List<CurveChart> curves(BenchResult result) throws IOException {
     Document page =
-        Views.page(result, ReportContext.of(result), RunNotes.of(result), List.of(), Set.of());
+        Views.page(
+            result,
+            ReportContext.of(result),
+            RunNotes.of(result),
+            PageSeries.of(List.of()),
+            Set.of());
     Block.Graphic first = (Block.Graphic) ((Block.Answer) page.summary().get(0)).evidence().get(0);
     return ((Block.Plots) first.page().get().get(0))
         .figures().stream().map(figure -> (CurveChart) figure.chart()).toList();

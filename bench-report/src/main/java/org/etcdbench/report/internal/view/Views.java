@@ -1,14 +1,16 @@
 package org.etcdbench.report.internal.view;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
 import org.etcdbench.report.internal.view.disturb.DisturbView;
 import org.etcdbench.report.internal.view.disturb.StorageView;
+import org.etcdbench.report.internal.view.run.PageSeries;
 import org.etcdbench.report.internal.view.run.ReportContext;
 import org.etcdbench.report.internal.view.run.RunNotes;
 import org.etcdbench.report.internal.view.run.RunView;
@@ -39,8 +41,10 @@ public final class Views {
       BenchResult result,
       ReportContext context,
       RunNotes notes,
-      List<SeriesEntry> series,
-      Set<String> files) {
+      PageSeries series,
+      Set<String> files)
+      throws IOException {
+    List<Section> sections = RunView.forPage(result, context, notes, series, files);
     return specialized(result)
         .orElseGet(
             () ->
@@ -50,7 +54,7 @@ public final class Views {
                     List.of(result),
                     context.summary()))
         .withContext(SummaryView.context(result))
-        .plus(() -> RunView.forPage(result, context, notes, series, files));
+        .plus(() -> sections);
   }
 
   /** The changes that the result's first screen shows; empty for a {@link #specialized} view. */

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.report.format.jmh.JmhTable;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Section;
@@ -38,8 +37,9 @@ public final class RunView {
       BenchResult result,
       ReportContext context,
       RunNotes notes,
-      List<SeriesEntry> series,
-      Set<String> files) {
+      PageSeries series,
+      Set<String> files)
+      throws IOException {
     List<Section> charts = new ArrayList<>();
     PercentileSection.of(context).ifPresent(charts::add);
     charts.add(TimeSection.of(result, context, series));

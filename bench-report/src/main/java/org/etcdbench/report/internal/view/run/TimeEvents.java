@@ -6,11 +6,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.TreeSet;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.LogEvents;
@@ -25,19 +29,32 @@ import org.etcdbench.report.chart.TimeChart;
 import org.etcdbench.report.internal.StoredTexts;
 
 /** Finds the events to mark on a scenario's time chart, such as elections and pauses. */
-final class TimeEvents {
+final class TimeEvents implements PageSeries.Sink {
   /** Events closer than this share a marker, because every member logs the same election. */
   private static final double MIN_SPACING_SEC = 1;
 
   /** Shorter generator pauses occur in every run, and the Checks section covers them. */
   private static final double PAUSE_MS = 40;
 
+  /**
+   * The number of events of one kind that are kept from a series. A marker hides at most six events
+   * of each member, so the most severe ones that are far enough apart are among these.
+   */
+  private static final int MAX_KEPT = 1000;
+
   private final ScenarioResult row;
   private final Timeline timeline;
   private final int maxPerKind;
   private final Map<String, Kind> kinds = new LinkedHashMap<>();
+  private final Map<Seen, Worst> seen = new EnumMap<>(Seen.class);
+  private final Map<Integer, String> leaderByRun = new HashMap<>();
 
-  private TimeEvents(ScenarioResult row, Timeline timeline, int maxPerKind) {
+  /**
+   * Starts without the events of the series, which {@link #add} finds.
+   *
+   * @param maxPerKind the marker limit for each kind, so that the curves stay visible
+   */
+  TimeEvents(ScenarioResult row, Timeline timeline, int maxPerKind) {
     this.row = row;
     this.timeline = timeline;
     this.maxPerKind = maxPerKind;
@@ -91,22 +108,76 @@ final class TimeEvents {
     }
   }
 
-  /**
-   * Finds a scenario's events, including the steps of a disturbance.
-   *
-   * @param maxPerKind the marker limit for each kind, so that the curves stay visible
-   */
-  static Found of(ScenarioResult row, Timeline timeline, int maxPerKind, List<DisturbStep> steps) {
-    return new TimeEvents(row, timeline, maxPerKind).found(steps);
+  /** The kinds of events that the series shows. */
+  private enum Seen {
+    LEADER_CHANGE(Marker.DIAMOND, "leader change"),
+    SLOW_APPLIES(Marker.DOWN, "slow applies"),
+    PAUSE(Marker.CROSS, "pause"),
+    COMPACTION(Marker.PLUS, TimeEvents.name(LogEvents.Kind.COMPACTION));
+
+    private final Marker marker;
+    private final String label;
+
+    Seen(Marker marker, String label) {
+      this.marker = marker;
+      this.label = label;
+    }
   }
 
-  private Found found(List<DisturbStep> steps) {
+  /** The most severe events of one kind in the series, and the number of all. */
+  private static final class Worst {
+    private record Kept(Candidate candidate, Instant at, long number) {}
+
+    private final NavigableSet<Kept> kept =
+        new TreeSet<>(
+            Comparator.comparingDouble((Kept one) -> -one.candidate().weight())
+                .thenComparingInt(one -> one.candidate().marked().run())
+                .thenComparing(Kept::at)
+                .thenComparingLong(Kept::number));
+    private long counted;
+    private int firstRun;
+
+    private Worst(int firstRun) {
+      this.firstRun = firstRun;
+    }
+
+    private void add(Candidate candidate, Instant at) {
+      firstRun = Math.min(firstRun, candidate.marked().run());
+      kept.add(new Kept(candidate, at, counted++));
+      if (kept.size() > MAX_KEPT) {
+        kept.pollLast();
+      }
+    }
+
+    private void addTo(Kind kind) {
+      kept.forEach(one -> kind.candidates.add(one.candidate()));
+      kind.counted += counted;
+    }
+  }
+
+  @Override
+  public void add(Timeline.Part part, SeriesPoint point) {
+    leaderChange(part, point);
+    slowApplies(part, point);
+    if (point.source().equals(SeriesPoint.GENERATOR)) {
+      pause(part, point);
+    } else if (point.source().equals(SeriesPoint.LOAD)) {
+      compactions(part, point);
+    }
+  }
+
+  /** Selects from the events of the series and the logs, and the steps of a disturbance. */
+  Found found(List<DisturbStep> steps) {
+    kinds.clear();
     for (Timeline.Part part : timeline.parts()) {
       run(part.run()).ifPresent(run -> steps(part, run, steps));
-      leaderChanges(part);
-      slowApplies(part);
-      pauses(part);
-      compactions(part);
+      // kinds are listed in the order of the runs in which they first occur
+      seen.forEach(
+          (what, worst) -> {
+            if (worst.firstRun == part.run()) {
+              worst.addTo(kind(what.label));
+            }
+          });
       run(part.run()).ifPresent(run -> logs(part, run));
     }
     List<Marked> drawn = new ArrayList<>();
@@ -134,20 +205,16 @@ final class TimeEvents {
         continue;
       }
       Instant at = run.startedAt().plusMillis(Math.round(step.atSeconds() * MS_PER_S));
-      add(part, at, Marker.TRIANGLE, StoredTexts.eventName(step), step.what(), 1);
+      mark(part, at, Marker.TRIANGLE, StoredTexts.eventName(step), step.what(), 1);
     }
   }
 
-  private void leaderChanges(Timeline.Part part) {
-    String leader = "";
-    for (SeriesPoint point : part.points()) {
-      boolean leads = point.value(SeriesColumn.LEADER).filter(value -> value > 0).isPresent();
-      if (leads && !point.source().equals(leader)) {
-        if (!leader.isEmpty()) {
-          String text = "from " + member(leader) + " to " + member(point.source());
-          add(part, point.at(), Marker.DIAMOND, "leader change", text, 1);
-        }
-        leader = point.source();
+  private void leaderChange(Timeline.Part part, SeriesPoint point) {
+    if (point.value(SeriesColumn.LEADER).orElse(0.0) > 0) {
+      String former = leaderByRun.put(part.run(), point.source());
+      if (former != null && !former.equals(point.source())) {
+        String text = "from " + member(former) + " to " + member(point.source());
+        keep(part, point.at(), Seen.LEADER_CHANGE, text, 1);
       }
     }
   }
@@ -156,39 +223,38 @@ final class TimeEvents {
     return source.substring(source.indexOf(':') + 1);
   }
 
-  private void slowApplies(Timeline.Part part) {
-    for (SeriesPoint point : part.points()) {
-      double perSec = point.value(SeriesColumn.SLOW_APPLIES_PER_SEC).orElse(0.0);
-      if (perSec > 0) {
-        String text = Units.fixed(perSec, 1) + " per second on " + member(point.source());
-        add(part, point.at(), Marker.DOWN, "slow applies", text, perSec);
-      }
+  private void slowApplies(Timeline.Part part, SeriesPoint point) {
+    double perSec = point.value(SeriesColumn.SLOW_APPLIES_PER_SEC).orElse(0.0);
+    if (perSec > 0) {
+      String text = Units.fixed(perSec, 1) + " per second on " + member(point.source());
+      keep(part, point.at(), Seen.SLOW_APPLIES, text, perSec);
     }
   }
 
-  private void pauses(Timeline.Part part) {
-    for (SeriesPoint point : part.of(SeriesPoint.GENERATOR)) {
-      double gcMs = point.value(SeriesColumn.GC_MS).orElse(0.0);
-      double hiccupMs = point.value(SeriesColumn.HICCUP_MAX_MS).orElse(0.0);
-      double worst = Math.max(gcMs, hiccupMs);
-      if (worst >= PAUSE_MS) {
-        String text =
-            "the load generator was paused for "
-                + Units.time(hiccupMs)
-                + (gcMs > 0 ? ", garbage collection " + Units.time(gcMs) : "");
-        add(part, point.at(), Marker.CROSS, "pause", text, worst);
-      }
+  private void pause(Timeline.Part part, SeriesPoint point) {
+    double gcMs = point.value(SeriesColumn.GC_MS).orElse(0.0);
+    double hiccupMs = point.value(SeriesColumn.HICCUP_MAX_MS).orElse(0.0);
+    double worst = Math.max(gcMs, hiccupMs);
+    if (worst >= PAUSE_MS) {
+      String text =
+          "the load generator was paused for "
+              + Units.time(hiccupMs)
+              + (gcMs > 0 ? ", garbage collection " + Units.time(gcMs) : "");
+      keep(part, point.at(), Seen.PAUSE, text, worst);
     }
   }
 
-  private void compactions(Timeline.Part part) {
-    for (SeriesPoint point : part.of(SeriesPoint.LOAD)) {
-      long count = Math.round(point.value(SeriesColumn.COMPACTIONS).orElse(0.0));
-      if (count > 0) {
-        String text = "the load requested " + Units.count(count, "compaction");
-        add(part, point.at(), Marker.PLUS, name(LogEvents.Kind.COMPACTION), text, 1);
-      }
+  private void compactions(Timeline.Part part, SeriesPoint point) {
+    long count = Math.round(point.value(SeriesColumn.COMPACTIONS).orElse(0.0));
+    if (count > 0) {
+      String text = "the load requested " + Units.count(count, "compaction");
+      keep(part, point.at(), Seen.COMPACTION, text, 1);
     }
+  }
+
+  private void keep(Timeline.Part part, Instant at, Seen what, String text, double weight) {
+    candidate(part, at, what.marker, what.label, text, weight)
+        .ifPresent(one -> seen.computeIfAbsent(what, first -> new Worst(part.run())).add(one, at));
   }
 
   private void logs(Timeline.Part part, RunResult run) {
@@ -211,7 +277,7 @@ final class TimeEvents {
     double tookMs = tookNs == null ? 0 : tookNs / Units.NS_PER_MS;
     String text = member + ": " + sample.text() + (tookNs == null ? "" : ", " + Units.time(tookMs));
     Marker marker = kind == LogEvents.Kind.COMPACTION ? Marker.PLUS : Marker.SQUARE;
-    add(part, sample.at(), marker, name(kind), text, tookMs);
+    mark(part, sample.at(), marker, name(kind), text, tookMs);
   }
 
   /** The short label beside a marker. */
@@ -228,14 +294,24 @@ final class TimeEvents {
     };
   }
 
-  private void add(
+  private void mark(
       Timeline.Part part, Instant at, Marker marker, String name, String text, double weight) {
-    OptionalDouble sec = part.within(at);
-    if (sec.isPresent()) {
-      TimeChart.Event event = new TimeChart.Event(sec.getAsDouble(), marker, name, text);
-      kind(name).candidates.add(new Candidate(new Marked(part.run(), event), weight));
+    Optional<Candidate> candidate = candidate(part, at, marker, name, text, weight);
+    if (candidate.isPresent()) {
+      kind(name).candidates.add(candidate.get());
       kind(name).counted++;
     }
+  }
+
+  /** Returns no candidate for an event outside the observed period. */
+  private static Optional<Candidate> candidate(
+      Timeline.Part part, Instant at, Marker marker, String name, String text, double weight) {
+    OptionalDouble sec = part.within(at);
+    if (sec.isEmpty()) {
+      return Optional.empty();
+    }
+    TimeChart.Event event = new TimeChart.Event(sec.getAsDouble(), marker, name, text);
+    return Optional.of(new Candidate(new Marked(part.run(), event), weight));
   }
 
   private Kind kind(String name) {

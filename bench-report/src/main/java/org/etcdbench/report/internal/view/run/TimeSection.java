@@ -2,31 +2,30 @@ package org.etcdbench.report.internal.view.run;
 
 import static org.etcdbench.core.internal.Units.BYTES_PER_MIB;
 
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.DisturbStep;
-import org.etcdbench.core.result.SeriesColumn;
-import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.chart.Point;
 import org.etcdbench.report.chart.TimeChart;
 import org.etcdbench.report.chart.TimeChart.Line;
 import org.etcdbench.report.chart.TimeChart.Panel;
-import org.etcdbench.report.chart.TimeChart.Summary;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
+import org.etcdbench.report.internal.view.run.TimeLines.Track;
 import org.etcdbench.report.table.Row;
 
 /** Plots load, generator and member metrics over time, with one chart per row. */
@@ -40,6 +39,12 @@ final class TimeSection {
   /** The chart limit. A result with more rows also gets fewer points, panels and events. */
   private static final int MAX_CHARTS = 20;
 
+  private static final String INTRO =
+      "Per-second metrics for each run in sequence. Markers show leader changes, slow applies, member log events and load generator pauses.";
+
+  private static final String REDUCED =
+      "Long series are reduced: a point shows the worst second of its period for p99 and failed requests, and the mean for other lines. The tables use every second.";
+
   private final ReportContext context;
   private final boolean detailed;
 
@@ -49,55 +54,87 @@ final class TimeSection {
   }
 
   /** The section starts expanded if the cluster was disturbed, because it shows the effects. */
-  static Section of(BenchResult result, ReportContext context, List<SeriesEntry> series) {
+  static Section of(BenchResult result, ReportContext context, PageSeries series)
+      throws IOException {
     List<DisturbStep> steps = result.disturbed().map(DisturbResult::steps).orElse(List.of());
-    Section section =
-        new TimeSection(context)
-            .section(series.stream().collect(Collectors.groupingBy(SeriesEntry::scenario)), steps);
+    Section section = new TimeSection(context).section(series, steps);
     return steps.isEmpty() ? section : section.opened();
   }
 
-  private Section section(Map<String, List<SeriesEntry>> series, List<DisturbStep> steps) {
-    Map<String, Timeline> timelines = new LinkedHashMap<>();
+  /** What the page shows of one row's series. */
+  private record Reduced(Timeline timeline, TimeLines lines, TimeEvents events, RunSpreads spreads)
+      implements PageSeries.Sink {
+    @Override
+    public void add(Timeline.Part part, SeriesPoint point) {
+      lines.add(part, point);
+      events.add(part, point);
+      spreads.add(part, point);
+    }
+  }
+
+  private Reduced reduced(Row row, Timeline timeline) {
+    return new Reduced(
+        timeline,
+        new TimeLines(timeline, detailed ? MAX_POINTS : MAX_POINTS / 3),
+        new TimeEvents(row.result(), timeline, detailed ? MAX_EVENTS : MAX_EVENTS / 2),
+        new RunSpreads(timeline));
+  }
+
+  private Section section(PageSeries series, List<DisturbStep> steps) throws IOException {
+    Map<String, Reduced> charted = new HashMap<>();
+    int left = 0;
+    for (Row row : context.rows().toList()) {
+      Timeline timeline = series.timeline(row.scenario().id());
+      if (timeline.isEmpty()) {
+        continue;
+      }
+      if (charted.size() == MAX_CHARTS) {
+        left++;
+      } else {
+        charted.put(row.scenario().id(), reduced(row, timeline));
+      }
+    }
+    series.replay(charted);
+    return section(charted, steps, left);
+  }
+
+  private Section section(Map<String, Reduced> charted, List<DisturbStep> steps, int left) {
+    Map<String, RunSpreads> spreads = new LinkedHashMap<>();
     Map<String, TimeEvents.Found> events = new LinkedHashMap<>();
     List<Figure> figures = new ArrayList<>();
-    int left = 0;
     for (ReportContext.Group group : context.groups()) {
       List<TimeChart> charts = new ArrayList<>();
       for (Row row : group.rows()) {
-        Timeline timeline = Timeline.of(series.getOrDefault(row.scenario().id(), List.of()));
-        if (timeline.isEmpty()) {
-          continue;
-        }
-        if (timelines.size() == MAX_CHARTS) {
-          left++;
+        Reduced reduced = charted.get(row.scenario().id());
+        if (reduced == null) {
           continue;
         }
         String name = context.name(group, row);
         TimeEvents.Found found =
-            TimeEvents.of(
-                row.result(),
-                timeline,
-                detailed ? MAX_EVENTS : MAX_EVENTS / 2,
-                steps.stream()
-                    .filter(step -> Objects.equals(step.database(), row.scenario().database()))
-                    .toList());
-        timelines.put(name, timeline);
+            reduced
+                .events()
+                .found(
+                    steps.stream()
+                        .filter(step -> Objects.equals(step.database(), row.scenario().database()))
+                        .toList());
+        spreads.put(name, reduced.spreads());
         events.put(name, found);
-        charts.add(chart(name, row, timeline, found));
+        charts.add(chart(name, row, reduced, found));
       }
       for (TimeChart chart : TimeChart.alike(charts)) {
         figures.add(Figure.of(chart, "time-" + figures.size()));
       }
     }
-    return section(figures, timelines, events, left);
+    boolean anyLong = charted.values().stream().anyMatch(one -> one.timeline().isLong());
+    return section(figures, spreads, events, left, anyLong ? INTRO + " " + REDUCED : INTRO);
   }
 
   private Section section(
       List<Figure> figures,
-      Map<String, Timeline> timelines,
+      Map<String, RunSpreads> spreads,
       Map<String, TimeEvents.Found> events,
-      int left) {
+      int left,
+      String intro) {
     if (figures.isEmpty()) {
       String none = "This result has no time series (timeseries.csv).";
       return new Section("time", "Over time", "", List.of(new Block.Prose(none)));
@@ -108,18 +145,16 @@ final class TimeSection {
       String more = Units.count(left, "more test");
       blocks.add(new Block.Prose("See timeseries.csv for the per-second data of " + more + "."));
     }
-    List<Block> tables = new ArrayList<>(List.of(TimeTables.runs(timelines)));
+    List<Block> tables = new ArrayList<>(List.of(TimeTables.runs(spreads)));
     if (detailed) {
       TimeTables.events(events).ifPresent(table -> tables.add(table));
     }
     blocks.add(new Block.Folded("As tables", tables));
-    String intro =
-        "Per-second metrics for each run in sequence. Markers show leader changes, slow applies, member log events and load generator pauses.";
     return new Section("time", "Over time", intro, blocks);
   }
 
-  private TimeChart chart(String name, Row row, Timeline timeline, TimeEvents.Found found) {
-    TimeLines lines = new TimeLines(timeline, detailed ? MAX_POINTS : MAX_POINTS / 3);
+  private TimeChart chart(String name, Row row, Reduced reduced, TimeEvents.Found found) {
+    TimeLines lines = reduced.lines();
     List<Panel> panels = new ArrayList<>();
     panels.add(
         new Panel(
@@ -142,7 +177,8 @@ final class TimeSection {
       add(panels, "Leader disk latency (mean)", Unit.MS, true, disk(lines));
       add(panels, "Leader database size", Unit.MIB, false, Stream.of(database(lines)));
     }
-    return new TimeChart(name, panels, timeline.sections(), found.events(), lines.pointSec(), null);
+    return new TimeChart(
+        name, panels, reduced.timeline().sections(), found.events(), lines.pointSec(), null);
   }
 
   /** The user's targets for the given figures. */
@@ -166,35 +202,27 @@ final class TimeSection {
   }
 
   private static List<Line> throughput(TimeLines lines) {
-    Line ok =
-        lines.of("succeeded", SeriesPoint.LOAD, SeriesColumn.OK_PER_SEC, Summary.MEAN_AND_RANGE);
-    Line failed =
-        lines.of("failed", SeriesPoint.LOAD, SeriesColumn.FAILED_PER_SEC, Summary.GREATEST);
+    Line ok = lines.of(Track.SUCCEEDED);
+    Line failed = lines.of(Track.FAILED);
     boolean any = failed.points().stream().anyMatch(point -> point.y() > 0);
     return any ? List.of(ok, failed) : List.of(ok);
   }
 
   private static List<Line> latency(TimeLines lines) {
-    return List.of(
-        lines.of("p50", SeriesPoint.LOAD, SeriesColumn.P50_MS, Summary.MEAN),
-        lines.of("p99", SeriesPoint.LOAD, SeriesColumn.P99_MS, Summary.GREATEST));
+    return List.of(lines.of(Track.P50), lines.of(Track.P99));
   }
 
   private static Stream<Line> cpu(TimeLines lines) {
     return Stream.of(
-        lines.member("leader", true, SeriesColumn.CPU_PCT),
-        lines.member("follower", false, SeriesColumn.CPU_PCT),
-        lines.of("generator", SeriesPoint.GENERATOR, SeriesColumn.CPU_PCT, Summary.MEAN));
+        lines.of(Track.LEADER_CPU), lines.of(Track.FOLLOWER_CPU), lines.of(Track.GENERATOR_CPU));
   }
 
   private static Stream<Line> disk(TimeLines lines) {
-    return Stream.of(
-        lines.member("WAL sync", true, SeriesColumn.WAL_SYNC_MEAN_MS),
-        lines.member("commit", true, SeriesColumn.BACKEND_COMMIT_MEAN_MS));
+    return Stream.of(lines.of(Track.WAL_SYNC), lines.of(Track.COMMIT));
   }
 
   private static Line database(TimeLines lines) {
-    Line bytes = lines.member("size", true, SeriesColumn.DB_BYTES);
+    Line bytes = lines.of(Track.DATABASE);
     return new Line(
         bytes.label(),
         TimeChart.Summary.MEAN,

@@ -5,24 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
-import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.SeriesColumn;
-import org.etcdbench.core.result.SeriesPoint;
-import org.etcdbench.report.chart.Point;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
 
 /** Presents the data and events of the time charts as tables. */
 final class TimeTables {
-  private static final List<SeriesColumn> COLUMNS =
-      List.of(SeriesColumn.OK_PER_SEC, SeriesColumn.P50_MS, SeriesColumn.P99_MS);
-
   private TimeTables() {}
 
   /** Each run's minimum, median and maximum per-second values, grouped by row name. */
-  static Table runs(Map<String, Timeline> rows) {
+  static Table runs(Map<String, RunSpreads> rows) {
     List<Head> heads = new ArrayList<>();
     heads.add(Head.text("run"));
     heads.add(Head.figures("seconds"));
@@ -32,48 +25,36 @@ final class TimeTables {
       heads.add(Head.figures("max"));
     }
     List<Table.Body> bodies = new ArrayList<>();
-    rows.forEach((name, timeline) -> bodies.add(new Table.Body(name, lines(timeline))));
+    rows.forEach((name, spreads) -> bodies.add(new Table.Body(name, lines(spreads))));
     return new Table("Per-second statistics by run", "", heads, bodies);
   }
 
-  private static List<Table.Line> lines(Timeline timeline) {
+  private static List<Table.Line> lines(RunSpreads spreads) {
     List<Table.Line> lines = new ArrayList<>();
-    int[] digits = COLUMNS.stream().mapToInt(column -> digits(timeline, column)).toArray();
-    for (Timeline.Part part : timeline.parts()) {
+    int[] digits =
+        RunSpreads.COLUMNS.stream().mapToInt(column -> digits(spreads, column)).toArray();
+    for (Timeline.Part part : spreads.parts()) {
       List<String> cells = new ArrayList<>();
-      cells.add("" + seconds(part, SeriesColumn.OK_PER_SEC).length);
+      cells.add("" + spreads.of(part, SeriesColumn.OK_PER_SEC).seconds());
       for (int i = 0; i < digits.length; i++) {
         int places = digits[i];
-        shown(part, COLUMNS.get(i)).forEach(value -> cells.add(Units.fixed(value, places)));
+        spreads
+            .of(part, RunSpreads.COLUMNS.get(i))
+            .figures()
+            .forEach(value -> cells.add(Units.fixed(value, places)));
       }
       lines.add(Table.Line.of("" + part.run(), cells.toArray(String[]::new)));
     }
     return lines;
   }
 
-  private static int digits(Timeline timeline, SeriesColumn column) {
+  private static int digits(RunSpreads spreads, SeriesColumn column) {
     return column == SeriesColumn.OK_PER_SEC
         ? 0
         : Units.decimalsForMs(
-            timeline.parts().stream().flatMapToDouble(part -> shown(part, column)).toArray());
-  }
-
-  /** The minimum, median and maximum; NaN without data. */
-  private static DoubleStream shown(Timeline.Part part, SeriesColumn column) {
-    double[] ascending = seconds(part, column);
-    int last = ascending.length - 1;
-    return last < 0
-        ? DoubleStream.of(Double.NaN, Double.NaN, Double.NaN)
-        : DoubleStream.of(ascending[0], Median.upper(ascending), ascending[last]);
-  }
-
-  /** One run's per-second values of a column, sorted ascending. */
-  private static double[] seconds(Timeline.Part part, SeriesColumn column) {
-    return TimeLines.exact(part, SeriesPoint.LOAD, column).stream()
-        .mapToDouble(Point::y)
-        .filter(Double::isFinite)
-        .sorted()
-        .toArray();
+            spreads.parts().stream()
+                .flatMapToDouble(part -> spreads.of(part, column).figures())
+                .toArray());
   }
 
   /** The marked events, grouped by row name; empty if there are none. */

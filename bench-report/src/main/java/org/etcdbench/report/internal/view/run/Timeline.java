@@ -2,43 +2,46 @@ package org.etcdbench.report.internal.view.run;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
+import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import org.etcdbench.core.result.SeriesEntry;
-import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.TimeChart;
 
 /** Places a scenario's runs on one time axis, omitting the time between them. */
 record Timeline(List<Part> parts) {
 
-  /** A shorter slice is only the remainder at the end of a measurement window. */
-  private static final Duration MIN_SLICE = Duration.ofMillis(500);
-
   /** The gap between two runs on the axis, in seconds. */
   private static final double GAP = 1;
 
+  private static final double LONG_SEC = 3600;
+
+  /** A long timeline with more runs has no room for a boundary and several points for each. */
+  private static final int MAX_SEPARATE_RUNS = 30;
+
+  /** The number of labels such as "runs 1001–1440" that fit above a chart. */
+  private static final int JOINED_SECTIONS = 4;
+
   /**
-   * The observations of one run.
+   * One run on the axis.
    *
    * @param from the start of the first observed second
    * @param fromSec the position of {@code from} on the axis
    * @param lengthSec the observed duration
-   * @param points the points of all sources, in chronological order
+   * @param loadPoints the number of points of the load
+   * @param leader the first source, by name, that led during the run
+   * @param follower the first source, by name, that followed during the run
    */
-  record Part(int run, Instant from, double fromSec, double lengthSec, List<SeriesPoint> points) {
-    List<SeriesPoint> of(String source) {
-      return points.stream().filter(point -> point.source().equals(source)).toList();
-    }
-
+  record Part(
+      int run,
+      Instant from,
+      double fromSec,
+      double lengthSec,
+      long loadPoints,
+      Optional<String> leader,
+      Optional<String> follower) {
     /** The position of an instant on the axis. */
     double at(Instant moment) {
       return fromSec + Duration.between(from, moment).toNanos() / NS_PER_S;
@@ -54,71 +57,47 @@ record Timeline(List<Part> parts) {
     }
   }
 
-  /** Builds a scenario's timeline, which is empty if the load was not observed. */
-  static Timeline of(List<SeriesEntry> entries) {
-    Map<Integer, List<SeriesPoint>> runs =
-        entries.stream()
-            .collect(
-                Collectors.groupingBy(
-                    SeriesEntry::run,
-                    TreeMap::new,
-                    Collectors.mapping(SeriesEntry::point, Collectors.toList())));
-    List<Part> parts = new ArrayList<>();
-    double fromSec = 0;
-    for (Map.Entry<Integer, List<SeriesPoint>> run : runs.entrySet()) {
-      Optional<Part> part = part(run.getKey(), run.getValue(), fromSec);
-      if (part.isPresent()) {
-        parts.add(part.get());
-        fromSec += part.get().lengthSec() + GAP;
-      }
+  /** The position of the run that follows these. */
+  static double after(List<Part> parts) {
+    if (parts.isEmpty()) {
+      return 0;
     }
-    return new Timeline(parts);
-  }
-
-  private static Optional<Part> part(int run, List<SeriesPoint> points, double fromSec) {
-    List<SeriesPoint> sorted =
-        withoutRemainders(points.stream().sorted(Comparator.comparing(SeriesPoint::at)).toList());
-    List<Instant> load =
-        sorted.stream()
-            .filter(p -> p.source().equals(SeriesPoint.LOAD))
-            .map(SeriesPoint::at)
-            .toList();
-    if (load.isEmpty()) {
-      return Optional.empty();
-    }
-    // each point covers the preceding second
-    Instant from = load.get(0).minusSeconds(1);
-    Instant to = load.get(load.size() - 1);
-    double lengthSec = Duration.between(from, to).toNanos() / NS_PER_S;
-    return Optional.of(new Part(run, from, fromSec, lengthSec, sorted));
-  }
-
-  /**
-   * Drops the remainder after a window's last full second, which is too short for a meaningful rate
-   * or p99.
-   */
-  private static List<SeriesPoint> withoutRemainders(List<SeriesPoint> sorted) {
-    List<SeriesPoint> whole = new ArrayList<>();
-    Map<String, Instant> last = new HashMap<>();
-    for (SeriesPoint point : sorted) {
-      Instant before = last.put(point.source(), point.at());
-      if (before == null || !point.at().isBefore(before.plus(MIN_SLICE))) {
-        whole.add(point);
-      }
-    }
-    return whole;
+    Part last = parts.get(parts.size() - 1);
+    return last.fromSec() + (last.lengthSec() + GAP);
   }
 
   boolean isEmpty() {
     return parts.isEmpty();
   }
 
-  /** The start of each run; empty for a single run. */
+  double lengthSec() {
+    return Math.max(0, after(parts) - GAP);
+  }
+
+  /** Whether the runs last more than an hour together. */
+  boolean isLong() {
+    return lengthSec() > LONG_SEC;
+  }
+
+  /** Whether the runs are too many to be drawn apart. */
+  boolean joinsRuns() {
+    return isLong() && parts.size() > MAX_SEPARATE_RUNS;
+  }
+
+  /** The start of each run, or of each group of joined runs; empty for a single run. */
   List<TimeChart.Section> sections() {
-    return parts.size() < 2
-        ? List.of()
-        : parts.stream()
-            .map(part -> new TimeChart.Section(part.fromSec(), "run " + part.run()))
-            .toList();
+    if (parts.size() < 2) {
+      return List.of();
+    }
+    int together = joinsRuns() ? (parts.size() + JOINED_SECTIONS - 1) / JOINED_SECTIONS : 1;
+    return Lists.partition(parts, together).stream().map(Timeline::section).toList();
+  }
+
+  private static TimeChart.Section section(List<Part> runs) {
+    Part first = runs.get(0);
+    Part last = runs.get(runs.size() - 1);
+    return new TimeChart.Section(
+        first.fromSec(),
+        runs.size() == 1 ? "run " + first.run() : "runs " + first.run() + "–" + last.run());
   }
 }

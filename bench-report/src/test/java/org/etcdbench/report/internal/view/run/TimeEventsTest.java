@@ -3,6 +3,7 @@ package org.etcdbench.report.internal.view.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ class TimeEventsTest {
   private static final int SECONDS = 30;
 
   @Test
-  void aLostLeaderIsMarkedHoweverManySlowAppliesThereAre() {
+  void aLostLeaderIsMarkedHoweverManySlowAppliesThereAre() throws IOException {
     Found found =
         found(
             member("m1", events(Kind.SLOW_APPLY, 5, 200L, 2, 5, 8, 11, 14)),
@@ -40,7 +41,7 @@ class TimeEventsTest {
   }
 
   @Test
-  void countsOmittedLogEvents() {
+  void countsOmittedLogEvents() throws IOException {
     Found found =
         found(
             member(
@@ -53,7 +54,7 @@ class TimeEventsTest {
   }
 
   @Test
-  void marksOnceWhatSeveralMembersLogOfOneMoment() {
+  void marksOnceWhatSeveralMembersLogOfOneMoment() throws IOException {
     Found found =
         found(
             member("m1", events(Kind.LEADER_LOST, 3, null, 3, 12, 21)),
@@ -65,7 +66,7 @@ class TimeEventsTest {
   }
 
   @Test
-  void reportsNoOmissionsIfAllEventsAreMarked() {
+  void reportsNoOmissionsIfAllEventsAreMarked() throws IOException {
     Found found = found(member("m1", events(Kind.LEADER_LOST, 1, null, 3)));
 
     assertThat(TimeTables.left(found)).isEmpty();
@@ -73,7 +74,7 @@ class TimeEventsTest {
   }
 
   @Test
-  void marksTheCompactionsThatTheLoadRequested() {
+  void marksTheCompactionsThatTheLoadRequested() throws IOException {
     List<SeriesEntry> entries =
         IntStream.range(0, SECONDS)
             .mapToObj(
@@ -90,7 +91,7 @@ class TimeEventsTest {
     ScenarioResult row =
         samples.row(PUT, List.of(samples.run(PUT, 1, 1.6, 0))).build().scenarios().get(0);
 
-    Found found = TimeEvents.of(row, Timeline.of(entries), 4, List.of());
+    Found found = found(row, entries);
 
     assertThat(names(found)).containsOnly("compaction");
     assertThat(found.events()).extracting(e -> Math.round(e.atSec())).containsExactly(5L, 15L, 25L);
@@ -115,7 +116,7 @@ class TimeEventsTest {
             .toList());
   }
 
-  private static Found found(MemberEvents... logs) {
+  private static Found found(MemberEvents... logs) throws IOException {
     ResultSamples samples = new ResultSamples();
     RunResult run = samples.run(PUT, 1, 1.6, 0);
     Observations seen = new Observations(List.of(), List.of(logs), null, null, null);
@@ -132,16 +133,23 @@ class TimeEventsTest {
             seen,
             run.findings());
     ScenarioResult row = samples.row(PUT, List.of(observed)).build().scenarios().get(0);
-    return TimeEvents.of(row, timeline(), 4, List.of());
+    return found(row, load());
   }
 
-  private static Timeline timeline() {
+  private static Found found(ScenarioResult row, List<SeriesEntry> entries) throws IOException {
+    PageSeries series = PageSeries.of(entries);
+    TimeEvents events = new TimeEvents(row, series.timeline(PUT.id()), 4);
+    series.replay(Map.of(PUT.id(), events));
+    return events.found(List.of());
+  }
+
+  private static List<SeriesEntry> load() {
     List<SeriesEntry> entries = new ArrayList<>();
     for (int sec = 0; sec < SECONDS; sec++) {
       Map<SeriesColumn, Double> values = Map.of(SeriesColumn.OK_PER_SEC, 600.0);
       SeriesPoint point = new SeriesPoint(FROM.plusSeconds(sec), SeriesPoint.LOAD, values);
       entries.add(new SeriesEntry(PUT.id(), 1, point));
     }
-    return Timeline.of(entries);
+    return entries;
   }
 }
