@@ -22,7 +22,7 @@ record Timeline(List<Part> parts) {
   private static final int MAX_SEPARATE_RUNS = 30;
 
   /** The number of labels such as "runs 1001–1440" that fit above a chart. */
-  private static final int JOINED_SECTIONS = 4;
+  private static final int JOINED_SECTIONS = 3;
 
   /**
    * One run on the axis.

@@ -151,7 +151,7 @@ class PageSeriesTest {
   void labelsGroupsOfRunsOnlyIfTheyAreManyAndLong() throws IOException {
     assertThat(PageSeries.scan(new Generated(99, 60)).timeline(PUT.id()).sections())
         .extracting(TimeChart.Section::label)
-        .containsExactly("runs 1–25", "runs 26–50", "runs 51–75", "runs 76–99");
+        .containsExactly("runs 1–33", "runs 34–66", "runs 67–99");
     assertThat(PageSeries.scan(new Generated(99, 5)).timeline(PUT.id()).sections()).hasSize(99);
   }
 
