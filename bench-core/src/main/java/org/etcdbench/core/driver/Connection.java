@@ -9,8 +9,9 @@ import org.etcdbench.core.workload.Request;
 
 /**
  * One gRPC connection, pinned to exactly one member. @implSpec Every request must complete within
- * the driver's timeout. {@link #submit} may report a failure synchronously, but never a success.
- * Neither the connection nor its library may retry requests. Implementations must not read a clock.
+ * the driver's timeout. {@link #submit} may report a failure synchronously, but never a success. A
+ * call may be resent only if the server declared it unprocessed, once, and within its original
+ * deadline. Implementations must not read a clock.
  */
 public interface Connection extends AutoCloseable {
 

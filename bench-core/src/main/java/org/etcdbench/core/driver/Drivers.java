@@ -42,7 +42,10 @@ public final class Drivers {
         : open(scenario.driver(), settings);
   }
 
-  /** Describes the library, its version and its performance settings in one line. */
+  /**
+   * Describes the library, its version and its performance settings in one line. The text is part
+   * of every fingerprint. Its "no retries" refers to calls that may have been applied.
+   */
   public static String detail(DriverKind kind) {
     return switch (kind) {
       case LEAN ->

@@ -44,7 +44,6 @@ final class GrpcStorageClient implements StorageClient {
         new GrpcChannels(settings)
             .builder(endpoint)
             .maxInboundMessageSize(MAX_RESPONSE_BYTES)
-            .disableRetry()
             .build();
     this.timeout = settings.timeout();
   }

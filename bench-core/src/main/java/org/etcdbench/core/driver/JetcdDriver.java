@@ -10,8 +10,8 @@ import org.etcdbench.core.internal.ResponseLimit;
 
 /**
  * A driver on jetcd-core, configured for measurement. Each connection has its own client, channel
- * and socket. Callbacks run on Netty's shared event loops. Calls have deadlines, are not retried,
- * and fail fast when a member is down.
+ * and socket. Callbacks run on Netty's shared event loops. Calls have deadlines, and fail fast when
+ * a member is down. jetcd's retries are off; gRPC resends only a call that was not processed.
  */
 final class JetcdDriver implements Driver {
   static {

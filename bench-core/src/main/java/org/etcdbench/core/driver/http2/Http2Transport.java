@@ -43,7 +43,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     /** Called when the transport is ready for calls. */
     void established(Http2Transport transport);
 
-    /** Called when the transport stops accepting calls, before unprocessed calls fail. */
+    /** Called when the transport stops accepting calls, before unprocessed calls leave it. */
     void retired(Http2Transport transport, Status why);
 
     /** Called when the transport closes, before its calls fail. */
@@ -51,6 +51,14 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
 
     /** Called when a stream or flow-control window may have become available. */
     void roomMade();
+
+    /**
+     * Offers an unprocessed call that has left its stream. An owner that accepts it must {@link
+     * UnaryCall#rewind} it and send it again.
+     *
+     * @return false if there is nowhere to send the call, which then fails
+     */
+    boolean resend(UnaryCall call);
 
     /** Called when a finished call has left its stream. The owner must report its outcome. */
     void ended(UnaryCall call);
@@ -64,7 +72,7 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   private @Nullable ByteBuf unread;
   private boolean begun;
   private boolean established;
-  private boolean answered;
+  private boolean accepted;
   private boolean retired;
   private boolean closed;
   private @Nullable Status goAway;
@@ -153,14 +161,14 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     return wired().sender.reachedStreamLimit();
   }
 
-  /** Whether the transport received a response or used up its stream IDs. */
+  /** Whether the server accepted a call, or the transport used up its stream IDs. */
   boolean wasUsed() {
-    return answered || streams.opened() >= peer.maxStreams();
+    return accepted || streams.opened() >= peer.maxStreams();
   }
 
   /** Records that the server responded to a call, with any status. */
   void answered() {
-    answered = true;
+    accepted = true;
   }
 
   boolean closed() {
@@ -192,6 +200,20 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
    * @param sendReset whether to send RST_STREAM because the server considers the stream open
    */
   void release(UnaryCall call, boolean sendReset) {
+    detach(call, sendReset);
+    owner.ended(call);
+  }
+
+  /** Detaches a call that the server did not process (RFC 9113 §8.7), to resend or fail it. */
+  void releaseUnprocessed(UnaryCall call, Status why) {
+    detach(call, false);
+    if (!call.mayResend() || !owner.resend(call)) {
+      call.end(why);
+      owner.ended(call);
+    }
+  }
+
+  private void detach(UnaryCall call, boolean sendReset) {
     streams.remove(call.streamId);
     wired().sender.forget(call);
     call.transport = null;
@@ -199,7 +221,6 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
       FrameWriter.rstStream(wired().outbox.open(), call.streamId, Http2Error.CANCEL.code());
     }
     closeIfIdleAndRetired();
-    owner.ended(call);
   }
 
   void roomMade() {
@@ -215,16 +236,13 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Retires the transport and fails the streams that the server did not process. */
+  /** Retires the transport and releases the calls that the server did not process. */
   void goAway(int lastStreamId, Status why) {
     goAway = why;
+    // A proxy that limits the requests per connection can reach that limit before it answers one.
+    accepted |= lastStreamId > 0 && streams.opened() > 0;
     retire(why);
-    streams.forEachAbove(
-        lastStreamId,
-        call -> {
-          call.end(why);
-          release(call, false);
-        });
+    streams.forEachAbove(lastStreamId, call -> releaseUnprocessed(call, why));
     closeIfIdleAndRetired();
   }
 

@@ -149,8 +149,13 @@ final class InboundFrames extends Http2FrameAdapter {
       refuseIdle(streamId, "RST_STREAM");
       return;
     }
-    call.end(Statuses.ofReset(errorCode));
-    transport.release(call, false);
+    Status why = Statuses.ofReset(errorCode);
+    if (errorCode == Http2Error.REFUSED_STREAM.code()) {
+      transport.releaseUnprocessed(call, why);
+    } else {
+      call.end(why);
+      transport.release(call, false);
+    }
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -13,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends calls to one server over one connection at a time. Calls wait while a connection is
- * replaced after GOAWAY or stream ID exhaustion, and fail fast while a lost one is redialed. No
- * call is sent twice, and each that has a deadline ends by then.
+ * replaced after GOAWAY or stream ID exhaustion, and fail fast while a lost one is redialed. A call
+ * is sent a second time only if the server declares it unprocessed, and never a third time. Each
+ * call that has a deadline ends by then.
  *
  * <p>All methods except {@link #reachedStreamLimit()} must be called on the event loop, where calls
  * also complete.
@@ -38,7 +38,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
   private final Outage outage;
   private final Runnable tick = this::tick;
   private final OpenCalls calls = new OpenCalls();
-  private final ArrayDeque<UnaryCall> waiting = new ArrayDeque<>();
+  private final WaitingCalls waiting = new WaitingCalls();
   private final List<Http2Transport> retired = new ArrayList<>();
 
   /** The established transport that takes new calls. */
@@ -183,7 +183,8 @@ public final class PinnedChannel implements Http2Transport.Owner {
   }
 
   private void failWaiting(Status why) {
-    for (UnaryCall call = waiting.poll(); call != null; call = waiting.poll()) {
+    while (!waiting.isEmpty()) {
+      UnaryCall call = waiting.removeFirst();
       call.end(why);
       ended(call);
     }
@@ -233,8 +234,20 @@ public final class PinnedChannel implements Http2Transport.Owner {
   public void roomMade() {
     Http2Transport transport = current;
     while (transport != null && !waiting.isEmpty() && transport.hasCapacity()) {
-      transport.send(waiting.remove());
+      transport.send(waiting.removeFirst());
     }
+  }
+
+  @Override
+  public boolean resend(UnaryCall call) {
+    if (down != null) {
+      return false;
+    }
+    // The call stays in the list of deadlines, so its second attempt gets no extra time.
+    call.rewind();
+    waiting.addUnprocessed(call);
+    roomMade();
+    return true;
   }
 
   @Override

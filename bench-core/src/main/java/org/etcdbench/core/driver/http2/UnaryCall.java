@@ -15,10 +15,12 @@ public abstract class UnaryCall {
   private RequestShape shape = RequestShape.range(0, false);
   private byte[] key = NONE;
   private byte[] value = NONE;
+  private boolean resent;
 
   // Response state
   private final ResponseScanner scanner = new ResponseScanner();
   private @Nullable ByteBuf response;
+  private boolean headersReceived;
   private boolean started;
   private boolean closedByServer;
   private @Nullable Status status;
@@ -46,8 +48,10 @@ public abstract class UnaryCall {
     this.shape = shape;
     this.key = key;
     this.value = value;
+    resent = false;
     scanner.restart();
     response = null;
+    headersReceived = false;
     started = false;
     closedByServer = false;
     status = null;
@@ -116,6 +120,22 @@ public abstract class UnaryCall {
     return shape.messageBytes() - sentBytes;
   }
 
+  /**
+   * Whether the call may be sent again if the server declares it unprocessed. Response headers
+   * contradict such a declaration, so the call may have been applied.
+   */
+  final boolean mayResend() {
+    return !resent && !headersReceived;
+  }
+
+  /** Uses up the call's one resend, and makes it an unsent call. It must have left its stream. */
+  final void rewind() {
+    resent = true;
+    sentToken = null;
+    sentBytes = 0;
+    receivedBytes = 0;
+  }
+
   /** Whether the call has its final status. */
   final boolean ended() {
     return status != null;
@@ -141,6 +161,7 @@ public abstract class UnaryCall {
   }
 
   final void headers(ResponseHead head, boolean endOfStream) {
+    headersReceived = true;
     closedByServer = endOfStream;
     if (endOfStream) {
       end(finalStatus(started ? head.asTrailers() : head.asWhole()));

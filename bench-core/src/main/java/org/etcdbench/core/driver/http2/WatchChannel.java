@@ -62,6 +62,16 @@ public final class WatchChannel implements Http2Transport.Owner {
   }
 
   @Override
+  public boolean resend(UnaryCall unprocessed) {
+    if (!transport.hasCapacity()) {
+      return false;
+    }
+    unprocessed.rewind();
+    transport.send(unprocessed);
+    return true;
+  }
+
+  @Override
   public void ended(UnaryCall ended) {
     ended.report();
   }

@@ -12,6 +12,7 @@ import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -124,6 +125,12 @@ final class FakeServer implements AutoCloseable {
   FakeServer goAway(int lastStreamId, long code, String debug) {
     ByteBuf text = Unpooled.copiedBuffer(debug, StandardCharsets.UTF_8);
     return send((w, ctx, p) -> w.writeGoAway(ctx, lastStreamId, code, text, p));
+  }
+
+  /** Resets a stream with REFUSED_STREAM. */
+  FakeServer refuse(int streamId) {
+    return send(
+        (w, ctx, p) -> w.writeRstStream(ctx, streamId, Http2Error.REFUSED_STREAM.code(), p));
   }
 
   FakeServer disconnect() {

@@ -188,15 +188,13 @@ class PinnedChannelTest {
 
     first.goAway(3, 0, "maintenance");
 
-    String text =
-        "UNAVAILABLE: GOAWAY shut down transport. HTTP/2 error code: NO_ERROR, debug data:"
-            + " maintenance";
-    assertThat(unseen.ends()).containsExactly(text);
+    assertThat(unseen.ends()).isEmpty();
     assertThat(seen.ends()).isEmpty();
     assertThat(channels.dialled()).isEqualTo(2);
     RecordedCall next = submit();
     FakeServer second = channels.server();
-    second.greet().answer(1);
+    second.greet().answer(1).answer(3);
+    assertThat(unseen.ends()).containsExactly("ok");
     assertThat(next.ends()).containsExactly("ok");
 
     assertThat(first.open()).isTrue();

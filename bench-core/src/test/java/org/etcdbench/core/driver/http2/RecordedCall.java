@@ -25,6 +25,12 @@ final class RecordedCall extends UnaryCall {
     return call;
   }
 
+  /** Prepares a finished call for another request, as a pool does. */
+  RecordedCall reused() {
+    ask(shape(), key(), value());
+    return this;
+  }
+
   RecordedCall whenFailed(Runnable action) {
     whenFailed = action;
     return this;

@@ -121,6 +121,24 @@ class WatchCallTest implements Dialer {
   }
 
   @Test
+  void opensARefusedStreamOnceMore() {
+    server.greet().refuse(1);
+
+    assertThat(server.frames()).contains("HEADERS 3");
+    assertThat(server.message(3)).isNotEmpty().isEqualTo(server.message(1));
+    assertThat(told).isEmpty();
+    server.refuse(3);
+    assertThat(told).singleElement().asString().endsWith("REFUSED_STREAM");
+  }
+
+  @Test
+  void failsAnUnprocessedStreamAfterAGoAway() {
+    server.greet().goAway(0, 0, "");
+
+    assertThat(told).singleElement().asString().startsWith("UNAVAILABLE: GOAWAY");
+  }
+
+  @Test
   void deliversTheSameEventsForAnyFraming() {
     begin(0, 1);
     ByteBuf all =

@@ -14,6 +14,7 @@ import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.GrpcFailures;
+import org.etcdbench.core.driver.StorageClient;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Outcome;
@@ -96,15 +97,12 @@ class DriverFaultsIT {
     return ending;
   }
 
-  /**
-   * The allowed number of sends. grpc-java transparently retries requests that the server did not
-   * process, and jetcd cannot disable that.
-   */
-  private long mayBeSent(Reply reply) {
+  /** The allowed number of sends. Only a request that was not processed is sent again. */
+  private static long mayBeSent(Reply reply) {
     boolean neverTaken =
         reply.equals(new Reply.Reset(Http2Error.REFUSED_STREAM))
             || (reply instanceof Reply.GoAway goAway && !goAway.processed());
-    return kind == DriverKind.JETCD && neverTaken ? 2 : 1;
+    return neverTaken ? 2 : 1;
   }
 
   /** Waits until a lost connection has recovered. */
@@ -161,6 +159,31 @@ class DriverFaultsIT {
   @Test
   void reportsAGoAway() throws Exception {
     endUnder(new Reply.GoAway(Http2Error.NO_ERROR, false), Set.of(Outcome.UNAVAILABLE));
+  }
+
+  @Test
+  void succeedsIfOnlyTheFirstAttemptIsUnprocessed() throws Exception {
+    for (Reply refusal :
+        List.of(
+            new Reply.Reset(Http2Error.REFUSED_STREAM),
+            new Reply.GoAway(Http2Error.NO_ERROR, false))) {
+      server.use(Programs.first(1, Programs.reply(refusal), Programs.prompt()));
+
+      assertThat(Ending.of(connection, PUT).outcome()).isEqualTo(Outcome.OK);
+      assertThat(server.truth().requests()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void resendsAnUnprocessedCallOfAnApiServer() throws Exception {
+    try (StorageClient storage = driver.storage(server.endpoint())) {
+      Program refuse = Programs.reply(new Reply.Reset(Http2Error.REFUSED_STREAM));
+      server.use(Programs.first(1, refuse, Programs.prompt()));
+
+      storage.get(KEY).get();
+
+      assertThat(server.truth().requests()).isEqualTo(2);
+    }
   }
 
   @Test
