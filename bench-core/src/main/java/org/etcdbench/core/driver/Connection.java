@@ -2,6 +2,7 @@ package org.etcdbench.core.driver;
 
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.etcdbench.core.driver.coordination.Coordinator;
@@ -30,6 +31,14 @@ public interface Connection extends AutoCloseable {
    */
   default Optional<Thread> ioThread() {
     return Optional.empty();
+  }
+
+  /**
+   * Every {@link #ioThread} so far. There are several if the library moves to another thread when
+   * it reconnects. Thread-safe.
+   */
+  default Set<Thread> ioThreads() {
+    return ioThread().map(Set::of).orElse(Set.of());
   }
 
   /** Sends a request; never blocks, never throws. */

@@ -2,6 +2,7 @@ package org.etcdbench.core.driver;
 
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.etcdbench.core.driver.coordination.Coordinator;
@@ -33,6 +34,11 @@ public abstract class ForwardingConnection implements Connection {
   @Override
   public Optional<Thread> ioThread() {
     return connection.ioThread();
+  }
+
+  @Override
+  public Set<Thread> ioThreads() {
+    return connection.ioThreads();
   }
 
   @Override

@@ -16,8 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -41,6 +43,7 @@ final class JetcdConnection implements Connection {
   private final KV kv;
   private final Executor callbackExecutor;
   private final CompletableFuture<Void> ready;
+  private final Set<Thread> ioThreads = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
   private volatile @Nullable Thread ioThread;
 
@@ -79,8 +82,6 @@ final class JetcdConnection implements Connection {
 
   private void probed(int attempt, @Nullable String token, @Nullable Throwable failure) {
     if (failure == null) {
-      // a response that precedes its handler is handled on the calling thread
-      ioThread = Thread.currentThread() instanceof FastThreadLocalThread loop ? loop : null;
       ready.complete(null);
     } else if (token != null
         && attempt < LeanConnection.MAX_PROBES
@@ -123,6 +124,20 @@ final class JetcdConnection implements Connection {
   @Override
   public Optional<Thread> ioThread() {
     return Optional.ofNullable(ioThread);
+  }
+
+  @Override
+  public Set<Thread> ioThreads() {
+    return Set.copyOf(ioThreads);
+  }
+
+  /** gRPC assigns each new socket to another event loop, so every response is checked. */
+  private void noteIoThread() {
+    Thread thread = Thread.currentThread();
+    if (thread != ioThread && thread instanceof FastThreadLocalThread) {
+      ioThreads.add(thread);
+      ioThread = thread;
+    }
   }
 
   @Override
@@ -304,6 +319,10 @@ final class JetcdConnection implements Connection {
 
     @Override
     public void accept(R response, @Nullable Throwable failure) {
+      // A failure can come from a timer, and an early response is handled by the submitter.
+      if (failure == null && submitter != Thread.currentThread()) {
+        noteIoThread();
+      }
       if (failure != null) {
         fail(completion, failure);
       } else if (!found.test(response)) {

@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,15 +31,15 @@ public final class GeneratorProbe {
 
   private final Time time;
   private final Set<Long> relays = relays();
-  private final Set<Long> driverThreads;
+  private final List<Connection> connections;
   private long atNs;
   private long cpuNs;
   private long compilationNs = CompilerTime.OF_THIS_JVM.totalNs();
   private Map<Long, Long> threadCpuNs;
 
-  private GeneratorProbe(Time time, Set<Long> driverThreads) {
+  private GeneratorProbe(Time time, List<Connection> connections) {
     this.time = time;
-    this.driverThreads = driverThreads;
+    this.connections = connections;
     this.atNs = time.nanoTime();
     this.cpuNs = processCpuNs();
     this.threadCpuNs = threads();
@@ -50,12 +51,7 @@ public final class GeneratorProbe {
 
   /** Starts a probe that also measures the I/O threads of these connections by themselves. */
   public static GeneratorProbe start(Time time, List<Connection> connections) {
-    return new GeneratorProbe(
-        time,
-        connections.stream()
-            .flatMap(one -> one.ioThread().stream())
-            .map(Thread::getId)
-            .collect(Collectors.toSet()));
+    return new GeneratorProbe(time, List.copyOf(connections));
   }
 
   /**
@@ -90,6 +86,7 @@ public final class GeneratorProbe {
     long nowCpuNs = processCpuNs();
     long nowCompilationNs = CompilerTime.OF_THIS_JVM.totalNs();
     Map<Long, Long> nowThreads = threads();
+    Set<Long> driverThreads = driverThreads();
     long busiestNs = 0;
     long driverNs = 0;
     for (Map.Entry<Long, Long> thread : nowThreads.entrySet()) {
@@ -113,6 +110,17 @@ public final class GeneratorProbe {
     cpuNs = nowCpuNs;
     threadCpuNs = nowThreads;
     return stretch;
+  }
+
+  /** Read after each interval, because a connection may learn its threads only from the load. */
+  private Set<Long> driverThreads() {
+    Set<Long> ids = new HashSet<>();
+    for (Connection connection : connections) {
+      for (Thread thread : connection.ioThreads()) {
+        ids.add(thread.getId());
+      }
+    }
+    return ids;
   }
 
   private long processCpuNs() {

@@ -4,7 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.net.URI;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.etcdbench.core.Await;
+import org.etcdbench.core.driver.Connection;
+import org.etcdbench.core.driver.Driver;
+import org.etcdbench.core.driver.DriverSettings;
+import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.ForwardingConnection;
+import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
 import org.junit.jupiter.api.Test;
@@ -34,6 +46,28 @@ class GeneratorProbeTest {
     assertThat(busy.cpuNs()).isGreaterThanOrEqualTo(STRETCH_NS - 3 * TICK_NS);
     assertThat(busy.busiestThreadPct() / 100 * busy.elapsedNs())
         .isBetween(0.99 * STRETCH_NS, busy.cpuNs() + 3.0 * TICK_NS);
+  }
+
+  @Test
+  void countsADriverThreadThatBecomesKnownDuringTheStretch() {
+    Set<Thread> known = new HashSet<>();
+    try (Driver driver = Drivers.open(DriverKind.LOOPBACK, new DriverSettings(Await.LIMIT));
+        Connection connection =
+            new ForwardingConnection(
+                driver.connect(new Endpoint("m1", URI.create("http://m1:1")))) {
+              @Override
+              public Set<Thread> ioThreads() {
+                return known;
+              }
+            }) {
+      GeneratorProbe probe = GeneratorProbe.start(Time.SYSTEM, List.of(connection));
+      assertThat(probe.lap().driverCpuNs()).isNull();
+
+      spin(STRETCH_NS);
+      known.add(Thread.currentThread());
+
+      assertThat(probe.lap().driverCpuNs()).isGreaterThanOrEqualTo(STRETCH_NS);
+    }
   }
 
   @Test

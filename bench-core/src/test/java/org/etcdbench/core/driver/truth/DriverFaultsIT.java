@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.driver.Completion;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.DriverSettings;
@@ -40,6 +44,7 @@ class DriverFaultsIT {
   private static final Duration WAIT_LIMIT = Duration.ofSeconds(20);
 
   private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final int REPLACEMENTS = 8;
   private static final byte[] KEY = "fault".getBytes(StandardCharsets.UTF_8);
   private static final Request PUT = RequestSamples.put(KEY, new byte[10]);
   private static final Request RANGE = RequestSamples.range(KEY, Consistency.LINEARIZABLE);
@@ -194,6 +199,35 @@ class DriverFaultsIT {
 
     assertThat(Ending.of(connection, PUT).outcome()).isEqualTo(Outcome.OK);
     awaitServed();
+  }
+
+  @Test
+  void knowsTheThreadOfEveryResponseWhenConnectionsAreReplaced() throws Exception {
+    Set<Thread> responding = new HashSet<>();
+    server.use(Programs.reply(new Reply.GoAway(Http2Error.NO_ERROR, true)));
+
+    for (int i = 0; i < REPLACEMENTS; i++) {
+      CompletableFuture<Thread> answered = new CompletableFuture<>();
+      connection.loop().execute(() -> connection.submit(PUT, new Noting(answered)));
+      responding.add(answered.get());
+    }
+
+    // A response that arrives before submit() returns is reported by a thread that does no I/O.
+    responding.removeIf(thread -> !(thread instanceof FastThreadLocalThread));
+    assertThat(connection.ioThreads()).isEqualTo(responding);
+  }
+
+  /** Completes a future with the thread that reports a success. */
+  private record Noting(CompletableFuture<Thread> answered) implements Completion {
+    @Override
+    public void succeeded() {
+      answered.complete(Thread.currentThread());
+    }
+
+    @Override
+    public void failed(Outcome outcome, String message) {
+      answered.completeExceptionally(new AssertionError(message));
+    }
   }
 
   @Test
