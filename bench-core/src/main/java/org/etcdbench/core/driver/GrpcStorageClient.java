@@ -205,17 +205,21 @@ final class GrpcStorageClient implements StorageClient {
 
   @Override
   public CompletableFuture<Void> compact(long revision) {
+    return tryCompact(revision).thenRun(() -> {});
+  }
+
+  @Override
+  public CompletableFuture<Boolean> tryCompact(long revision) {
     return call(
             KVGrpc.getCompactMethod(),
             CompactionRequest.newBuilder().setRevision(revision).build(),
             deadline())
-        .handle((response, failure) -> failure)
-        .thenCompose(
+        .thenApply(response -> true)
+        .exceptionallyCompose(
             // OUT_OF_RANGE: the history has already been compacted further
             failure ->
-                failure == null
-                        || Status.fromThrowable(failure).getCode() == Status.Code.OUT_OF_RANGE
-                    ? CompletableFuture.completedFuture(null)
+                Status.fromThrowable(failure).getCode() == Status.Code.OUT_OF_RANGE
+                    ? CompletableFuture.completedFuture(false)
                     : CompletableFuture.failedFuture(failure));
   }
 

@@ -56,6 +56,14 @@ public interface StorageClient extends AutoCloseable {
   /** Starts a compaction, without waiting for the members to finish it. */
   CompletableFuture<Void> compact(long revision);
 
+  /**
+   * Like {@link #compact}, and returns whether etcd accepted the compaction. It refuses a revision
+   * that is already compacted.
+   */
+  default CompletableFuture<Boolean> tryCompact(long revision) {
+    return compact(revision).thenApply(started -> true);
+  }
+
   /** Watches a prefix on its own stream, with previous values and progress notifications. */
   Watch watch(String prefix);
 

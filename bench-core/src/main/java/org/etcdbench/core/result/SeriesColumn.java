@@ -58,7 +58,7 @@ public enum SeriesColumn {
   GOROUTINES,
   /** The part of a member's resident memory that the Go runtime holds. */
   HEAP_BYTES,
-  /** Compactions that the load requested. */
+  /** Compactions that the load requested and etcd accepted. */
   COMPACTIONS;
 
   /** The column's name in the file. */

@@ -274,9 +274,9 @@ public final class ActiveLoad implements AutoCloseable {
     compactor.start();
   }
 
-  /** When each periodic compaction so far was requested. */
+  /** When each periodic compaction that etcd has accepted was requested. */
   public List<Instant> compactions() {
-    return compactor == null ? List.of() : compactor.requested();
+    return compactor == null ? List.of() : compactor.accepted();
   }
 
   /**

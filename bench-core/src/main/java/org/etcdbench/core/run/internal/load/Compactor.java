@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.driver.GrpcFailures;
 import org.etcdbench.core.driver.StorageClient;
@@ -23,7 +25,11 @@ final class Compactor implements AutoCloseable {
   private final byte[] key;
   private final Time time;
   private final Thread thread = new Thread(this::run, "compactor");
-  private final Queue<Instant> requested = new ConcurrentLinkedQueue<>();
+  private final Queue<Instant> accepted = new ConcurrentLinkedQueue<>();
+
+  /** Held until etcd has answered a compaction. */
+  private final Lock asking = new ReentrantLock();
+
   private volatile @Nullable String failure;
 
   /**
@@ -53,8 +59,7 @@ final class Compactor implements AutoCloseable {
         time.sleep(settings.interval());
         long revision = client.get(key).get() - settings.keptRevisions();
         if (revision > compacted) {
-          requested.add(time.now());
-          client.compact(revision).get();
+          compact(revision);
           compacted = revision;
         }
       }
@@ -65,9 +70,34 @@ final class Compactor implements AutoCloseable {
     }
   }
 
-  /** When each compaction so far was requested. */
-  List<Instant> requested() {
-    return List.copyOf(requested);
+  private void compact(long revision) throws ExecutionException, InterruptedException {
+    asking.lock();
+    try {
+      Instant requestedAt = time.now();
+      if (client.tryCompact(revision).get()) {
+        accepted.add(requestedAt);
+      }
+    } finally {
+      asking.unlock();
+    }
+  }
+
+  /**
+   * When each compaction that etcd accepted was requested. Waits for a pending answer unless
+   * interrupted, because that compaction may have started just before the end of a window.
+   */
+  List<Instant> accepted() {
+    try {
+      asking.lockInterruptibly();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return List.copyOf(accepted);
+    }
+    try {
+      return List.copyOf(accepted);
+    } finally {
+      asking.unlock();
+    }
   }
 
   /** A failure ends the compactions, so the figures are not those of the test. */

@@ -15,7 +15,7 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.PeriodicCompaction;
 
 /**
- * The compactions that a load requested.
+ * The compactions that a load requested and etcd accepted.
  *
  * @param requested when each was requested
  */
