@@ -16,6 +16,7 @@ import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.driver.http2.PinnedChannel;
 import org.etcdbench.core.driver.http2.RequestShape;
 import org.etcdbench.core.driver.http2.UnaryCall;
+import org.etcdbench.core.driver.internal.StreamLimited;
 import org.etcdbench.core.driver.internal.calls.CallSequence;
 import org.etcdbench.core.driver.internal.calls.KeyStream;
 import org.etcdbench.core.scenario.Operation;
@@ -23,7 +24,8 @@ import org.etcdbench.core.workload.Request;
 import org.jspecify.annotations.Nullable;
 
 /** A connection of the lean driver, bound to one event loop. */
-final class LeanConnection implements Connection, CallSequence.Sender, KeyStream.Carrier {
+final class LeanConnection
+    implements Connection, CallSequence.Sender, KeyStream.Carrier, StreamLimited {
   private static final byte[] NO_VALUE = {};
 
   /** A new token is known to all members within a second, unless one is far behind. */
@@ -37,6 +39,7 @@ final class LeanConnection implements Connection, CallSequence.Sender, KeyStream
   private final DriverSettings settings;
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private volatile @Nullable Thread ioThread;
+  private volatile OptionalInt streamLimit = OptionalInt.empty();
 
   LeanConnection(
       Endpoint endpoint,
@@ -79,6 +82,7 @@ final class LeanConnection implements Connection, CallSequence.Sender, KeyStream
     protected void succeeded(boolean found) {
       channel.opened();
       ioThread = Thread.currentThread();
+      streamLimit = channel.streamLimit();
       ready.complete(null);
     }
 
@@ -156,6 +160,11 @@ final class LeanConnection implements Connection, CallSequence.Sender, KeyStream
   public void open(KeyStream stream) {
     LeanKeyStream call = new LeanKeyStream(stream, endpoint, settings.access());
     loop.eventLoop().execute(() -> call.openOn(channel));
+  }
+
+  @Override
+  public OptionalInt streamLimit() {
+    return streamLimit;
   }
 
   @Override

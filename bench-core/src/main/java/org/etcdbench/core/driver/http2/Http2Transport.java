@@ -15,6 +15,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.OptionalInt;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -154,6 +155,10 @@ final class Http2Transport extends ChannelInboundHandlerAdapter {
   /** Whether a call that is sent now would get a stream at once. */
   boolean hasCapacity() {
     return !retired && !closed && wired().sender.hasCapacity();
+  }
+
+  OptionalInt streamLimit() {
+    return wired().sender.streamLimit();
   }
 
   /** The server's stream limit if it is currently reached, otherwise null. */

@@ -145,6 +145,11 @@ public final class PinnedChannel implements Http2Transport.Owner {
     }
   }
 
+  /** The server's limit on concurrent streams; empty without a limit or a connection. */
+  public OptionalInt streamLimit() {
+    return current == null ? OptionalInt.empty() : current.streamLimit();
+  }
+
   /** The server's limit on concurrent streams, if it ever delayed a call. Thread-safe. */
   public OptionalInt reachedStreamLimit() {
     Integer limit = reachedStreamLimit;

@@ -7,6 +7,7 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,11 @@ final class RequestSender {
   /** Whether a call would get a stream and not wait behind others for the connection's window. */
   boolean hasCapacity() {
     return streams.open() < maxStreams && connectionWindow > 0;
+  }
+
+  /** The peer's limit on concurrent streams; empty if there are too few stream IDs to reach it. */
+  OptionalInt streamLimit() {
+    return maxStreams < Peer.ALL_STREAMS ? OptionalInt.of((int) maxStreams) : OptionalInt.empty();
   }
 
   /** The peer's stream limit if it is currently reached, otherwise null. */

@@ -35,6 +35,7 @@ import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.run.internal.guard.GuardMonitor;
+import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.prefill.Prefill;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.PeriodicCompaction;
@@ -165,7 +166,7 @@ public final class ActiveLoad implements AutoCloseable {
     String leader = Elections.await(cluster.control(), time, () -> false).leader();
     ActiveLoad load = open(spec, driver.open(), monitor);
     try {
-      load.connect(members, leader, monitor.guards().learners());
+      load.connect(members, leader, monitor.guards());
       return load;
     } catch (ClusterException | InterruptedException | RuntimeException e) {
       load.close();
@@ -192,10 +193,14 @@ public final class ActiveLoad implements AutoCloseable {
   }
 
   /** Connects to the members that the scenario targets, and closes any earlier connections. */
-  public void connect(List<Endpoint> members, String leader, Set<String> learners)
+  public void connect(List<Endpoint> members, String leader, RunGuards guards)
       throws ClusterException, InterruptedException {
+    Set<String> learners = guards.learners();
     LearnerChecks.requireServed(scenario, learners);
-    connect(Pinning.assign(scenario.target(), members, leader, scenario.load().conns(), learners));
+    List<Endpoint> assigned =
+        Pinning.assign(scenario.target(), members, leader, scenario.load().conns(), learners);
+    LockWaiters.requireRoom(scenario, assigned, guards.cluster());
+    connect(assigned);
     if (scenario.operation().endsLeasesAtOnce()) {
       // a follower forwards each renewal to the leader over HTTP, which spreads the deadlines
       Endpoint renewer =

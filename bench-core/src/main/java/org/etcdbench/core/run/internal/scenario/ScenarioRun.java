@@ -393,7 +393,7 @@ final class ScenarioRun {
 
   private void connect(ActiveLoad load, Leadership leadership, RunGuards guards)
       throws ClusterException, InterruptedException {
-    load.connect(cluster.endpoints(), leadership.leader(), guards.learners());
+    load.connect(cluster.endpoints(), leadership.leader(), guards);
     pinned = load.pinned();
     listener.connected(Pinning.describe(pinned));
   }
