@@ -2,9 +2,9 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,30 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SystemTest
 class NginxIT {
   private static final int PUTS = 3_000;
-
-  /** One process, so that it leaves no workers behind. It writes only below its prefix. */
-  private static final String CONFIG =
-      """
-      daemon off;
-      master_process off;
-      pid nginx.pid;
-      error_log stderr;
-      events {}
-      http {
-        log_format calls '$connection $uri';
-        access_log calls.log calls;
-        client_body_temp_path body;
-        proxy_temp_path proxy;
-        fastcgi_temp_path fastcgi;
-        uwsgi_temp_path uwsgi;
-        scgi_temp_path scgi;
-        keepalive_requests %d;
-        server {
-          listen 127.0.0.1:%d http2;
-          location / { grpc_pass grpc://%s; }
-        }
-      }
-      """;
 
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;
@@ -94,10 +70,35 @@ class NginxIT {
 
   private Process start(Path program, int requestsPerConnection, int port, Endpoint member)
       throws IOException {
+    // One process, so that it leaves no workers behind. It writes only below its prefix.
     Files.writeString(
         directory.resolve("nginx.conf"),
         String.format(
-            Locale.ROOT, CONFIG, requestsPerConnection, port, member.uri().getAuthority()));
+            Locale.ROOT,
+            """
+      daemon off;
+      master_process off;
+      pid nginx.pid;
+      error_log stderr;
+      events {}
+      http {
+        log_format calls '$connection $uri';
+        access_log calls.log calls;
+        client_body_temp_path body;
+        proxy_temp_path proxy;
+        fastcgi_temp_path fastcgi;
+        uwsgi_temp_path uwsgi;
+        scgi_temp_path scgi;
+        keepalive_requests %d;
+        server {
+          listen 127.0.0.1:%d http2;
+          location / { grpc_pass grpc://%s; }
+        }
+      }
+      """,
+            requestsPerConnection,
+            port,
+            member.uri().getAuthority()));
     return new ProcessBuilder(program.toString(), "-p", directory.toString(), "-c", "nginx.conf")
         .redirectErrorStream(true)
         .redirectOutput(directory.resolve("nginx.log").toFile())
@@ -106,7 +107,7 @@ class NginxIT {
 
   private boolean listens(Process nginx, int port) throws IOException {
     assertThat(nginx.isAlive()).as("%s", Files.readString(directory.resolve("nginx.log"))).isTrue();
-    try (Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port)) {
+    try (Socket socket = new Socket(InetAddresses.forString("127.0.0.1"), port)) {
       return socket.isConnected();
     } catch (ConnectException notYet) {
       return false;

@@ -581,6 +581,7 @@ class ArchitectureTest {
           ".observe.probe",
           ".run",
           ".load",
+          ".load.internal",
           ".verdict",
           ".quota",
           ".cause",
@@ -614,7 +615,7 @@ class ArchitectureTest {
             "driver knows nothing else of core than [driver.coordination, driver.http2,"
                 + " driver.internal.calls, access.., affinity.., workload.., scenario..]",
             "cluster.binary.. knows nothing else of core than [time..]",
-            "record.. knows nothing else of core than [result, scenario..]",
+            "record.. knows nothing else of core than [result, result.internal, result.internal.histogram, scenario..]",
             "result knows nothing else of core than [result.internal.histogram, result.member.., scenario..]",
             "only time asks for the time and waits for it to pass",
             "nobody prints, and nobody ends the process",

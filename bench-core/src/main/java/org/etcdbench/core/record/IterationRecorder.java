@@ -44,6 +44,7 @@ public final class IterationRecorder {
    * @deprecated The order of the requests no longer matters; use the constructor.
    */
   @Deprecated(since = "0.1.0")
+  @SuppressWarnings("InlineMeSuggester") // the annotation is not a dependency of the product
   public static IterationRecorder inOrder() {
     return new IterationRecorder();
   }

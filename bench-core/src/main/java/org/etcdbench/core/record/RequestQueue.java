@@ -32,6 +32,7 @@ final class RequestQueue {
   }
 
   /** Adds a request. Recording thread only. */
+  @SuppressWarnings("EnumOrdinal") // the ordinal never leaves this queue
   void add(
       long tenths,
       Outcome outcome,

@@ -1,5 +1,6 @@
 package org.etcdbench.core.run.internal.load;
 
+import static java.util.Objects.requireNonNull;
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
 import com.google.common.collect.Iterators;
@@ -49,8 +50,8 @@ public final class LoadSeries {
   private static List<IntervalRecording> take(
       long second, PeekingIterator<IntervalRecording> rest) {
     List<IntervalRecording> taken = new ArrayList<>();
-    while (rest.hasNext() && rest.peek().second() <= second) {
-      IntervalRecording next = rest.next();
+    while (rest.hasNext() && requireNonNull(rest.peek()).second() <= second) {
+      IntervalRecording next = requireNonNull(rest.next());
       if (next.second() == second) {
         taken.add(next);
       }

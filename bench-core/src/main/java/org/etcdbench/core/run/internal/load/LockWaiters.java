@@ -13,7 +13,7 @@ import org.etcdbench.core.driver.Driver;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.TlsProvider;
-import org.etcdbench.core.driver.internal.StreamLimited;
+import org.etcdbench.core.driver.internal.calls.StreamLimited;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;

@@ -80,8 +80,9 @@ final class RunSeries {
 
     @Override
     public void write(SeriesPoint point, DataOutput to) throws IOException {
-      to.writeLong(point.at().getEpochSecond());
-      to.writeInt(point.at().getNano());
+      Instant at = point.at();
+      to.writeLong(at.getEpochSecond());
+      to.writeInt(at.getNano());
       to.writeUTF(point.source());
       to.writeByte(point.values().size());
       for (Map.Entry<SeriesColumn, Double> value : point.values().entrySet()) {

@@ -19,10 +19,10 @@ final class SavePoints {
   private final Time time;
   private volatile long nextNs;
 
-  /** A thread that saves. Closing it waits for a save in progress. */
-  interface Saver extends AutoCloseable {
-    @Override
-    void close();
+  /** A thread that saves. */
+  interface Saver {
+    /** Waits for a save in progress. */
+    void stop();
   }
 
   /** Counts the run's time from now. */

@@ -424,13 +424,15 @@ final class ScenarioRun {
             && team.share().workers() == 1
             && !scenario.operation().endsLeasesAtOnce();
     List<LoopResult> results;
-    try (SavePoints.Saver saver =
-        savePoints.duringIteration(() -> release(load, running, complete))) {
+    SavePoints.Saver saver = savePoints.duringIteration(() -> release(load, running, complete));
+    try {
       long startedNs = time.nanoTime();
       results = loop.run();
       if (step.kind() == Kind.MEASUREMENT) {
         measuredNs.add(Range.closed(startedNs - createdNs, time.nanoTime() - createdNs));
       }
+    } finally {
+      saver.stop();
     }
     compactions = new Compactions(load.compactions());
     if (step.kind() == Kind.WARMUP) {

@@ -1,4 +1,4 @@
-package org.etcdbench.core.driver.internal;
+package org.etcdbench.core.driver.internal.calls;
 
 import java.util.OptionalInt;
 
