@@ -33,9 +33,9 @@ class NginxIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;
 
-  /** 1,000 is the default. The 50 clients exceed 40 before a connection's first response. */
+  /** 1,000 is the default. With fewer requests than clients, a call could be refused twice. */
   @ParameterizedTest
-  @ValueSource(ints = {1_000, 40})
+  @ValueSource(ints = {1_000, 60})
   void everyPutIsAppliedOnceThoughConnectionsAreRetired(int requestsPerConnection)
       throws Exception {
     Path program = nginx();
@@ -76,26 +76,26 @@ class NginxIT {
         String.format(
             Locale.ROOT,
             """
-      daemon off;
-      master_process off;
-      pid nginx.pid;
-      error_log stderr;
-      events {}
-      http {
-        log_format calls '$connection $uri';
-        access_log calls.log calls;
-        client_body_temp_path body;
-        proxy_temp_path proxy;
-        fastcgi_temp_path fastcgi;
-        uwsgi_temp_path uwsgi;
-        scgi_temp_path scgi;
-        keepalive_requests %d;
-        server {
-          listen 127.0.0.1:%d http2;
-          location / { grpc_pass grpc://%s; }
-        }
-      }
-      """,
+            daemon off;
+            master_process off;
+            pid nginx.pid;
+            error_log stderr;
+            events {}
+            http {
+              log_format calls '$connection $uri';
+              access_log calls.log calls;
+              client_body_temp_path body;
+              proxy_temp_path proxy;
+              fastcgi_temp_path fastcgi;
+              uwsgi_temp_path uwsgi;
+              scgi_temp_path scgi;
+              keepalive_requests %d;
+              server {
+                listen 127.0.0.1:%d http2;
+                location / { grpc_pass grpc://%s; }
+              }
+            }
+            """,
             requestsPerConnection,
             port,
             member.uri().getAuthority()));

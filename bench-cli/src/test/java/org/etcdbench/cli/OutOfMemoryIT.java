@@ -72,7 +72,7 @@ class OutOfMemoryIT {
   }
 
   @Test
-  void finishesAMixOfAHundredCallsOnManyCpusWithASmallHeap() throws Exception {
+  void finishesAMixOfAHundredCallsOnManyCpus() throws Exception {
     StringBuilder tests =
         new StringBuilder(
             "  - load: 32/32\n    measurement: { iterations: 1, time: 20s }\n    mix:\n");

@@ -93,7 +93,7 @@ public interface RunListener {
   default void runWentWrong(Scenario scenario, int run, Cluster cluster) {}
 
   /**
-   * Called about twice a minute once a run has lasted a minute, on another thread.
+   * Called about twice a minute in a run of more than a minute, possibly on another thread.
    *
    * @param points the new points of the run's time series. They are provisional: {@link #observed}
    *     reports them again, unless the run is replaced.

@@ -1,4 +1,4 @@
-/** What a load reports while it is still running. Internal. */
+/** The partial results of a running load. Internal. */
 @NullMarked
 package org.etcdbench.core.load.internal;
 

@@ -33,7 +33,7 @@ final class SeriesReader {
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  /** What a decoder puts in place of bytes that it cannot decode. */
+  /** Replaces bytes that cannot be decoded. */
   private static final char UNDECODABLE = '\uFFFD';
 
   private final Path file;

@@ -107,7 +107,7 @@ public final class RunTask {
     return Optional.ofNullable(measured);
   }
 
-  /** What a long run had saved when it failed; empty for any other run. */
+  /** The last save of a long run that failed; empty for any other run. */
   public Optional<MeasuredRun> savedBeforeFailure() {
     return measured == null ? inProgress.saved(entry.scenario()) : Optional.empty();
   }

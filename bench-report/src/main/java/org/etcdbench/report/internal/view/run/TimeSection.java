@@ -61,7 +61,7 @@ final class TimeSection {
     return steps.isEmpty() ? section : section.opened();
   }
 
-  /** What the page shows of one row's series. */
+  /** The parts of one row's series that the page shows. */
   private record Reduced(Timeline timeline, TimeLines lines, TimeEvents events, RunSpreads spreads)
       implements PageSeries.Sink {
     @Override
