@@ -25,6 +25,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.internal.HeapReserve;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
@@ -71,6 +72,7 @@ abstract class GuardContract {
     SLOW_CLIENTS(Trouble.Kind.PROBE_LATENCY),
     LEADER_CHANGE(Trouble.Kind.LEADER_CHANGED),
     LOST_MEMBER(Trouble.Kind.MEMBER_LOST),
+    FULL_HEAP(Trouble.Kind.OUT_OF_MEMORY),
     LEARNER;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
@@ -138,6 +140,7 @@ abstract class GuardContract {
           case SLOW_CLIENTS -> this::yieldsToSlowClients;
           case LEADER_CHANGE -> this::noticesALeaderChange;
           case LOST_MEMBER -> this::noticesALostMember;
+          case FULL_HEAP -> this::stopsWhenMemoryRunsOut;
           case LEARNER -> this::sendsNothingToALearnerAndSavesTheResult;
         };
     check.execute();
@@ -277,6 +280,13 @@ abstract class GuardContract {
 
     requireStopUnlessObserving(
         outcome, follower + (observes ? " stopped responding" : " was lost"));
+  }
+
+  /** Any thread that runs out of memory gives up the reserve. */
+  private void stopsWhenMemoryRunsOut() throws Exception {
+    start(1);
+
+    requireStop(duringTheLoad("operation: put, target: all", ENDLESS, HeapReserve::giveUp), "-Xmx");
   }
 
   private void sendsNothingToALearnerAndSavesTheResult() throws Exception {
