@@ -25,6 +25,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 
 /**
  * The tests that run custom code: one for each operation, load and combination of parameters.
@@ -138,25 +139,14 @@ record OwnTests(
   private Scenario calls(String name, Code code, List<String> values, Scenario like) {
     Map<String, String> chosen = new LinkedHashMap<>();
     parameters.keySet().forEach(parameter -> chosen.put(parameter, values.get(chosen.size())));
-    return new Scenario(
-        like.members(),
-        DriverKind.OTHER,
-        Operation.CALL,
-        null,
-        Target.ALL,
-        code.blocking() ? withinThreadLimit(like.load()) : like.load(),
-        like.data(),
-        like.warmup(),
-        like.measurement(),
-        like.timeout(),
-        null,
-        null,
-        name,
-        null,
-        null,
-        like.database(),
-        chosen.isEmpty() ? null : ParameterText.format(chosen),
-        null);
+    return ScenarioBuilder.putsLike(like)
+        .driver(DriverKind.OTHER)
+        .operation(Operation.CALL)
+        .target(Target.ALL)
+        .load(code.blocking() ? withinThreadLimit(like.load()) : like.load())
+        .keys(name)
+        .variant(chosen.isEmpty() ? null : ParameterText.format(chosen))
+        .build();
   }
 
   private static Load withinThreadLimit(Load load) {

@@ -7,6 +7,9 @@ import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.ExistingKeys;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.internal.setting.ValueSize;
+import org.etcdbench.core.scenario.internal.setting.Values;
 
 /** Profile settings for one call of a mix. Only operation and share or rate are required. */
 record CallLayer(
@@ -33,13 +36,13 @@ record CallLayer(
         map.single("rate", PerNode::parse),
         map.single("keys", Values.text(Call.NAME, "a name of letters, digits, '-' and '_'")),
         map.single("phase", Values.text(Call.NAME, "the name of a phase")),
-        map.single("consistency", Values.oneOf(Consistency.class, Consistency::label)),
-        map.single("limit", Bounds.LIMIT),
+        map.single(Settings.CONSISTENCY),
+        map.single(Settings.LIMIT),
         ExistingKeysReader.read(map),
-        map.single("key-size", Bounds.KEY_SIZE),
-        map.single("value-size", ValueSize::parse),
+        map.single(Settings.KEY_SIZE),
+        map.single(Settings.VALUE_SIZE),
         map.single("key-space", PerNode::parse),
-        map.single("key-order", Values.oneOf(KeyOrder.class, KeyOrder::label)));
+        map.single(Settings.KEY_ORDER));
   }
 
   /** Creates a call from the short form, such as {@code range: 70}. */

@@ -1,38 +1,22 @@
 package org.etcdbench.core.profile;
 
-import java.time.Duration;
 import java.util.Optional;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 
-/** Profile settings for the compactions that accompany a load. */
-record CompactionLayer(Axis<Duration> interval, Axis<Long> keep) {
-  static CompactionLayer read(Section section) {
-    return new CompactionLayer(
-        section.single(
-            "compact-interval",
-            (name, text) -> new PeriodicCompaction(Values.duration(name, text), 0).interval()),
-        section.single(
-            "compact-keep",
-            (name, text) ->
-                new PeriodicCompaction(
-                        PeriodicCompaction.SHORTEST_INTERVAL, Values.whole(name, text))
-                    .keptRevisions()));
-  }
+/** Interprets the settings of the compactions that accompany a load. */
+final class CompactionLayer {
+  private CompactionLayer() {}
 
-  CompactionLayer over(CompactionLayer below) {
-    return new CompactionLayer(interval.over(below.interval), keep.over(below.keep));
-  }
-
-  Optional<PeriodicCompaction> settings() {
-    return interval.plain().stream()
-        .findFirst()
-        .map(
-            pause ->
-                new PeriodicCompaction(
-                    pause, keep.only(PeriodicCompaction.DEFAULT_KEPT_REVISIONS)));
+  static Optional<PeriodicCompaction> settings(Layer layer) {
+    long kept = layer.get(Settings.COMPACT_KEEP).only(PeriodicCompaction.DEFAULT_KEPT_REVISIONS);
+    return layer
+        .get(Settings.COMPACT_INTERVAL)
+        .only(Optional.empty())
+        .map(pause -> new PeriodicCompaction(pause, kept));
   }
 
   /** Returns an error message if the scenario cannot be accompanied by its compactions. */

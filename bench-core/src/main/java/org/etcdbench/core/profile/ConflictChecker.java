@@ -19,6 +19,11 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
+import org.etcdbench.core.scenario.internal.setting.KeySpace;
+import org.etcdbench.core.scenario.internal.setting.ScenarioBounds;
+import org.etcdbench.core.scenario.internal.setting.Setting;
+import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.internal.setting.ValueSize;
 
 /** Finds settings of a scenario that are valid separately but conflict with each other. */
 final class ConflictChecker {
@@ -50,11 +55,11 @@ final class ConflictChecker {
     self.existingKeys(own);
     self.txnPuts(own);
     self.inTxn(own);
-    self.stm(own.stm());
+    self.stm(own);
     self.dependentKeys(own);
     self.lists();
     self.leases(own, entry);
-    self.watchers(own.watch());
+    self.watchers(own);
     self.serverPerMember();
     self.phasesExist();
   }
@@ -64,7 +69,7 @@ final class ConflictChecker {
       mixes(entry);
       return;
     }
-    if (!layer.operation().given()) {
+    if (!layer.get(Settings.OPERATION).given()) {
       problems.add(
           entry,
           "operation is missing; set it here or at the top level to one of: "
@@ -73,11 +78,11 @@ final class ConflictChecker {
     }
     requireOperation(
         Operation::hasConsistency,
-        own.consistency(),
+        own.get(Settings.CONSISTENCY),
         "consistency applies only to reads, and this scenario has none");
     requireOperation(
         Operation::hasLimit,
-        own.limit(),
+        own.get(Settings.LIMIT),
         "limit applies only to list, list-all and keys, and this scenario uses none of them");
   }
 
@@ -87,7 +92,7 @@ final class ConflictChecker {
       return;
     }
     SourceLocation place = layer.mix().calls().values().get(0).place().orLater(entry);
-    for (int nodes : layer.nodes().orDefault(1).plain()) {
+    for (int nodes : layer.get(Settings.NODES).orDefault(1).plain()) {
       try {
         var unused = layer.mix().mix(layer, Defaults.DATA, nodes);
       } catch (IllegalArgumentException e) {
@@ -107,8 +112,8 @@ final class ConflictChecker {
             .flatMap(phase -> phase.named().stream())
             .toList();
     layer.mix().calls().plain().forEach(call -> phaseExists("mix.phase", call.phase(), names));
-    phaseExists("rewatch", layer.watch().rewatch(), names);
-    phaseExists("housekeeping", layer.watch().housekeeping(), names);
+    phaseExists("rewatch", layer.get(Settings.REWATCH), names);
+    phaseExists("housekeeping", layer.get(Settings.HOUSEKEEPING), names);
   }
 
   private void phaseExists(String key, Axis<String> named, List<String> phases) {
@@ -125,33 +130,36 @@ final class ConflictChecker {
     }
   }
 
-  private void watchers(WatchLayer own) {
+  private void watchers(Layer own) {
     requireOperation(
         operation ->
             operation == Operation.WATCH || operation.makesEvent() || operation.usesUpKeys(),
-        own.watchers(),
+        own.get(Settings.WATCHERS),
         "watchers requires an operation that writes values, and this scenario has none");
     requireOperation(
         Operation::makesEvent,
-        own.apiServers(),
+        own.get(Settings.API_SERVERS),
         "api-servers requires an operation that updates keys, and this scenario has none");
-    if (layer.watch().apiServers().given()) {
+    if (layer.get(Settings.API_SERVERS).given()) {
       if (!layer.mix().calls().given()) {
-        own.apiServers()
+        own.get(Settings.API_SERVERS)
             .values()
             .forEach(one -> problems.add(one.place(), WatchLayer.NEEDS_RESOURCES));
       }
       return;
     }
-    own.housekeeping()
+    own.get(Settings.HOUSEKEEPING)
         .values()
         .forEach(
             one ->
                 problems.add(
                     one.place(),
                     "housekeeping requires api-servers; set their number, such as api-servers: 3"));
-    if (!layer.watch().watchers().given() && !layer.operation().plain().contains(Operation.WATCH)) {
-      Stream.concat(own.prevKv().values().stream(), own.rewatch().values().stream())
+    if (!layer.get(Settings.WATCHERS).given()
+        && !layer.get(Settings.OPERATION).plain().contains(Operation.WATCH)) {
+      Stream.concat(
+              own.get(Settings.PREV_KV).values().stream(),
+              own.get(Settings.REWATCH).values().stream())
           .forEach(
               one ->
                   problems.add(
@@ -161,10 +169,10 @@ final class ConflictChecker {
   }
 
   private void serverPerMember() {
-    if (!layer.watch().serverPerMember() || !layer.mix().calls().given()) {
+    if (!WatchLayer.serverPerMember(layer) || !layer.mix().calls().given()) {
       return;
     }
-    for (Located<Target> target : layer.target().values()) {
+    for (Located<Target> target : layer.get(Settings.TARGET).values()) {
       if (!target.value().equals(Target.ALL)) {
         problems.add(
             target.place(),
@@ -173,7 +181,7 @@ final class ConflictChecker {
                 + target.value().label());
       }
     }
-    for (Located<Integer> watchers : layer.watch().watchers().values()) {
+    for (Located<Integer> watchers : layer.get(Settings.WATCHERS).values()) {
       if (watchers.value() > 0) {
         problems.add(
             watchers.place(),
@@ -184,7 +192,7 @@ final class ConflictChecker {
   }
 
   private void requireOperation(Predicate<Operation> any, Axis<?> key, String message) {
-    Axis<Operation> operation = layer.operation();
+    Axis<Operation> operation = layer.get(Settings.OPERATION);
     boolean known = operation.given() && !operation.broken();
     boolean overridden = operation.values().stream().anyMatch(o -> o.place().overrides());
     if (known && !overridden && operation.plain().stream().noneMatch(any)) {
@@ -193,8 +201,9 @@ final class ConflictChecker {
   }
 
   private void target() {
-    for (Located<Target> target : layer.target().values()) {
-      for (Located<Integer> members : layer.members().orDefault(Defaults.MEMBERS).values()) {
+    for (Located<Target> target : layer.get(Settings.TARGET).values()) {
+      for (Located<Integer> members :
+          layer.get(Settings.MEMBERS).orDefault(Defaults.MEMBERS).values()) {
         SourceLocation place = target.place().orLater(members.place());
         int size = members.value();
         String label = target.value().label();
@@ -216,7 +225,7 @@ final class ConflictChecker {
   }
 
   private void load() {
-    if (layer.idleConns().only(false)) {
+    if (layer.get(Settings.IDLE_CONNS).only(false)) {
       return;
     }
     for (Located<Load> load : layer.load().loads()) {
@@ -340,10 +349,13 @@ final class ConflictChecker {
   }
 
   private void keys() {
-    for (Located<Integer> size : layer.keySize().orDefault(Defaults.KEY_SIZE).values()) {
-      for (Located<KeySpace> space : layer.keySpace().orDefault(Defaults.KEY_SPACE).values()) {
+    for (Located<Integer> size :
+        layer.get(Settings.KEY_SIZE).orDefault(Defaults.KEY_SIZE).values()) {
+      for (Located<KeySpace> space :
+          layer.get(Settings.KEY_SPACE).orDefault(Defaults.KEY_SPACE).values()) {
         try {
-          for (ValueSize values : layer.valueSize().orDefault(Defaults.VALUE_SIZE).plain()) {
+          for (ValueSize values :
+              layer.get(Settings.VALUE_SIZE).orDefault(Defaults.VALUE_SIZE).plain()) {
             var unused =
                 values.data(
                     size.value(), space.value().keys(size.value(), values), KeyOrder.SEQUENTIAL, 1);
@@ -360,7 +372,11 @@ final class ConflictChecker {
       if (layer.mix().calls().given()) {
         problems.add(keys.place(), "in a mix, set existing-keys on each call that reads them");
       }
-      Stream.of(own.keySize(), own.valueSize(), own.keySpace(), own.keyOrder())
+      Stream.of(
+              own.get(Settings.KEY_SIZE),
+              own.get(Settings.VALUE_SIZE),
+              own.get(Settings.KEY_SPACE),
+              own.get(Settings.KEY_ORDER))
           .flatMap(axis -> axis.values().stream())
           .forEach(
               one ->
@@ -373,20 +389,20 @@ final class ConflictChecker {
   private void txnPuts(Layer own) {
     requireOperation(
         Operation.TXN::equals,
-        own.txnPuts(),
+        own.get(Settings.TXN_PUTS),
         "txn-puts applies only to txn, and this scenario has none");
-    for (Located<Integer> puts : layer.txnPuts().values()) {
-      if (layer.mix().calls().given() || layer.watch().watchers().given()) {
+    for (Located<Integer> puts : layer.get(Settings.TXN_PUTS).values()) {
+      if (layer.mix().calls().given() || layer.get(Settings.WATCHERS).given()) {
         problems.add(puts.place(), "txn-puts cannot be combined with mix or watchers");
       }
     }
   }
 
-  private void stm(StmLayer own) {
-    for (Axis<?> key : own.axes()) {
+  private void stm(Layer own) {
+    for (Setting<?> setting : StmLayer.SETTINGS) {
       requireOperation(
           Operation.STM::equals,
-          key,
+          own.get(setting),
           "stm-keys, stm-writes, stm-isolation and stm-locker apply only to stm, and this scenario has none");
     }
   }
@@ -394,15 +410,19 @@ final class ConflictChecker {
   /** Checks the keys that only refine another key. */
   private void dependentKeys(Layer own) {
     boolean watched =
-        layer.watch().watchers().given() || layer.operation().plain().contains(Operation.WATCH);
-    requireKey(watched, own.watch().keys(), "watch-keys requires watchers, such as watchers: 100");
+        layer.get(Settings.WATCHERS).given()
+            || layer.get(Settings.OPERATION).plain().contains(Operation.WATCH);
     requireKey(
-        layer.watch().keys().given(),
-        own.watch().streams(),
+        watched,
+        own.get(Settings.WATCH_KEYS),
+        "watch-keys requires watchers, such as watchers: 100");
+    requireKey(
+        layer.get(Settings.WATCH_KEYS).given(),
+        own.get(Settings.WATCH_STREAMS),
         "watch-streams requires watch-keys, such as watch-keys: 1");
     requireKey(
-        layer.compaction().interval().given(),
-        own.compaction().keep(),
+        layer.get(Settings.COMPACT_INTERVAL).given(),
+        own.get(Settings.COMPACT_KEEP),
         "compact-keep requires compact-interval, such as compact-interval: 10s");
   }
 
@@ -421,22 +441,23 @@ final class ConflictChecker {
   private void leases(Layer own, SourceLocation entry) {
     requireOperation(
         Operation::hasLeases,
-        own.ttl(),
+        own.get(Settings.TTL),
         "ttl applies only to grant, keep-alive, lock, election, takeover and expiry; this scenario uses no leases");
     requireOperation(
         Operation::hasKeys,
-        own.keySpace(),
+        own.get(Settings.KEY_SPACE),
         "key-space does not apply to this scenario, which has no configurable keys");
     requireOperation(
         Operation::hasValues,
-        own.valueSize(),
+        own.get(Settings.VALUE_SIZE),
         "value-size does not apply to this scenario, which writes no values");
-    List<Operation> held = layer.operation().plain().stream().filter(Operation::hasLeases).toList();
+    List<Operation> held =
+        layer.get(Settings.OPERATION).plain().stream().filter(Operation::hasLeases).toList();
     if (held.isEmpty()) {
       return;
     }
     String name = held.get(0).label();
-    if (layer.driver().plain().contains(DriverKind.LOOPBACK)) {
+    if (layer.get(Settings.DRIVER).plain().contains(DriverKind.LOOPBACK)) {
       problems.add(
           entry, name + " requires an etcd cluster and cannot run with the loopback driver");
     }
@@ -460,14 +481,16 @@ final class ConflictChecker {
   /** Checks that a list fits in one response. */
   private void lists() {
     if (layer.existingKeys().given()
-        || layer.operation().plain().stream()
+        || layer.get(Settings.OPERATION).plain().stream()
             .noneMatch(one -> one.hasLimit() && one.readsValues())) {
       return;
     }
-    for (Located<Integer> limit : layer.limit().orDefault(Scenario.DEFAULT_LIMIT).values()) {
-      for (Located<ValueSize> size : layer.valueSize().orDefault(Defaults.VALUE_SIZE).values()) {
+    for (Located<Integer> limit :
+        layer.get(Settings.LIMIT).orDefault(Scenario.DEFAULT_LIMIT).values()) {
+      for (Located<ValueSize> size :
+          layer.get(Settings.VALUE_SIZE).orDefault(Defaults.VALUE_SIZE).values()) {
         try {
-          Bounds.list(limit.value(), size.value().maxBytes());
+          ScenarioBounds.list(limit.value(), size.value().maxBytes());
         } catch (IllegalArgumentException e) {
           problems.add(limit.place().orLater(size.place()), String.valueOf(e.getMessage()));
         }

@@ -2,90 +2,19 @@ package org.etcdbench.core.profile;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.internal.setting.Setting;
+import org.etcdbench.core.scenario.internal.setting.Setting.Form;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 
 /** The keys of a profile: which are allowed where, and which exclude each other. */
 final class Keys {
   /** Keys allowed in a {@code scenarios} entry, and at the top level as defaults. */
   static final List<String> SCENARIO =
-      List.of(
-          "operation",
-          "mix",
-          "mix-name",
-          "in-txn",
-          "nodes",
-          "consistency",
-          "limit",
-          "existing-keys",
-          "txn-puts",
-          "stm-keys",
-          "stm-writes",
-          "stm-isolation",
-          "stm-locker",
-          "ttl",
-          "watchers",
-          "watch-keys",
-          "watch-streams",
-          "prev-kv",
-          "rewatch",
-          "api-servers",
-          "housekeeping",
-          "compact-interval",
-          "compact-keep",
-          "target",
-          "load",
-          "conns",
-          "clients",
-          "idle-conns",
-          "rate",
-          "phases",
-          "arrival",
-          "max-in-flight",
-          "key-size",
-          "value-size",
-          "key-space",
-          "key-order",
-          "db-size",
-          "db-history",
-          "db-free",
-          "db-value-size",
-          "members",
-          "warmup",
-          "measurement",
-          "timeout",
-          "driver");
+      keys(setting -> setting.form() == Form.SCENARIO_VALUE || setting.form() == Form.SCENARIO_MAP);
 
-  /** Keys that are allowed only at the top level and can be overridden. */
-  private static final List<String> WHOLE =
-      List.of(
-          "runs",
-          "max-time",
-          "forks",
-          "fresh-members",
-          "seed",
-          "max-error-pct",
-          "generator-warmup",
-          "iteration-limit",
-          "stop-if",
-          "slo",
-          "events",
-          "member-cpus",
-          "pairing",
-          "peer-delay",
-          "peer-jitter",
-          "sync-delay",
-          "distance",
-          "leader");
-
-  static final List<String> TOP =
-      concat(
-          Stream.of(
-              List.of("name", "description"),
-              WHOLE,
-              List.of("size-runs", "etcd", "access", "observe"),
-              SCENARIO,
-              List.of("scenarios")));
-
+  static final List<String> TOP = concat(Stream.of(keys(setting -> true), List.of("scenarios")));
   static final List<String> LENGTH = List.of("iterations", "time", "requests", "total");
 
   static final List<String> WARMUP =
@@ -130,20 +59,7 @@ final class Keys {
   static final List<String> OVERRIDE =
       concat(
           Stream.of(
-              SCENARIO.stream()
-                  .filter(
-                      k ->
-                          !List.of(
-                                  "warmup",
-                                  "measurement",
-                                  "phases",
-                                  "rewatch",
-                                  "housekeeping",
-                                  "existing-keys",
-                                  "mix")
-                              .contains(k))
-                  .toList(),
-              WHOLE,
+              keys(Setting::overridable),
               inside("size-runs", SIZE_RUNS),
               inside("warmup", WARMUP),
               inside("measurement", LENGTH),
@@ -170,6 +86,10 @@ final class Keys {
           Set.of("measurement.time", "measurement.requests", "measurement.total");
       default -> Set.of(key);
     };
+  }
+
+  private static List<String> keys(Predicate<Setting<?>> wanted) {
+    return Settings.ALL.stream().filter(wanted).map(Setting::key).toList();
   }
 
   private static List<String> inside(String map, List<String> keys) {

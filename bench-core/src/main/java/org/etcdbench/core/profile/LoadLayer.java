@@ -2,6 +2,7 @@ package org.etcdbench.core.profile;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Arrival;
@@ -9,6 +10,8 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.internal.setting.Setting;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 
 /**
  * Profile settings for a closed or open load, as conns/clients pairs or as lists to combine.
@@ -25,6 +28,15 @@ record LoadLayer(
     Axis<Arrival> arrival,
     Axis<Integer> maxInFlight,
     boolean rated) {
+
+  static final Set<Setting<?>> SETTINGS =
+      Set.of(
+          Settings.LOAD,
+          Settings.CONNS,
+          Settings.CLIENTS,
+          Settings.RATE,
+          Settings.ARRIVAL,
+          Settings.MAX_IN_FLIGHT);
 
   static LoadLayer read(Section section, boolean callsHaveRates) {
     boolean rated =
@@ -46,13 +58,13 @@ record LoadLayer(
     section.exclude("clients", "phases");
     section.exclude("rate", "phases");
     return new LoadLayer(
-        section.axis("load", Values::load),
-        section.axis("conns", Bounds.CONNS),
-        section.axis("clients", Bounds.CLIENTS),
-        section.axis("rate", (name, text) -> new Rate.Constant(Bounds.RATE.parse(name, text))),
+        section.read(Settings.LOAD),
+        section.read(Settings.CONNS),
+        section.read(Settings.CLIENTS),
+        section.read(Settings.RATE),
         PhaseReader.read(section, rated),
-        section.axis("arrival", Values.oneOf(Arrival.class, Arrival::label)),
-        section.single("max-in-flight", Bounds.MAX_IN_FLIGHT),
+        section.read(Settings.ARRIVAL),
+        section.read(Settings.MAX_IN_FLIGHT),
         rated);
   }
 

@@ -5,13 +5,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
 import org.etcdbench.core.profile.Axis.Located;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.Identifiers;
+import org.etcdbench.core.scenario.internal.setting.Setting;
+import org.etcdbench.core.scenario.internal.setting.Settings;
+import org.etcdbench.core.scenario.internal.setting.ValueSize;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,16 +24,15 @@ import org.jspecify.annotations.Nullable;
  * @param calls the calls, with either rates or shares that add up to 100
  */
 record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
+  static final Set<Setting<?>> SETTINGS = Set.of(Settings.MIX_NAME, Settings.IN_TXN);
+
   private static final double ALL_PCT = 100;
   private static final double ROUNDING_PCT = 0.1;
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.,+ -]{0,199}");
 
   static MixLayer read(Section section) {
     section.exclude("operation", "mix");
-    Axis<String> name =
-        section.single(
-            "mix-name", Values.text(NAME, "letters, digits, spaces and any of - _ . , +"));
-    Axis<Boolean> inTxn = section.single("in-txn", Values::flag);
+    Axis<String> name = section.read(Settings.MIX_NAME);
+    Axis<Boolean> inTxn = section.read(Settings.IN_TXN);
     if (!section.has("mix")) {
       return new MixLayer(Axis.absent(), name, inTxn);
     }
@@ -122,7 +125,9 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
           new Call(
               operation,
               operation.hasConsistency()
-                  ? call.consistency().over(layer.consistency()).only(Defaults.CONSISTENCY)
+                  ? call.consistency()
+                      .over(layer.get(Settings.CONSISTENCY))
+                      .only(Defaults.CONSISTENCY)
                   : null,
               limit(call, operation, layer),
               own,
@@ -131,16 +136,15 @@ record MixLayer(Axis<CallLayer> calls, Axis<String> name, Axis<Boolean> inTxn) {
               call.phase().given() ? call.phase().only("") : null));
     }
     String called = name.given() ? name.only("") : null;
-    if (layer.nodes().given()) {
+    if (layer.get(Settings.NODES).given()) {
       // Only the name distinguishes mixes whose calls do not scale with the node count.
-      called =
-          (called == null ? "" : called + " with ") + nodes + (nodes == 1 ? " node" : " nodes");
+      called = Identifiers.mixWithNodes(called, nodes);
     }
     return new Mix(made, called, inTxn.only(false));
   }
 
   private static @Nullable Integer limit(CallLayer call, Operation operation, Layer layer) {
-    Axis<Integer> limit = call.limit().over(layer.limit());
+    Axis<Integer> limit = call.limit().over(layer.get(Settings.LIMIT));
     boolean unlimited = call.existingKeys().given() && !limit.given() && !operation.coversAllKeys();
     return operation.hasLimit() && !unlimited ? limit.only(Scenario.DEFAULT_LIMIT) : null;
   }

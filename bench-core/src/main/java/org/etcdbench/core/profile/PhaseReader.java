@@ -12,6 +12,8 @@ import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.internal.setting.ScenarioBounds;
+import org.etcdbench.core.scenario.internal.setting.Values;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +59,8 @@ final class PhaseReader {
     Axis<Duration> at = map.single("at", Values::duration);
     Axis<IterationLength.Time> time =
         map.single("time", (n, text) -> new IterationLength.Time(Values.duration(n, text)));
-    Axis<Double> rates = shapes.size() == 1 ? map.axis(shapes.get(0), Bounds.RATE) : Axis.absent();
+    Axis<Double> rates =
+        shapes.size() == 1 ? map.axis(shapes.get(0), ScenarioBounds.RATE) : Axis.absent();
     Axis<String> name = map.single("name", Values.text(Call.NAME, "letters, digits, '-' and '_'"));
     Map<String, Double> factors = factors(map);
     Optional<Duration> begins = map.whole(() -> begin(map, shapes, at.only(end)));

@@ -33,6 +33,7 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ShortestLease;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.WhatIf;
+import org.etcdbench.core.scenario.internal.setting.Values;
 
 /** Reads the top level of a profile's tree. */
 final class PlanReader {

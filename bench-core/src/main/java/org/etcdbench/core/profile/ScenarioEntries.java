@@ -15,6 +15,7 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 
 /** Merges each {@code scenarios} entry with the top level and expands it into scenarios. */
 final class ScenarioEntries {
@@ -174,9 +175,14 @@ final class ScenarioEntries {
   /** Rejects TTLs that etcd would silently raise to its minimum. */
   private void checkLeases(Duration shortest) {
     for (Entry entry : entries) {
-      for (Operation operation : entry.layer().operation().plain()) {
+      for (Operation operation : entry.layer().get(Settings.OPERATION).plain()) {
         if (operation.hasLeases()) {
-          entry.layer().ttl().orDefault(Scenario.defaultTtl(operation)).values().stream()
+          entry
+              .layer()
+              .get(Settings.TTL)
+              .orDefault(Scenario.defaultTtl(operation))
+              .values()
+              .stream()
               .filter(ttl -> ttl.value().compareTo(shortest) < 0)
               .findFirst()
               .ifPresent(

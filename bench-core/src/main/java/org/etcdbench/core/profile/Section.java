@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.etcdbench.core.scenario.internal.setting.Setting;
+import org.etcdbench.core.scenario.internal.setting.ValueParser;
 
 /** Reads typed values from one YAML map, recording errors as problems. */
 final class Section {
@@ -134,6 +136,11 @@ final class Section {
     }
   }
 
+  /** Reads a setting's value, or its list of values if it accepts one. */
+  <T> Axis<T> read(Setting<T> setting) {
+    return setting.acceptsList() ? axis(setting.key(), setting.parser()) : single(setting);
+  }
+
   /** Reads a single value or a non-empty list. */
   <T> Axis<T> axis(String key, ValueParser<T> parser) {
     if (node(key).orElse(null) instanceof ListNode list && list.items().isEmpty()) {
@@ -167,6 +174,10 @@ final class Section {
       throw new IllegalArgumentException(
           e.getMessage() + "; for several values, write [" + items + "]", e);
     }
+  }
+
+  <T> Axis<T> single(Setting<T> setting) {
+    return single(setting.key(), setting.parser());
   }
 
   /** Reads exactly one value. */

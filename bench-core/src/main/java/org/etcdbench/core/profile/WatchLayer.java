@@ -1,123 +1,64 @@
 package org.etcdbench.core.profile;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.scenario.ApiServers;
-import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.KeyWatches;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Watching;
-import org.etcdbench.core.scenario.internal.PerMemberServers;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** Profile settings for watchers and simulated API servers. */
-record WatchLayer(
-    Axis<Integer> watchers,
-    Axis<Boolean> prevKv,
-    Axis<String> rewatch,
-    Axis<ServerCount> apiServers,
-    Axis<String> housekeeping,
-    Axis<Integer> keys,
-    Axis<Integer> streams) {
+/** Interprets the settings of watchers and simulated API servers. */
+final class WatchLayer {
   static final String NEEDS_RESOURCES =
       "api-servers requires a mix whose calls all name their resource, such as keys: pods";
 
+  private WatchLayer() {}
+
+  static boolean serverPerMember(Layer layer) {
+    return layer.first(Settings.API_SERVERS).filter(count -> count.fixed() == null).isPresent();
+  }
+
   /**
-   * A value of {@code api-servers}.
+   * Returns the watch settings of an operation that makes events; empty if it has no watchers.
    *
-   * @param fixed null for one server on each voting member
+   * @param nodes the Kubernetes nodes that the load scales with; null if it does not
    */
-  record ServerCount(@Nullable Integer fixed) {
-    static ServerCount parse(String name, String text) {
-      if (Values.keyword(text).equals(PerMemberServers.VALUE)) {
-        return new ServerCount(null);
-      }
-      checkArgument(
-          Values.isWhole(text),
-          "%s must be a whole number or %s, got: '%s'",
-          name,
-          PerMemberServers.VALUE,
-          text);
-      return new ServerCount(new ApiServers(Values.count(name, text), null, null, null).count());
-    }
-  }
-
-  static WatchLayer read(Section section) {
-    return new WatchLayer(
-        section.axis("watchers", (name, text) -> Watching.by(Values.count(name, text)).watchers()),
-        section.single("prev-kv", Values::flag),
-        section.single("rewatch", Values.text(Call.NAME, "the name of a phase")),
-        section.single("api-servers", ServerCount::parse),
-        section.single("housekeeping", Values.text(Call.NAME, "the name of a phase")),
-        section.single(
-            "watch-keys", (name, text) -> new KeyWatches(Values.count(name, text), 1).keys()),
-        section.single(
-            "watch-streams",
-            (name, text) -> new KeyWatches(1, Values.count(name, text)).streams()));
-  }
-
-  WatchLayer over(WatchLayer below) {
-    return new WatchLayer(
-        watchers.over(below.watchers),
-        prevKv.over(below.prevKv),
-        rewatch.over(below.rewatch),
-        apiServers.over(below.apiServers),
-        housekeeping.over(below.housekeeping),
-        keys.over(below.keys),
-        streams.over(below.streams));
-  }
-
-  boolean serverPerMember() {
-    return apiServers.plain().stream().anyMatch(count -> count.fixed() == null);
-  }
-
-  /** Sets the numbers that depend on the cluster size, for which {@link #each} has placeholders. */
-  static Watching atSize(Watching watching, int voters) {
-    ApiServers servers = watching.apiServers();
-    if (servers == null || servers.perMember() == null) {
-      return watching;
-    }
-    return new Watching(
-        watching.watchers() == 0 ? 0 : voters,
-        watching.prevKv(),
-        watching.rewatch(),
-        null,
-        new ApiServers(voters, servers.nodes(), servers.housekeeping(), true),
-        watching.keyWatches());
-  }
-
-  /** Returns one configuration per watcher count; empty if no watchers are configured. */
-  List<Watching> each(Operation asked, @Nullable Integer nodes) {
-    ApiServers servers =
-        apiServers.given() && asked == Operation.MIX
-            ? new ApiServers(
-                Objects.requireNonNullElse(apiServers.only(new ServerCount(1)).fixed(), 1),
-                nodes,
-                housekeeping.given() ? housekeeping.only("") : null,
-                serverPerMember() ? true : null)
-            : null;
-    Axis<Integer> counts =
-        servers != null
-            ? watchers.orDefault(servers.count())
-            : asked == Operation.WATCH ? watchers.orDefault(Defaults.WATCHERS) : watchers;
-    return counts.plain().stream()
+  static Optional<Watching> settings(
+      Layer layer, Operation asked, @Nullable Integer nodes, int voters) {
+    Optional<ApiServers> servers =
+        layer
+            .first(Settings.API_SERVERS)
+            .filter(count -> asked == Operation.MIX)
+            .map(
+                count ->
+                    new ApiServers(
+                        Objects.requireNonNullElse(count.fixed(), voters),
+                        nodes,
+                        layer.first(Settings.HOUSEKEEPING).orElse(null),
+                        count.fixed() == null ? true : null));
+    return layer
+        .first(Settings.WATCHERS)
+        .or(() -> servers.map(ApiServers::count))
+        .or(() -> asked == Operation.WATCH ? Optional.of(Defaults.WATCHERS) : Optional.empty())
         .map(
             count ->
                 new Watching(
                     count,
-                    prevKv.only(servers != null),
-                    rewatch.given() ? rewatch.only("") : null,
+                    layer.get(Settings.PREV_KV).only(servers.isPresent()),
+                    layer.first(Settings.REWATCH).orElse(null),
                     null,
-                    servers,
-                    keys.given() && count > 0
-                        ? new KeyWatches(keys.only(1), streams.only(1))
-                        : null))
-        .toList();
+                    servers.orElse(null),
+                    count > 0 ? keyWatches(layer).orElse(null) : null));
+  }
+
+  private static Optional<KeyWatches> keyWatches(Layer layer) {
+    return layer
+        .first(Settings.WATCH_KEYS)
+        .map(keys -> new KeyWatches(keys, layer.get(Settings.WATCH_STREAMS).only(1)));
   }
 
   /** Returns an error message if the API server settings are missing or invalid. */

@@ -12,16 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.DriverKind;
-import org.etcdbench.core.scenario.Iterations;
-import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Phase;
-import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 
 /**
  * The properties that must match for two results or rows to be comparable.
@@ -127,47 +121,11 @@ public record Fingerprint(Map<String, String> items) {
   }
 
   private static Map<String, String> otherSettings(ScenarioResult row) {
-    Map<String, String> items = otherSettings(row.scenario());
+    Map<String, String> items = Settings.fingerprint(row.scenario());
     if (row.importedRow().isPresent()) {
       items.replaceAll((name, legal) -> EnvironmentKey.UNKNOWN);
     }
     return items;
-  }
-
-  private static Map<String, String> otherSettings(Scenario scenario) {
-    Map<String, String> items = new LinkedHashMap<>();
-    items.put("key_order", scenario.data().keyOrder().label());
-    items.put("seed", Long.toString(scenario.data().seed()));
-    items.put("warmup", text(scenario.warmup()));
-    items.put("measurement", text(scenario.measurement()));
-    items.put("timeout", scenario.timeout().toMillis() + "ms");
-    if (scenario.load() instanceof OpenLoad open) {
-      items.put("max_in_flight", Integer.toString(open.maxInFlight()));
-    }
-    if (!scenario.phases().isEmpty()) {
-      items.put(
-          "phases",
-          scenario.phases().stream().map(Fingerprint::text).collect(Collectors.joining(", ")));
-    }
-    scenario.mixed().ifPresent(mix -> items.put("mix_shares", mix.shares()));
-    scenario.watched().filter(Watching::prevKv).ifPresent(by -> items.put("prev_kv", "true"));
-    scenario
-        .apiServers()
-        .ifPresent(servers -> items.put("api_servers", Integer.toString(servers.count())));
-    scenario
-        .apiServers()
-        .map(ApiServers::housekeeping)
-        .ifPresent(phase -> items.put("housekeeping", phase));
-    scenario.watched().map(Watching::rewatch).ifPresent(phase -> items.put("rewatch", phase));
-    return items;
-  }
-
-  private static String text(Iterations iterations) {
-    return iterations.count() == 0 ? ABSENT : iterations.count() + " x " + iterations.length();
-  }
-
-  private static String text(Phase phase) {
-    return phase.label() + " at " + phase.at().toMillis() + "ms";
   }
 
   /** Hashes the scenarios, ignoring their order and the number of runs. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Objects;
 import org.etcdbench.core.internal.RangeEnd;
 import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.scenario.internal.Identifiers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +49,6 @@ public record ExistingKeys(String key, @Nullable String end, boolean prefix) {
 
   /** The keys as results name them: {@code foo}, {@code a to b} or {@code /registry/*}. */
   public String label() {
-    if (prefix) {
-      return key + "*";
-    }
-    return end == null ? key : key + " to " + end;
+    return Identifiers.of(this);
   }
 }

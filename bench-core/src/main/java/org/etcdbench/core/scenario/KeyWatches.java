@@ -1,7 +1,7 @@
 package org.etcdbench.core.scenario;
 
 import org.etcdbench.core.internal.Require;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.internal.Identifiers;
 
 /**
  * Watchers that each watch one key. The load draws a list of keys from its key space, in its key
@@ -29,6 +29,6 @@ public record KeyWatches(int keys, int streams) {
 
   /** Describes the settings in the name of a test. */
   public String label() {
-    return Units.count(keys, "watched key") + " on " + Units.count(streams, "stream");
+    return Identifiers.of(this);
   }
 }

@@ -1,7 +1,5 @@
 package org.etcdbench.core.scenario;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import org.etcdbench.core.scenario.internal.Identifiers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 public record Mix(List<Call> calls, @Nullable String name, @Nullable Boolean inTxn) {
   /** The largest number of calls. */
   public static final int MAX_CALLS = 100;
-
-  private static final MathContext DIGITS = new MathContext(3);
 
   /** Checks that calls are distinct, and that key creations and deletions balance. */
   public Mix {
@@ -130,22 +126,12 @@ public record Mix(List<Call> calls, @Nullable String name, @Nullable Boolean inT
 
   /** Returns the name, or else the shares, such as {@code 70% range, 20% txn, 10% put}. */
   public String label() {
-    return name == null ? shares() : name;
+    return Identifiers.of(this);
   }
 
   /** All calls with their shares. */
   public String shares() {
-    return calls.stream()
-        .map(call -> percent(share(call)) + " " + call.label() + only(call.phase()))
-        .collect(Collectors.joining(", ", "", inTxn == null ? "" : ", in transactions"));
-  }
-
-  private static String only(@Nullable String phase) {
-    return phase == null ? "" : " (" + phase + ")";
-  }
-
-  private static String percent(double share) {
-    return BigDecimal.valueOf(100 * share).round(DIGITS).stripTrailingZeros().toPlainString() + "%";
+    return Identifiers.shares(this);
   }
 
   /** Returns the first call of each distinct key set. */

@@ -2,6 +2,7 @@ package org.etcdbench.core.scenario;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a scenario's additional result rows, such as mix calls and watch events. */
@@ -72,24 +73,15 @@ final class Parts {
 
   private static Scenario part(
       Scenario whole, Call call, Load load, @Nullable Mix mix, @Nullable Watching watching) {
-    return new Scenario(
-        whole.members(),
-        whole.driver(),
-        call.operation(),
-        call.consistency(),
-        whole.target(),
-        load,
-        call.data(),
-        whole.warmup(),
-        whole.measurement(),
-        whole.timeout(),
-        call.limit(),
-        mix,
-        call.keys(),
-        whole.ttl(),
-        watching,
-        whole.database(),
-        whole.variant(),
-        whole.compaction());
+    return ScenarioBuilder.copyOf(whole)
+        .operation(call.operation())
+        .consistency(call.consistency())
+        .load(load)
+        .data(call.data())
+        .limit(call.limit())
+        .mix(mix)
+        .keys(call.keys())
+        .watching(watching)
+        .build();
   }
 }

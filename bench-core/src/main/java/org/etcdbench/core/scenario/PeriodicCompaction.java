@@ -2,6 +2,7 @@ package org.etcdbench.core.scenario;
 
 import java.time.Duration;
 import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.scenario.internal.Identifiers;
 
 /**
  * Compactions of the history of all keys, which accompany a load.
@@ -31,10 +32,6 @@ public record PeriodicCompaction(Duration interval, long keptRevisions) {
 
   /** Describes the settings in the name of a test. */
   public String label() {
-    return "compaction every "
-        + Durations.format(interval)
-        + " to the last "
-        + keptRevisions
-        + " revisions";
+    return Identifiers.of(this);
   }
 }

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.ParameterText;
 import org.etcdbench.core.internal.Require;
+import org.etcdbench.core.scenario.internal.Identifiers;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -288,59 +290,28 @@ public record Scenario(
 
   /** Returns a copy with another load and length. A new load drops phase-specific calls. */
   public Scenario with(Load other, Iterations otherWarmup, Iterations otherMeasurement) {
-    return new Scenario(
-        members,
-        driver,
-        operation,
-        consistency,
-        target,
-        other,
-        data,
-        otherWarmup,
-        otherMeasurement,
-        timeout,
-        limit,
-        mix == null || (!phases().isEmpty() && other.equals(load)) ? mix : mix.ofAllPhases(),
-        keys,
-        ttl,
-        watching,
-        database,
-        variant,
-        compaction);
+    return ScenarioBuilder.copyOf(this)
+        .load(other)
+        .warmup(otherWarmup)
+        .measurement(otherMeasurement)
+        .mix(mix == null || (!phases().isEmpty() && other.equals(load)) ? mix : mix.ofAllPhases())
+        .build();
   }
 
   /** Returns a copy with another initial database; null means an empty one. */
   public Scenario on(@Nullable Database other) {
-    return copyWith(data, mix, other);
+    return ScenarioBuilder.copyOf(this).database(other).build();
   }
 
   /** Returns a copy on an empty database, with each key set cut to about the given size. */
   public Scenario shrunkTo(long bytesPerSet) {
     int longestList = kinds().stream().mapToInt(kind -> kind.listed().orElse(1)).max().orElse(1);
     UnaryOperator<Data> cut = set -> set.cutTo(bytesPerSet, longestList);
-    return copyWith(cut.apply(data), mix == null ? null : mix.withData(cut), null);
-  }
-
-  private Scenario copyWith(Data keysAndValues, @Nullable Mix calls, @Nullable Database stored) {
-    return new Scenario(
-        members,
-        driver,
-        operation,
-        consistency,
-        target,
-        load,
-        keysAndValues,
-        warmup,
-        measurement,
-        timeout,
-        limit,
-        calls,
-        keys,
-        ttl,
-        watching,
-        stored,
-        variant,
-        compaction);
+    return ScenarioBuilder.copyOf(this)
+        .data(cut.apply(data))
+        .mix(mix == null ? null : mix.withData(cut))
+        .database(null)
+        .build();
   }
 
   /** The database that the members start with; empty if it holds only the test's own keys. */
@@ -550,38 +521,6 @@ public record Scenario(
    * m3-put-leader-c1x1-k8-v256-n10000-lean}.
    */
   public String id() {
-    StringBuilder id = new StringBuilder();
-    id.append('m').append(members).append('-').append(operation.label());
-    readConsistency().ifPresent(c -> id.append('-').append(c.label()));
-    id.append('-').append(target.label());
-    id.append("-c").append(loadId());
-    id.append("-k").append(data.keySizeBytes()).append("-v").append(data.valueSizes());
-    id.append("-n").append(data.keySpace());
-    if (keys != null) {
-      id.append('-').append(keys);
-    }
-    data.existingKeys()
-        .ifPresent(of -> id.append("-e").append(Integer.toHexString(of.label().hashCode())));
-    mixed().ifPresent(of -> id.append("-x").append(Integer.toHexString(of.label().hashCode())));
-    listed().ifPresent(keys -> id.append("-l").append(keys));
-    leases().ifPresent(lasting -> id.append("-t").append(lasting.toSeconds()));
-    watched().ifPresent(by -> id.append("-w").append(by.watchers()));
-    watched().map(Watching::watcher).ifPresent(one -> id.append('-').append(one.label()));
-    apiServers().ifPresent(servers -> id.append("-a").append(servers.count()));
-    stored().ifPresent(state -> id.append('-').append(state.id()));
-    if (variant != null) {
-      id.append("-y").append(Integer.toHexString(variant.hashCode()));
-    }
-    id.append('-').append(driver.label());
-    return id.toString();
-  }
-
-  private String loadId() {
-    if (load instanceof OpenLoad open) {
-      String rate = ScenarioKey.RATE.of(this).orElseThrow();
-      String phases = phases().isEmpty() ? "" : "x" + phases().size();
-      return open.conns() + "r" + rate + phases + (open.arrival() == Arrival.POISSON ? "p" : "");
-    }
-    return load.label().replace('/', 'x');
+    return Identifiers.of(this);
   }
 }

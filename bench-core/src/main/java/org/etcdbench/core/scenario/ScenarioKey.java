@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.etcdbench.core.scenario.internal.Identifiers;
 
 /** The scenario properties used by {@code compare --by}, JMH parameters and CSV columns. */
 public enum ScenarioKey {
@@ -110,8 +111,8 @@ public enum ScenarioKey {
       case LIMIT -> scenario.listed().map(limit -> Integer.toString(limit));
       case KEY_SET ->
           Optional.ofNullable(scenario.keys())
-              .or(() -> scenario.data().existingKeys().map(ExistingKeys::label));
-      case MIX -> scenario.mixed().map(Mix::label);
+              .or(() -> scenario.data().existingKeys().map(Identifiers::of));
+      case MIX -> scenario.mixed().map(Identifiers::of);
       case TTL -> scenario.leases().map(ttl -> Long.toString(ttl.toSeconds()));
       case WATCHERS -> scenario.watched().map(by -> Integer.toString(by.watchers()));
       case WATCHER -> scenario.watched().map(Watching::watcher).map(Watcher::label);

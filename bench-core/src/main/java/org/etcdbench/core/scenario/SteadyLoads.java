@@ -4,6 +4,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.etcdbench.core.scenario.internal.Identifiers;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the phases of an API server load into the constant load that other commands need. */
@@ -40,7 +42,7 @@ public final class SteadyLoads {
         heaviest,
         mix.name() == null || heaviest.name() == null
             ? mix.name()
-            : mix.name() + " in " + heaviest.name(),
+            : Identifiers.mixInPhase(mix.name(), heaviest.name()),
         SteadyLoads::enoughKeys,
         test.watchers());
   }
@@ -88,30 +90,17 @@ public final class SteadyLoads {
 
   private static Scenario with(Scenario test, Load load, Mix mix, int watchers) {
     ApiServers servers = test.apiServers().orElseThrow();
-    return new Scenario(
-        test.members(),
-        test.driver(),
-        test.operation(),
-        test.consistency(),
-        test.target(),
-        load,
-        test.data(),
-        test.warmup(),
-        test.measurement(),
-        test.timeout(),
-        test.limit(),
-        mix,
-        test.keys(),
-        test.ttl(),
-        new Watching(
-            watchers,
-            test.watched().orElseThrow().prevKv(),
-            null,
-            null,
-            new ApiServers(servers.count(), servers.nodes(), null, servers.perMember()),
-            null),
-        test.database(),
-        test.variant(),
-        test.compaction());
+    return ScenarioBuilder.copyOf(test)
+        .load(load)
+        .mix(mix)
+        .watching(
+            new Watching(
+                watchers,
+                test.watched().orElseThrow().prevKv(),
+                null,
+                null,
+                new ApiServers(servers.count(), servers.nodes(), null, servers.perMember()),
+                null))
+        .build();
   }
 }

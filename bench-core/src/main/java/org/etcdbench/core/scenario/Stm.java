@@ -3,7 +3,7 @@ package org.etcdbench.core.scenario;
 import java.util.Locale;
 import java.util.Objects;
 import org.etcdbench.core.internal.Require;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.scenario.internal.Identifiers;
 
 /**
  * A transaction of software transactional memory, as etcd's Go client runs it ({@code
@@ -97,11 +97,6 @@ public record Stm(int keys, int writes, Isolation isolation, Locker locker) {
 
   /** Describes the settings in the name of a test. */
   public String label() {
-    return Units.count(keys, "read")
-        + " and "
-        + Units.count(writes, "write")
-        + ", "
-        + isolation.label()
-        + (locks() ? ", " + locker.label() + " lock" : "");
+    return Identifiers.of(this);
   }
 }

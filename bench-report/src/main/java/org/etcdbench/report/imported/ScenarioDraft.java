@@ -33,6 +33,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a scenario from partially known keys. Not thread-safe. */
@@ -129,38 +130,41 @@ final class ScenarioDraft {
     Operation operation = constant(ScenarioKey.OPERATION, Operation.values(), Operation.PUT);
     boolean range = operation.hasConsistency() || known.containsKey(ScenarioKey.CONSISTENCY);
     boolean list = operation.hasLimit() || known.containsKey(ScenarioKey.LIMIT);
-    return new Scenario(
-        number(ScenarioKey.MEMBERS, ANY_MEMBERS),
-        constant(ScenarioKey.DRIVER, DriverKind.values(), DriverKind.OTHER),
-        operation,
-        range
-            ? constant(ScenarioKey.CONSISTENCY, Consistency.values(), Consistency.LINEARIZABLE)
-            : null,
-        get(ScenarioKey.TARGET).map(Target::of).orElse(Target.LEADER),
-        load(),
-        new Data(
-            number(ScenarioKey.KEY_SIZE, ANY_KEY_SIZE),
-            number(ScenarioKey.VALUE_SIZE, 0),
-            whole(ScenarioKey.KEY_SPACE, 1),
-            keyOrder,
-            0,
-            null,
-            null,
-            null,
-            null),
-        new Iterations(0, ANY_LENGTH),
-        new Iterations(1, ANY_LENGTH),
-        Duration.ofSeconds(1),
-        list ? number(ScenarioKey.LIMIT, Scenario.DEFAULT_LIMIT) : null,
-        operation == Operation.MIX
-            ? mix(get(ScenarioKey.MIX).orElse(""))
-            : get(ScenarioKey.MIX).map(ScenarioDraft::mix).orElse(null),
-        known.get(ScenarioKey.KEY_SET),
-        ttl(operation),
-        watching(),
-        database(),
-        variant(),
-        null);
+    return new ScenarioBuilder()
+        .members(number(ScenarioKey.MEMBERS, ANY_MEMBERS))
+        .driver(constant(ScenarioKey.DRIVER, DriverKind.values(), DriverKind.OTHER))
+        .operation(operation)
+        .consistency(
+            range
+                ? constant(ScenarioKey.CONSISTENCY, Consistency.values(), Consistency.LINEARIZABLE)
+                : null)
+        .target(get(ScenarioKey.TARGET).map(Target::of).orElse(Target.LEADER))
+        .load(load())
+        .data(
+            new Data(
+                number(ScenarioKey.KEY_SIZE, ANY_KEY_SIZE),
+                number(ScenarioKey.VALUE_SIZE, 0),
+                whole(ScenarioKey.KEY_SPACE, 1),
+                keyOrder,
+                0,
+                null,
+                null,
+                null,
+                null))
+        .warmup(new Iterations(0, ANY_LENGTH))
+        .measurement(new Iterations(1, ANY_LENGTH))
+        .timeout(Duration.ofSeconds(1))
+        .limit(list ? number(ScenarioKey.LIMIT, Scenario.DEFAULT_LIMIT) : null)
+        .mix(
+            operation == Operation.MIX
+                ? mix(get(ScenarioKey.MIX).orElse(""))
+                : get(ScenarioKey.MIX).map(ScenarioDraft::mix).orElse(null))
+        .keys(known.get(ScenarioKey.KEY_SET))
+        .ttl(ttl(operation))
+        .watching(watching())
+        .database(database())
+        .variant(variant())
+        .build();
   }
 
   private @Nullable String variant() {

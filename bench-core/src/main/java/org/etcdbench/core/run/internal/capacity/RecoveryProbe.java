@@ -28,8 +28,8 @@ import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 
@@ -106,25 +106,11 @@ public final class RecoveryProbe {
       return closedPerSec(length);
     }
     Scenario puts =
-        new Scenario(
-            scenario.members(),
-            ScenarioDrivers.builtIn(scenario),
-            Operation.PUT,
-            null,
-            scenario.target(),
-            scenario.load(),
-            REFERENCE_DATA,
-            scenario.warmup(),
-            scenario.measurement(),
-            scenario.timeout(),
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+        ScenarioBuilder.putsLike(scenario)
+            .driver(ScenarioDrivers.builtIn(scenario))
+            .data(REFERENCE_DATA)
+            .database(null)
+            .build();
     Workload workload = new Workload(puts, cluster.keyPrefix() + REFERENCE_KEYS);
     ActiveLoad.Spec spec =
         new ActiveLoad.Spec(puts, workload, 0, LoadWatch.NONE, plan.iterationLimit(), 0);

@@ -17,10 +17,10 @@ import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.core.workload.Workload;
 import org.slf4j.Logger;
@@ -52,34 +52,23 @@ public final class AuditedKeys {
             new Rate.Constant(Math.max(1, SHARE * load.warmupPerSec())),
             Arrival.POISSON,
             load.maxInFlight());
-    return new Scenario(
-        writes.members(),
-        ScenarioDrivers.builtIn(writes),
-        Operation.PUT,
-        null,
-        Target.ALL,
-        fewer,
-        new Data(
-            AuditRow.KEY_DIGITS,
-            writes.data().valueSizeBytes(),
-            AuditRow.KEY_SPACE,
-            KeyOrder.SEQUENTIAL,
-            writes.data().seed(),
-            null,
-            null,
-            null,
-            null),
-        writes.warmup(),
-        writes.measurement(),
-        writes.timeout(),
-        null,
-        null,
-        null,
-        null,
-        null,
-        writes.database(),
-        writes.parameters().isEmpty() ? writes.variant() : null,
-        null);
+    return ScenarioBuilder.putsLike(writes)
+        .driver(ScenarioDrivers.builtIn(writes))
+        .target(Target.ALL)
+        .load(fewer)
+        .data(
+            new Data(
+                AuditRow.KEY_DIGITS,
+                writes.data().valueSizeBytes(),
+                AuditRow.KEY_SPACE,
+                KeyOrder.SEQUENTIAL,
+                writes.data().seed(),
+                null,
+                null,
+                null,
+                null))
+        .variant(writes.parameters().isEmpty() ? writes.variant() : null)
+        .build();
   }
 
   static int number(byte[] key) {

@@ -1,4 +1,4 @@
-package org.etcdbench.core.profile;
+package org.etcdbench.core.scenario.internal.setting;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param minBytes the lower end of the range; null for a fixed size
  * @param maxBytes the upper end of the range, or the fixed size
  */
-record ValueSize(@Nullable Integer minBytes, int maxBytes) {
+public record ValueSize(@Nullable Integer minBytes, int maxBytes) {
   /** The size for operations that have no values. */
-  static final ValueSize NONE = new ValueSize(null, 0);
+  public static final ValueSize NONE = new ValueSize(null, 0);
 
   private static final Pattern RANGE = Pattern.compile("(.+?)\\s*\\.\\.\\s*(.+)");
 
-  static ValueSize of(Data data) {
+  public static ValueSize of(Data data) {
     return new ValueSize(data.leastValueBytes(), data.valueSizeBytes());
   }
 
-  static ValueSize parse(String name, String text) {
+  public static ValueSize parse(String name, String text) {
     Matcher range = RANGE.matcher(text);
     ValueSize size =
         range.matches()
@@ -33,7 +33,7 @@ record ValueSize(@Nullable Integer minBytes, int maxBytes) {
     return size;
   }
 
-  Data data(int keySizeBytes, long keySpace, KeyOrder order, long seed) {
+  public Data data(int keySizeBytes, long keySpace, KeyOrder order, long seed) {
     return new Data(keySizeBytes, maxBytes, keySpace, order, seed, minBytes, null, null, null);
   }
 }

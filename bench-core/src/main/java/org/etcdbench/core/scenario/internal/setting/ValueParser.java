@@ -1,8 +1,8 @@
-package org.etcdbench.core.profile;
+package org.etcdbench.core.scenario.internal.setting;
 
 /** Parses a scalar profile value. */
 @FunctionalInterface
-interface ValueParser<T> {
+public interface ValueParser<T> {
   /**
    * Parses one value.
    *

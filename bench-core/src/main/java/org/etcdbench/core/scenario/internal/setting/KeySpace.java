@@ -1,11 +1,11 @@
-package org.etcdbench.core.profile;
+package org.etcdbench.core.scenario.internal.setting;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.scenario.KeyOrder;
 
 /** The {@code key-space} setting: a key count, or the total size of keys and values. */
-sealed interface KeySpace {
+public sealed interface KeySpace {
   Pattern SIZE = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?)\\s?([MG])(i?)(?:B|(?<=i))");
 
   /** Returns the number of keys for the given key and value sizes. */
@@ -43,6 +43,6 @@ sealed interface KeySpace {
               + text
               + "'");
     }
-    return new Count(Bounds.KEY_SPACE.parse(name, text));
+    return new Count(ScenarioBounds.KEY_SPACE.parse(name, text));
   }
 }

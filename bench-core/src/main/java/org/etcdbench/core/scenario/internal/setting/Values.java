@@ -1,11 +1,13 @@
-package org.etcdbench.core.profile;
+package org.etcdbench.core.scenario.internal.setting;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,18 +19,18 @@ import org.etcdbench.core.scenario.Quantities;
 import org.etcdbench.core.scenario.Target;
 
 /** {@link ValueParser} implementations for common value types. */
-final class Values {
+public final class Values {
   private static final Pattern WHOLE = Pattern.compile("-?\\d+(_\\d+)*");
   private static final Pattern DECIMAL = Pattern.compile("-?\\d+(_\\d+)*(\\.\\d+)?");
   private static final Pattern LOAD = Pattern.compile("\\s*([^/\\s]+)\\s*/\\s*([^/\\s]+)\\s*");
 
   private Values() {}
 
-  static boolean isWhole(String text) {
+  public static boolean isWhole(String text) {
     return WHOLE.matcher(text).matches();
   }
 
-  static long whole(String name, String text) {
+  public static long whole(String name, String text) {
     checkArgument(isWhole(text), "%s must be a whole number, got: '%s'", name, text);
     try {
       return Long.parseLong(text.replace("_", ""));
@@ -38,11 +40,11 @@ final class Values {
     }
   }
 
-  static int count(String name, String text) {
+  public static int count(String name, String text) {
     return narrow(name, whole(name, text));
   }
 
-  static double decimal(String name, String text) {
+  public static double decimal(String name, String text) {
     if (!DECIMAL.matcher(text).matches()) {
       throw new IllegalArgumentException(
           name + " must be a plain number like 0.1 or 1000, got: '" + text + "'");
@@ -51,7 +53,7 @@ final class Values {
   }
 
   /** Parses a byte count with an optional unit. */
-  static int bytes(String name, String text) {
+  public static int bytes(String name, String text) {
     if (isWhole(text)) {
       return count(name, text);
     }
@@ -63,7 +65,24 @@ final class Values {
     return narrow(name, bytes.getAsLong());
   }
 
-  static Duration duration(String name, String text) {
+  /** Parses a byte count that can exceed 2 GiB. */
+  static long size(String name, String text) {
+    return Quantities.bytes(text)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    name + " must be a size like 256MiB or 2GiB, got: '" + text + "'"));
+  }
+
+  static int percent(String name, String text) {
+    if (!text.matches("\\d{1,3} ?%?")) {
+      throw new IllegalArgumentException(
+          name + " must be a whole percentage like 25%, got: '" + text + "'");
+    }
+    return Integer.parseInt(text.replace("%", "").strip());
+  }
+
+  public static Duration duration(String name, String text) {
     try {
       return Durations.parse(text);
     } catch (IllegalArgumentException e) {
@@ -72,11 +91,11 @@ final class Values {
   }
 
   /** Normalizes one of a key's fixed choices, in which letter case does not matter. */
-  static String keyword(String text) {
+  public static String keyword(String text) {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  static boolean flag(String name, String text) {
+  public static boolean flag(String name, String text) {
     return switch (keyword(text)) {
       case "true" -> true;
       case "false" -> false;
@@ -85,7 +104,7 @@ final class Values {
     };
   }
 
-  static boolean onOff(String name, String text) {
+  public static boolean onOff(String name, String text) {
     // YAML treats on and off as synonyms of true and false.
     return switch (keyword(text)) {
       case "on", "true" -> true;
@@ -96,7 +115,7 @@ final class Values {
   }
 
   /** Parses a {@code conns/clients} pair. */
-  static Load load(String name, String text) {
+  public static Load load(String name, String text) {
     Matcher matcher = LOAD.matcher(text);
     checkArgument(
         matcher.matches(), "%s must be conns/clients like 100/1000, got: '%s'", name, text);
@@ -104,18 +123,18 @@ final class Values {
   }
 
   /** Parses a case-insensitive role or a member name. */
-  static Target target(String text) {
+  public static Target target(String text) {
     String role = keyword(text);
     return List.of("leader", "followers", "all").contains(role) ? Target.of(role) : Target.of(text);
   }
 
   /** Returns a parser that matches enum constants by label, ignoring case. */
-  static <E extends Enum<E>> ValueParser<E> oneOf(Class<E> type, Function<E, String> label) {
+  public static <E extends Enum<E>> ValueParser<E> oneOf(Class<E> type, Function<E, String> label) {
     return oneOf(List.of(type.getEnumConstants()), label);
   }
 
   /** Returns a parser that matches the allowed values by label, ignoring case. */
-  static <E> ValueParser<E> oneOf(List<E> allowed, Function<E, String> label) {
+  public static <E> ValueParser<E> oneOf(List<E> allowed, Function<E, String> label) {
     return (name, text) ->
         allowed.stream()
             .filter(constant -> label.apply(constant).equalsIgnoreCase(text))
@@ -131,10 +150,33 @@ final class Values {
   }
 
   /** Returns a parser that accepts only text matching the pattern. */
-  static ValueParser<String> text(Pattern form, String meaning) {
+  public static ValueParser<String> text(Pattern form, String meaning) {
     return (name, text) -> {
       checkArgument(form.matcher(text).matches(), "%s must be %s, got: '%s'", name, meaning, text);
       return text;
+    };
+  }
+
+  /** Returns a parser that also validates each value, usually with a record's constructor. */
+  public static <T> ValueParser<T> checked(ValueParser<T> parser, Consumer<T> check) {
+    return (name, text) -> {
+      T value = parser.parse(name, text);
+      check.accept(value);
+      return value;
+    };
+  }
+
+  /** Returns a parser that also accepts {@code none}, so that a list can include the absence. */
+  static <T> ValueParser<Optional<T>> orNone(ValueParser<T> parser) {
+    return (name, text) -> {
+      try {
+        return keyword(text).equals(Setting.NONE)
+            ? Optional.empty()
+            : Optional.of(parser.parse(name, text));
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            e.getMessage() + "; to turn it off, write " + Setting.NONE, e);
+      }
     };
   }
 
