@@ -20,7 +20,7 @@ import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;

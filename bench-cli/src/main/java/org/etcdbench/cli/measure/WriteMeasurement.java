@@ -25,8 +25,8 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.text.BuiltInProfiles;
-import org.etcdbench.report.compare.internal.InvocationSpread;
-import org.etcdbench.report.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.pairing.InvocationError;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.scaleout.SpreadWrites;
 import org.etcdbench.report.summary.ResultCommand;
@@ -109,7 +109,7 @@ public final class WriteMeasurement {
         .ifPresent(saved -> Verbosity.always(session.err()).println("# Result: " + saved));
     int code = code(outcome.result());
     if (code == ExitCode.OK && outcome.directory().isPresent()) {
-      InvocationSpread.stealWarning(List.of(outcome.result()))
+      InvocationError.stealWarning(List.of(outcome.result()))
           .ifPresent(warning -> session.say("WARNING: " + warning));
       if (!outcome.result().valid()) {
         session.say(

@@ -11,8 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.compare.internal.InvocationSpread;
-import org.etcdbench.report.compare.internal.QuotaBoundary;
+import org.etcdbench.report.compare.internal.pairing.InvocationError;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 
@@ -92,12 +91,14 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
             metric.ifSupported(Measured.of(base.result)),
             metric.ifSupported(Measured.of(result)),
             null,
-            QuotaBoundary.WHY_NOT);
+            "only one of the two tests had a CPU quota");
       }
-      double logError = InvocationSpread.logError(base, this, metric);
+      boolean sameResult = source == base.source;
+      double logError =
+          InvocationError.logError(metric, base.result, result, sameResult, startSpreads);
       return logError > 0
           ? Difference.withError(metric, base.result, result, logError)
-          : Difference.of(metric, base.result, result, source == base.source);
+          : Difference.of(metric, base.result, result, sameResult);
     }
   }
 

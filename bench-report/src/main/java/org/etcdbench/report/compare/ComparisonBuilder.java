@@ -13,8 +13,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
-import org.etcdbench.report.compare.internal.ComparedKeys;
-import org.etcdbench.report.compare.internal.QuotaBoundary;
+import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.Results;
 
@@ -94,7 +93,7 @@ final class ComparisonBuilder {
       String label =
           Stream.concat(Stream.of(labels.of(first)), keys.otherParameters(first).stream())
               .collect(Collectors.joining(" "));
-      Group group = new Group(label, order.sort(QuotaBoundary.mark(alike, results), Row::value));
+      Group group = new Group(label, order.sort(markQuota(alike), Row::value));
       rejectDuplicates(group);
       groups.add(group);
     }
@@ -107,6 +106,19 @@ final class ComparisonBuilder {
             Collectors.groupingBy(
                 row -> keys.otherValues(row.result()), LinkedHashMap::new, Collectors.toList()))
         .values();
+  }
+
+  /** Marks the rows that had a CPU quota, if the group also has lighter loads, which get none. */
+  private List<Row> markQuota(List<Row> group) {
+    if (group.stream().allMatch(row -> row.result().scenario().saturates())) {
+      return group;
+    }
+    return group.stream().map(this::withQuota).toList();
+  }
+
+  private Row withQuota(Row row) {
+    boolean quota = Results.hasThroughputQuota(results.get(row.source()), row.result().scenario());
+    return new Row(row.value(), row.result(), row.source(), row.startSpreads(), quota);
   }
 
   private void rejectDuplicates(Group group) {

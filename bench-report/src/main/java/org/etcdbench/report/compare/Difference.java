@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.compare.internal.pairing.InvocationError;
 import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -88,7 +88,7 @@ public record Difference(
         base,
         other,
         scored ->
-            InvocationSpread.widened(
+            InvocationError.widened(
                 quotient(scored, base, other, false),
                 scores(scored, base),
                 scores(scored, other),

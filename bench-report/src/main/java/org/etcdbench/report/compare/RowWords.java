@@ -26,8 +26,8 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
-import org.etcdbench.report.compare.internal.AnySize;
-import org.etcdbench.report.compare.internal.ComparedKeys;
+import org.etcdbench.report.compare.internal.pairing.AnySize;
+import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
 import org.etcdbench.report.internal.StatedKeys;
 
 /**

@@ -10,8 +10,8 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.digits.RatioText;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -25,7 +25,12 @@ public final class SizeSentences {
   private SizeSentences(Comparison comparison) {
     this.comparison = comparison;
     this.differences = Differences.of(comparison);
-    this.words = RowWords.of(ImportMatching.naming(comparison), Set.of(ScenarioKey.MEMBERS));
+    List<ScenarioResult> naming =
+        comparison.groups().stream()
+            .map(group -> group.rows().stream().map(Comparison.Row::result).toList())
+            .flatMap(rows -> Results.preferMeasured(rows).stream())
+            .toList();
+    this.words = RowWords.of(naming, Set.of(ScenarioKey.MEMBERS));
   }
 
   /**

@@ -10,12 +10,12 @@ import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.Omission;
+import org.etcdbench.report.compare.internal.OtherWrites;
 import org.etcdbench.report.format.internal.export.AnswerJson;
 import org.etcdbench.report.format.internal.export.JsonFormat;
-import org.etcdbench.report.internal.CompletedRuns;
-import org.etcdbench.report.internal.OtherWrites;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.summary.Summary;
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.internal.scaleout.ClientFigure;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.SavedForecast;

@@ -6,7 +6,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.core.scenario.Scenario;
 
 /** Queries on the rows, runs and findings of results. */
 public final class Results {
@@ -14,10 +14,6 @@ public final class Results {
 
   public static Stream<ScenarioResult> rows(List<BenchResult> results) {
     return results.stream().flatMap(result -> result.scenarios().stream());
-  }
-
-  public static Stream<Comparison.Row> rows(Comparison comparison) {
-    return comparison.groups().stream().flatMap(group -> group.rows().stream());
   }
 
   public static Stream<RunResult> runs(BenchResult result) {
@@ -38,6 +34,22 @@ public final class Results {
   /** Whether the verdict of any row has a finding with this code. */
   public static boolean verdictHas(BenchResult result, Finding.Code code) {
     return result.scenarios().stream().anyMatch(row -> has(row.verdict().findings(), code));
+  }
+
+  /** Whether the test had a quota that lighter loads of its result do not get. */
+  public static boolean hasThroughputQuota(BenchResult result, Scenario test) {
+    return result
+        .environment()
+        .sharesOfMembers()
+        .filter(cpus -> cpus.throughputTestsOnly() && cpus.appliesTo(test))
+        .isPresent();
+  }
+
+  /** The rows that were not imported, or all rows if there are none. */
+  public static List<ScenarioResult> preferMeasured(List<ScenarioResult> rows) {
+    List<ScenarioResult> measured =
+        rows.stream().filter(row -> row.importedRow().isEmpty()).toList();
+    return measured.isEmpty() ? rows : measured;
   }
 
   /** Whether etcd-bench started the members on its own machine. */

@@ -23,10 +23,10 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.OtherWrites;
 import org.etcdbench.report.internal.LeaderLink;
 import org.etcdbench.report.internal.OtherProcesses;
-import org.etcdbench.report.internal.OtherWrites;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 

@@ -22,6 +22,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StoredTexts;
 import org.etcdbench.report.internal.Texts;
@@ -183,7 +184,7 @@ final class Caveats {
 
   private static Optional<String> idleClients(Comparison comparison) {
     DoubleSummaryStatistics idlePct =
-        Results.rows(comparison)
+        ComparedRows.of(comparison)
             .map(Comparison.Row::result)
             .filter(
                 row ->

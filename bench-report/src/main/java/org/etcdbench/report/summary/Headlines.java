@@ -16,8 +16,8 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.compare.internal.InvocationSpread;
-import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
@@ -110,7 +110,7 @@ final class Headlines {
             .map(one -> one.source().row().value())
             .collect(Collectors.toSet());
     boolean lacksWrites =
-        Results.rows(comparison).anyMatch(row -> row.result().scenario().writes())
+        ComparedRows.of(comparison).anyMatch(row -> row.result().scenario().writes())
             && sizesWithCost.size() < comparison.values().size() - 1;
     if (!effects.comparesSizes() || lacksWrites) {
       return Optional.empty();
@@ -140,7 +140,7 @@ final class Headlines {
 
   List<String> voters() {
     return FaultTolerance.voters(
-        comparison.values(), Results.rows(comparison).map(Comparison.Row::result).toList());
+        comparison.values(), ComparedRows.of(comparison).map(Comparison.Row::result).toList());
   }
 
   private boolean isCostOfSize(KeyFigure figure) {

@@ -10,7 +10,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.internal.run.Title;
 
@@ -42,11 +42,11 @@ final class ImportedChecks {
   /** The verdict of each test that has one, failures first. */
   static List<String> sentences(Comparison comparison) {
     List<Comparison.Row> rows =
-        Results.rows(comparison)
+        ComparedRows.of(comparison)
             .filter(row -> !verdicts(row.result()).isEmpty())
             .sorted(Comparator.comparing(row -> verdicts(row.result()).get(0), WORST_FIRST))
             .toList();
-    boolean alone = Results.rows(comparison).count() == 1;
+    boolean alone = ComparedRows.of(comparison).count() == 1;
     List<String> sentences = new ArrayList<>();
     rows.stream()
         .limit(MAX_TESTS)

@@ -19,9 +19,9 @@ import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.RunPairs;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.compare.internal.InvocationSpread;
-import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -77,7 +77,7 @@ final class KeyFigures {
   }
 
   private Stream<ScenarioResult> rows() {
-    return Results.rows(comparison).map(Comparison.Row::result);
+    return ComparedRows.of(comparison).map(Comparison.Row::result);
   }
 
   /** Excludes the parts of a mix, except for event delivery to the last watcher. */

@@ -17,6 +17,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.scaleout.IdenticalMembers;
 import org.etcdbench.report.summary.internal.run.MemberResources;
@@ -158,7 +159,7 @@ final class MachineEffects {
 
   /** Whether a quota that etcd-bench set determined the throughput of any row. */
   boolean limitedByOwnQuota() {
-    return Results.rows(comparison)
+    return ComparedRows.of(comparison)
         .anyMatch(row -> hadShare(row) && Bottlenecks.byQuota(row.result()));
   }
 

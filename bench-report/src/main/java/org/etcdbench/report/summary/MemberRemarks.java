@@ -8,7 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.internal.scaleout.StoppedRuns;
 import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.scaleout.LatencySplit;
@@ -66,7 +66,7 @@ record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanati
   /** The explanation needs valid tests, and would ask for the evidence that a stopped run has. */
   private List<String> slowMembers() {
     boolean named = explanation.sizes().stream().anyMatch(size -> !size.test().slow().isEmpty());
-    return StoppedRuns.slowMembers(Results.rows(comparison).map(Comparison.Row::result))
+    return StoppedRuns.slowMembers(ComparedRows.of(comparison).map(Comparison.Row::result))
         .filter(any -> !named)
         .map(List::of)
         .orElseGet(explanation::answer);

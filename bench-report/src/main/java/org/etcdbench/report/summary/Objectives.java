@@ -13,8 +13,8 @@ import org.etcdbench.core.result.internal.AuditRow;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.CompletedRuns;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
+import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -47,7 +47,7 @@ final class Objectives {
     List<Outcome> outcomes = new ArrayList<>();
     for (String value : comparison.values()) {
       List<Comparison.Row> rows =
-          Results.rows(comparison)
+          ComparedRows.of(comparison)
               .filter(row -> row.value().equals(value))
               .filter(row -> slo.appliesTo(row.result().scenario()))
               // the audit also writes to members that the user's tests avoid

@@ -8,8 +8,8 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.ResultNames;
-import org.etcdbench.report.internal.OtherWrites;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
+import org.etcdbench.report.compare.internal.OtherWrites;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Says how much other clients wrote during the results, and whether that differs between them. */
@@ -31,7 +31,7 @@ final class OtherTraffic {
   /** Such as {@code with 5 members}. */
   private static String name(int source, List<BenchResult> results, Comparison comparison) {
     List<String> values =
-        Results.rows(comparison)
+        ComparedRows.of(comparison)
             .filter(row -> row.source() == source)
             .map(Comparison.Row::value)
             .distinct()

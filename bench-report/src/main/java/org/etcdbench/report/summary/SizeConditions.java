@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.internal.sizing.LinkCeiling;
 
@@ -16,7 +16,7 @@ import org.etcdbench.report.summary.internal.sizing.LinkCeiling;
 record SizeConditions(Comparison comparison, MachineEffects effects, List<KeyFigure> figures) {
   /** Empty unless sizes were compared on local members. */
   List<String> sentences() {
-    if (!effects.comparesSizes() || !Results.rows(comparison).allMatch(effects::isLocal)) {
+    if (!effects.comparesSizes() || !ComparedRows.of(comparison).allMatch(effects::isLocal)) {
       return List.of();
     }
     Optional<String> link =

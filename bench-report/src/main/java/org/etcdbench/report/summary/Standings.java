@@ -16,7 +16,7 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.Standing.Badge;
 import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;

@@ -27,11 +27,12 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.ComparedRows;
+import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.QuotaBoundary;
 import org.etcdbench.report.compare.internal.SweptSetting;
-import org.etcdbench.report.internal.CompletedRuns;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.StatedKeys;
 import org.etcdbench.report.internal.Texts;
@@ -92,7 +93,7 @@ final class Summarizer {
   }
 
   private Stream<ScenarioResult> rows() {
-    return Results.rows(comparison).map(Comparison.Row::result);
+    return ComparedRows.of(comparison).map(Comparison.Row::result);
   }
 
   Summary summary() {
@@ -113,7 +114,8 @@ final class Summarizer {
             testOf);
     String sufficient =
         results.size() == 1
-            ? KubernetesAnswer.of(Results.rows(comparison).toList(), results.get(0).environment())
+            ? KubernetesAnswer.of(
+                ComparedRows.of(comparison).toList(), results.get(0).environment())
             : "";
     String onlyMeasured = SeparateMachines.onlyMeasured(keyFigures, figures);
     Headline key =
@@ -495,7 +497,7 @@ final class Summarizer {
 
   private int notes() {
     return (int)
-        Results.rows(ofStored)
+        ComparedRows.of(ofStored)
             .map(Comparison.Row::result)
             .flatMap(Results::findings)
             .filter(finding -> !finding.invalidates())

@@ -8,7 +8,7 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.internal.run.Title;
@@ -44,7 +44,7 @@ record UndecidedConclusion(
 
   private boolean unchanged() {
     return ofTests.stream().allMatch(one -> one.decision() == Change.Kind.SAME)
-        && Results.rows(comparison)
+        && ComparedRows.of(comparison)
             .flatMap(row -> differences.of(row).stream())
             .map(Change::of)
             .noneMatch(Change::significant);

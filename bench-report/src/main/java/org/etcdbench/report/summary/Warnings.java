@@ -12,7 +12,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.InvocationSpread;
+import org.etcdbench.report.compare.internal.pairing.InvocationError;
 import org.etcdbench.report.internal.OtherProcesses;
 import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
@@ -38,7 +38,7 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
         .ifPresent(warnings::add);
     firstWith(Finding.Code.GENERATOR_COMPILING, answer.timed()).ifPresent(warnings::add);
     OtherProcesses.warning(results, answer.all()::contains).ifPresent(warnings::add);
-    InvocationSpread.stealWarning(results).ifPresent(warnings::add);
+    InvocationError.stealWarning(results).ifPresent(warnings::add);
     sentence(Finding.Code.SHARED_TLS_PORT).filter(any -> portMatters()).ifPresent(warnings::add);
     Stream.of(
             Finding.Code.NOT_COMPACTED,

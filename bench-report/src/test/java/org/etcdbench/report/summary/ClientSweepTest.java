@@ -14,9 +14,9 @@ import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.compare.internal.QuotaBoundary;
 import org.etcdbench.report.compare.internal.SweptSetting;
-import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
@@ -128,7 +128,7 @@ class ClientSweepTest {
 
   private static List<String> valuesWithRatio(Comparison comparison) {
     Differences differences = Differences.of(comparison);
-    return Results.rows(comparison)
+    return ComparedRows.of(comparison)
         .filter(row -> differences.of(row).stream().anyMatch(one -> one.estimate().isPresent()))
         .map(Comparison.Row::value)
         .toList();

@@ -11,8 +11,9 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
-import org.etcdbench.report.compare.internal.KnownKeys.Relation;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
+import org.etcdbench.report.compare.internal.pairing.KnownKeys;
+import org.etcdbench.report.compare.internal.pairing.KnownKeys.Relation;
 
 /**
  * Finds the groups of other results that may describe the same test as a group, given that some
@@ -30,7 +31,7 @@ final class Counterparts {
   private final List<ScenarioKey> exactKeys;
 
   Counterparts(Comparison comparison) {
-    List<Row> rows = Results.rows(comparison).toList();
+    List<Row> rows = ComparedRows.of(comparison).toList();
     keys = ComparedKeys.of(comparison.key(), rows.stream().map(Row::result).toList()).others();
     rows.forEach(row -> known.put(row, KnownKeys.of(row.result())));
     exactKeys =

@@ -13,7 +13,8 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
-import org.etcdbench.report.compare.internal.KnownKeys.Relation;
+import org.etcdbench.report.compare.internal.pairing.KnownKeys;
+import org.etcdbench.report.compare.internal.pairing.KnownKeys.Relation;
 
 /**
  * What limits a comparison with imported rows. Their fingerprints are unknown, so they cannot be

@@ -50,7 +50,7 @@ public final class ImportMatching {
       groups.addAll(joined);
     }
     IdentityHashMap<Row, Integer> positions = new IdentityHashMap<>();
-    Results.rows(exact).forEach(row -> positions.put(row, positions.size()));
+    ComparedRows.of(exact).forEach(row -> positions.put(row, positions.size()));
     groups.sort(
         Comparator.comparingInt(
             group ->
@@ -113,9 +113,6 @@ public final class ImportMatching {
   }
 
   private static List<ScenarioResult> naming(Group group) {
-    List<ScenarioResult> all = group.rows().stream().map(Row::result).toList();
-    List<ScenarioResult> measured =
-        all.stream().filter(row -> row.importedRow().isEmpty()).toList();
-    return measured.isEmpty() ? all : measured;
+    return Results.preferMeasured(group.rows().stream().map(Row::result).toList());
   }
 }

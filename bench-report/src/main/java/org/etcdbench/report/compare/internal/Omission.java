@@ -13,8 +13,8 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
+import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
 import org.etcdbench.report.internal.Groups;
-import org.etcdbench.report.internal.Results;
 
 /**
  * A row that a comparison does not compare with any other.
@@ -67,7 +67,7 @@ public record Omission(int source, ScenarioResult row, Reason reason, List<Scena
     for (int source = 0; key != null && source < results.size(); source++) {
       int own = source;
       Set<ScenarioResult> included = Sets.newIdentityHashSet();
-      Results.rows(comparison)
+      ComparedRows.of(comparison)
           .filter(row -> row.source() == own)
           .forEach(row -> included.add(row.result()));
       for (ScenarioResult row : results.get(source).scenarios()) {

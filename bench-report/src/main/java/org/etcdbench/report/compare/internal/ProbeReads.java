@@ -13,6 +13,7 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
+import org.etcdbench.report.compare.internal.pairing.InvocationError;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 
@@ -117,7 +118,7 @@ public record ProbeReads(
         RatioEstimate.ofFigures(
             RatioEstimate.Design.UNPAIRED, otherNs / baseNs, meansNs(base), meansNs(row));
     RatioEstimate ratio =
-        InvocationSpread.widened(
+        InvocationError.widened(
             ofRuns,
             meansNs(base),
             meansNs(row),

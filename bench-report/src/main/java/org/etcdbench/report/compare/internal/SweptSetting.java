@@ -7,8 +7,9 @@ import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.pairing.AnySize;
+import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
 import org.etcdbench.report.internal.Groups;
-import org.etcdbench.report.internal.Results;
 
 /**
  * A numeric setting that tests vary in enough steps for a curve.
@@ -41,7 +42,7 @@ public record SweptSetting(ScenarioKey key, List<List<Comparison.Row>> tests) {
 
   private static SweptSetting over(ScenarioKey key, Comparison comparison) {
     List<Comparison.Row> rows =
-        Results.rows(comparison)
+        ComparedRows.of(comparison)
             .filter(row -> !row.result().scenario().partOfAnother() && number(key, row).isPresent())
             .toList();
     List<ScenarioKey> others =

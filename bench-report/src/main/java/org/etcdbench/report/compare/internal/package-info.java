@@ -1,4 +1,7 @@
-/** Decides which rows are compared with each other, and why others are not. Internal. */
+/**
+ * Works on a finished comparison: joins imported rows, explains omitted ones, and qualifies its
+ * ratios. Internal.
+ */
 @NullMarked
 package org.etcdbench.report.compare.internal;
 

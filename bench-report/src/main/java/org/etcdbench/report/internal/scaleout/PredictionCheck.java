@@ -15,8 +15,8 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.InvocationSpread;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
+import org.etcdbench.report.compare.internal.pairing.InvocationError;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
@@ -76,7 +76,7 @@ public record PredictionCheck(
   /** Returns a copy that allows for the variation that a comparison was given. */
   public PredictionCheck in(Comparison comparison) {
     Map<String, Double> given =
-        Results.rows(comparison).map(Comparison.Row::startSpreads).findFirst().orElse(Map.of());
+        ComparedRows.of(comparison).map(Comparison.Row::startSpreads).findFirst().orElse(Map.of());
     return new PredictionCheck(load, change, predicted, measured, actual, clients, given);
   }
 
@@ -87,7 +87,7 @@ public record PredictionCheck(
             .map(
                 estimate ->
                     estimate
-                        .withError(InvocationSpread.ofOne(startSpreads, metric))
+                        .withError(InvocationError.ofOne(startSpreads, metric))
                         .interval95(value))
             .filter(own -> own.low() <= range.high() && range.low() <= own.high())
             .isPresent();

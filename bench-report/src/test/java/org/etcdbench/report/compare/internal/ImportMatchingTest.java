@@ -10,7 +10,6 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.imported.ImportedSamples;
-import org.etcdbench.report.internal.Results;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +30,7 @@ class ImportMatchingTest {
   }
 
   private static List<Double> comparedRates(List<BenchResult> results) {
-    return Results.rows(ImportMatching.by(BY_RESULT, results).shared())
+    return ComparedRows.of(ImportMatching.by(BY_RESULT, results).shared())
         .filter(row -> row.result().importedRow().isPresent())
         .map(row -> row.result().okPerSec())
         .toList();

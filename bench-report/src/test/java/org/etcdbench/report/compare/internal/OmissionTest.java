@@ -83,7 +83,7 @@ class OmissionTest {
     List<Omission> omissions = Omission.of(comparison, results);
     List<ScenarioResult> accounted =
         Stream.concat(
-                Results.rows(comparison.shared()).map(Comparison.Row::result),
+                ComparedRows.of(comparison.shared()).map(Comparison.Row::result),
                 omissions.stream().map(Omission::row))
             .toList();
     Set<ScenarioResult> missing = Sets.newIdentityHashSet();

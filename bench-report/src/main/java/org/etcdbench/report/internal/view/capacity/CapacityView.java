@@ -14,7 +14,7 @@ import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.OtherWrites;
+import org.etcdbench.report.compare.internal.OtherWrites;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;

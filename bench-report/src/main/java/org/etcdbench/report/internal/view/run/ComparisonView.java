@@ -7,7 +7,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.ResultNames;
 import org.etcdbench.report.compare.SizeSentence;
 import org.etcdbench.report.compare.SizeSentences;
-import org.etcdbench.report.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.compare.internal.AnySize;
+import org.etcdbench.report.compare.internal.pairing.AnySize;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
 import org.jspecify.annotations.Nullable;

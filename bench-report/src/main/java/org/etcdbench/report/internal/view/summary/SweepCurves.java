@@ -13,9 +13,9 @@ import org.etcdbench.report.chart.CurveChart;
 import org.etcdbench.report.chart.Unit;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.compare.internal.QuotaBoundary;
 import org.etcdbench.report.compare.internal.SweptSetting;
 import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -150,6 +150,6 @@ public final class SweepCurves {
         figure,
         runs.getMin(),
         runs.getMax(),
-        QuotaBoundary.limits(results.get(row.source()), test.scenario()));
+        Results.hasThroughputQuota(results.get(row.source()), test.scenario()));
   }
 }

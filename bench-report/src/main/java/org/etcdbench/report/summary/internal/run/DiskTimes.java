@@ -9,7 +9,7 @@ import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
 
 /** Reports the WAL sync time of a shared disk under write load, for each cluster size. */
 public final class DiskTimes {
@@ -32,7 +32,7 @@ public final class DiskTimes {
   /** The median sync time over all tests that write. */
   private static Optional<Double> typicalMs(Comparison comparison, String value) {
     List<Double> times =
-        Results.rows(comparison)
+        ComparedRows.of(comparison)
             .filter(row -> row.value().equals(value))
             .map(Comparison.Row::result)
             .filter(row -> row.scenario().writes())

@@ -10,7 +10,7 @@ import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.internal.Texts;
 
 /** Builds the title of a summary. */
@@ -65,7 +65,7 @@ public final class Title {
   public static String members(Comparison comparison) {
     String size =
         Texts.common(
-            Results.rows(comparison)
+            ComparedRows.of(comparison)
                 .flatMap(row -> row.result().key(ScenarioKey.MEMBERS).stream()));
     return size.isEmpty() ? "" : Units.count(Long.parseLong(size), "member");
   }
@@ -84,7 +84,7 @@ public final class Title {
   /** The name of the mix, if all tests belong to the same named mix. */
   private static String mix(Comparison comparison) {
     return Texts.common(
-        Results.rows(comparison)
+        ComparedRows.of(comparison)
             .map(
                 row ->
                     row.result()

@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal;
+package org.etcdbench.report.compare.internal;
 
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +16,7 @@ import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.verdict.DatabaseChecks;
 import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.internal.Results;
 
 /**
  * Leaves out the run that was stopped to protect other clients, so that the earlier runs of its

@@ -1,4 +1,4 @@
-package org.etcdbench.report.compare.internal;
+package org.etcdbench.report.compare.internal.pairing;
 
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -84,7 +84,7 @@ public record KnownKeys(
    * etcd's {@code benchmark} writes a single key by default, and profiles write many. Either way,
    * each put adds one revision.
    */
-  boolean mayDiffer(ScenarioKey key) {
+  public boolean mayDiffer(ScenarioKey key) {
     return key == ScenarioKey.KEY_SPACE
         && Operation.PUT.label().equals(values.get(ScenarioKey.OPERATION));
   }

@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal;
+package org.etcdbench.report.compare.internal;
 
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +50,7 @@ public record OtherWrites(double perSec, double ownPerSec) {
             source ->
                 of(
                     results.get(source),
-                    Results.rows(comparison)
+                    ComparedRows.of(comparison)
                         .filter(row -> row.source() == source)
                         .map(Comparison.Row::result)
                         .toList()))

@@ -1,4 +1,4 @@
-package org.etcdbench.report.compare.internal;
+package org.etcdbench.report.compare.internal.pairing;
 
 import java.util.Optional;
 import org.etcdbench.core.result.ScenarioResult;

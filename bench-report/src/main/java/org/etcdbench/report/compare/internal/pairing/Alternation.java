@@ -1,4 +1,4 @@
-package org.etcdbench.report.compare.internal;
+package org.etcdbench.report.compare.internal.pairing;
 
 import java.util.List;
 import java.util.stream.IntStream;
