@@ -8,7 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Scenario;
-import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.summary.Summary;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

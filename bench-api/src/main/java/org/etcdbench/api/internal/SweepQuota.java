@@ -9,8 +9,8 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.internal.QuotaBoundary;
-import org.etcdbench.report.internal.Groups;
 
 /** Warns before a sweep over clients in which {@code member-cpus: equal} limits only some tests. */
 public final class SweepQuota {

@@ -8,7 +8,7 @@ import org.etcdbench.core.result.internal.RequestKind;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 
 /** Warns of loads whose connections can all fail while a quorum keeps serving. */

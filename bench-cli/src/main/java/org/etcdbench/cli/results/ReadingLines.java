@@ -3,9 +3,9 @@ package org.etcdbench.cli.results;
 import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.format.terminal.Wrap;
 import org.etcdbench.report.imported.internal.TableReading;
-import org.etcdbench.report.internal.Groups;
 
 /** Shows how imported tables were read, in lines for standard error. */
 final class ReadingLines {

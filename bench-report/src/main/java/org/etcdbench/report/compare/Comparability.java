@@ -21,7 +21,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
-import org.etcdbench.report.internal.TlsChange;
+import org.etcdbench.report.common.internal.TlsChange;
 
 /**
  * Checks whether rows of different results are comparable: their fingerprints must match except for

@@ -26,9 +26,9 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
+import org.etcdbench.report.common.internal.StatedKeys;
 import org.etcdbench.report.compare.internal.pairing.AnySize;
 import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
-import org.etcdbench.report.internal.StatedKeys;
 
 /**
  * Names scenarios in words: {@code linearizable reads over all members at 100 clients}. Settings

@@ -24,7 +24,7 @@ import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.WatchLag;
 import org.etcdbench.core.result.WriteAudit;
-import org.etcdbench.report.internal.StoredTexts;
+import org.etcdbench.report.common.internal.StoredTexts;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;

@@ -19,14 +19,14 @@ import org.etcdbench.core.result.MetricReading.Counter;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.gate.GateExplanation.Cause;
 import org.etcdbench.report.gate.GateExplanation.Change;
 import org.etcdbench.report.gate.GateExplanation.Rise;
-import org.etcdbench.report.internal.Texts;
-import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.metric.internal.WalCounter;
 import org.etcdbench.report.stats.LogEstimate;
 
 /**

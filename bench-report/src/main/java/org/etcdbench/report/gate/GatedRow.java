@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.internal.WalCounter;
 
 /**
  * A test that the gate checks.

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.internal.WalCounter;
 import org.etcdbench.report.stats.Prediction;
 
 /**

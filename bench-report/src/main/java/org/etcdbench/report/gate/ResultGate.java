@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.common.internal.TlsChange;
 import org.etcdbench.report.compare.RowPattern;
-import org.etcdbench.report.internal.TlsChange;
 import org.etcdbench.report.metric.Metric;
 
 /**

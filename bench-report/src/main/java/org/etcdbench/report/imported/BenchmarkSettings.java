@@ -10,7 +10,7 @@ import org.etcdbench.core.scenario.KeyOrder;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
-import org.etcdbench.report.internal.StatedKeys;
+import org.etcdbench.report.common.internal.StatedKeys;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.TxnMixed;
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.common.internal.Groups;
 
 /** A table as it is written, and with the user's meanings in place of its cells. */
 record TranslatedTable(TextTable written, Meanings meanings) {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.common.internal.Groups;
 
 /**
  * Rewrites a table that has columns for each variant, as in {@code | Stock (req/s) | Tuned (req/s)

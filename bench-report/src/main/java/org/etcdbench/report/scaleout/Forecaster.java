@@ -22,11 +22,11 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
+import org.etcdbench.report.common.internal.LeaderLink;
+import org.etcdbench.report.common.internal.OtherProcesses;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.compare.internal.OtherWrites;
-import org.etcdbench.report.internal.LeaderLink;
-import org.etcdbench.report.internal.OtherProcesses;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 

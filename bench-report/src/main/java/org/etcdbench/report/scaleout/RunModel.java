@@ -21,7 +21,7 @@ import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.scenario.Data;
-import org.etcdbench.report.internal.LeaderLink;
+import org.etcdbench.report.common.internal.LeaderLink;
 
 /**
  * The model of one run of writes to the leader, in its own cluster and in changed ones.

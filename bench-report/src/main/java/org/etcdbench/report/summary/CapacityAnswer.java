@@ -22,8 +22,8 @@ import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.Groups;
 import org.etcdbench.report.metric.Measured;
 
 /**

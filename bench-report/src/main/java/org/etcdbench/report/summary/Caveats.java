@@ -20,12 +20,12 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.report.common.internal.Results;
+import org.etcdbench.report.common.internal.StoredTexts;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.internal.Results;
-import org.etcdbench.report.internal.StoredTexts;
-import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.internal.run.DiskTimes;
 
 /** Describes the conditions of a result, including the resources that each member had. */

@@ -8,10 +8,10 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** States the verdicts of an imported check, whose limits differ from those of etcd-bench. */

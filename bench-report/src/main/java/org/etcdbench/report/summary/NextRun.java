@@ -11,7 +11,7 @@ import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.text.BuiltInProfiles;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
 import org.etcdbench.report.summary.internal.status.ReliableResult;
 

@@ -16,7 +16,7 @@ import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.result.Invocation.Argument;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.text.BuiltInProfiles;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.summary.internal.status.GentleRun;
 import org.jspecify.annotations.Nullable;
 

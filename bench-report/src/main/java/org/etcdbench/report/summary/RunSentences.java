@@ -16,10 +16,10 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.Groups;
-import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.summary.internal.run.Title;
 

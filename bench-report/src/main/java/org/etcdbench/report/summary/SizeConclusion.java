@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.report.internal.Groups;
-import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.metric.Metrics;
 
 /**

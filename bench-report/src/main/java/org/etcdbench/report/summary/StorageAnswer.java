@@ -10,7 +10,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.StorageRun;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.summary.internal.sizing.RequiredQuota;
 
 /**

@@ -8,7 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.StorageRun;
 import org.etcdbench.core.scenario.Database;
-import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.common.internal.Groups;
 
 /**
  * All runs on one database.

@@ -8,7 +8,7 @@ import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.summary.CapacityAnswer;
 
 /** The text of a capacity search's tables, shared by all formats. */

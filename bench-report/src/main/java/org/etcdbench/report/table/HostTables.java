@@ -23,8 +23,8 @@ import org.etcdbench.core.result.MemberHost;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.internal.Results;
 
 /** The tables about the hosts of members that were started over SSH. */
 public final class HostTables {

@@ -18,8 +18,8 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowPattern;
-import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.internal.WalCounter;
 
 /** Groups the rows of results into series, and analyzes each series. */
 final class SeriesBuilder {

@@ -15,8 +15,8 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.verdict.DatabaseChecks;
 import org.etcdbench.core.verdict.Judge;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.internal.Results;
 
 /**
  * Leaves out the run that was stopped to protect other clients, so that the earlier runs of its

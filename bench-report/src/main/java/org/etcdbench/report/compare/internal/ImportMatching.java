@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.internal.Groups;
-import org.etcdbench.report.internal.Results;
 
 /**
  * Joins imported rows with the rows of other results that agree in all known keys. Rows are joined

@@ -10,11 +10,11 @@ import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
 import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
-import org.etcdbench.report.internal.Groups;
 
 /**
  * A row that a comparison does not compare with any other.

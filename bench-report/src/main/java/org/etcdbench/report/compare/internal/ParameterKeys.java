@@ -3,8 +3,8 @@ package org.etcdbench.report.compare.internal;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.ComparedKey;
-import org.etcdbench.report.internal.Results;
 
 /** The parameters of custom code, as keys to compare by. */
 public final class ParameterKeys {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.pairing.AnySize;
 import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
-import org.etcdbench.report.internal.Groups;
 
 /**
  * A numeric setting that tests vary in enough steps for a curve.

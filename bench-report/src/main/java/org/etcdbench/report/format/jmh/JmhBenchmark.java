@@ -14,7 +14,7 @@ import org.etcdbench.core.result.internal.DriverOverhead;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.internal.StatedKeys;
+import org.etcdbench.report.common.internal.StatedKeys;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;

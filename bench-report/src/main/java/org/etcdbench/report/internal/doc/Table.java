@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.table.PlainTable;
 
 /** A table whose rows may be grouped. The caption and the note may be empty. */

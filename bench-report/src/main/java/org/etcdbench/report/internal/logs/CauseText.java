@@ -9,7 +9,7 @@ import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.etcdbench.core.result.log.SlowRequest;
-import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.common.internal.Texts;
 
 /** The title, the evidence and the advice for a cause found in etcd's logs. */
 public record CauseText(LogCause cause, String title, String evidence, String advice) {

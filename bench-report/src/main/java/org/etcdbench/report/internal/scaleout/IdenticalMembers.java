@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.member.SlowMembers;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.internal.Results;
 import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.scaleout.MeasuredWrites;
 

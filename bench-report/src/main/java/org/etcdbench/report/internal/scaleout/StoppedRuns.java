@@ -8,7 +8,7 @@ import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 
 /**
  * Explains runs that were stopped for slow reads. Their figures are invalid, but their members'

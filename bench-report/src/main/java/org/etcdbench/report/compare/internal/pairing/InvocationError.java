@@ -11,7 +11,7 @@ import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;

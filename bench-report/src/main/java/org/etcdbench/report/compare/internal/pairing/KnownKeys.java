@@ -10,7 +10,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.internal.StatedKeys;
+import org.etcdbench.report.common.internal.StatedKeys;
 
 /**
  * The keys of a row, for matching it with the rows of other results. An imported row leaves some

@@ -16,7 +16,7 @@ import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.LeaseAudit;
 import org.etcdbench.core.result.StepEffect.Conclusion;
 import org.etcdbench.core.result.StepEffect.Figure;
-import org.etcdbench.report.internal.StoredTexts;
+import org.etcdbench.report.common.internal.StoredTexts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;

@@ -9,7 +9,7 @@ import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Database;
 import org.etcdbench.report.chart.SizeChart;
 import org.etcdbench.report.chart.Unit;
-import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Figure;

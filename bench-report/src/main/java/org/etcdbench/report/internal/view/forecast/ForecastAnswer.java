@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
 import org.etcdbench.report.scaleout.Forecast;
 

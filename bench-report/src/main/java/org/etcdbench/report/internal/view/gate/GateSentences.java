@@ -13,10 +13,10 @@ import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
-import org.etcdbench.report.internal.WalCounter;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.metric.internal.WalCounter;
 import org.etcdbench.report.stats.RatioEstimate.Design;
 
 /** The sentences that state and explain a gate decision. */

@@ -11,8 +11,8 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.internal.Results;
 
 /** Reports diverging database sizes, lagging members and large amounts of reclaimable space. */
 final class ClusterNotes {

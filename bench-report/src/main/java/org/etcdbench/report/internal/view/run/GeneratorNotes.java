@@ -15,8 +15,8 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ServerCount;
+import org.etcdbench.report.common.internal.OtherProcesses;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.internal.OtherProcesses;
 
 /**
  * Summarizes the load generator's pauses, and whether its request counts match the members'. Only

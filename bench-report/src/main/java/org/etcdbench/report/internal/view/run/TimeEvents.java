@@ -26,7 +26,7 @@ import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
 import org.etcdbench.report.chart.Marker;
 import org.etcdbench.report.chart.TimeChart;
-import org.etcdbench.report.internal.StoredTexts;
+import org.etcdbench.report.common.internal.StoredTexts;
 
 /** Finds the events to mark on a scenario's time chart, such as elections and pauses. */
 final class TimeEvents implements PageSeries.Sink {

@@ -4,7 +4,7 @@ import java.util.List;
 import org.etcdbench.report.chart.Call;
 import org.etcdbench.report.chart.Interval;
 import org.etcdbench.report.chart.IntervalChart;
-import org.etcdbench.report.internal.Texts;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.summary.Change;

@@ -9,7 +9,7 @@ import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.scenario.IterationLength;
-import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.trend.Trend;

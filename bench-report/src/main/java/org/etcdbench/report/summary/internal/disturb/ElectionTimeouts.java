@@ -9,7 +9,7 @@ import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.StepEffect;
-import org.etcdbench.report.internal.StoredTexts;
+import org.etcdbench.report.common.internal.StoredTexts;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;
 

@@ -6,7 +6,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.RequestImpact;
-import org.etcdbench.report.internal.StoredTexts;
+import org.etcdbench.report.common.internal.StoredTexts;
 
 /** Answers how long it took to add members, and whether requests failed. */
 public final class GrowthSentence {

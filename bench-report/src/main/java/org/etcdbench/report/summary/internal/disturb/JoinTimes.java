@@ -10,8 +10,8 @@ import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.DisturbStep.SeenChange;
 import org.etcdbench.core.result.DisturbStep.SeenChange.Kind;
 import org.etcdbench.core.scenario.Database;
-import org.etcdbench.report.internal.Groups;
-import org.etcdbench.report.internal.StoredTexts;
+import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.common.internal.StoredTexts;
 
 /**
  * How long a new member took to receive its data and to catch up, from when it was added.

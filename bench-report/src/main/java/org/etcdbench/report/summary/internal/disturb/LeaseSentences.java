@@ -7,7 +7,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.LeaseAudit;
-import org.etcdbench.report.internal.StoredTexts;
+import org.etcdbench.report.common.internal.StoredTexts;
 
 /** Describes an audit of leases. */
 public final class LeaseSentences {

@@ -8,10 +8,10 @@ import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.internal.Texts;
 
 /** Builds the title of a summary. */
 public final class Title {

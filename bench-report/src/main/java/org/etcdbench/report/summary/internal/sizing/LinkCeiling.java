@@ -13,7 +13,7 @@ import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.report.internal.LeaderLink;
+import org.etcdbench.report.common.internal.LeaderLink;
 
 /** The write rates that a real network would allow, which members on one machine never meet. */
 public final class LinkCeiling {

@@ -10,9 +10,9 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.report.common.internal.Results;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.Results;
-import org.etcdbench.report.internal.Texts;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.Mark;
 

@@ -18,9 +18,9 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.internal.StopLimits;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.CompletedRuns;
-import org.etcdbench.report.internal.Results;
 
 /** Infers from its runs why a benchmark stopped early. */
 public record EarlyStop(BenchResult result) {

@@ -10,8 +10,8 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.RowWords;
-import org.etcdbench.report.internal.Results;
 
 /** Describes failures that are too few to make a test invalid, and mistakes in custom code. */
 public final class FailedCalls {

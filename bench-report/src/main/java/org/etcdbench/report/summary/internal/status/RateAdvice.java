@@ -13,7 +13,7 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.summary.ResultCommand;
 
 /** Says what to change after an open load did not reach its rate. */

@@ -4,7 +4,7 @@ import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RequestError;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 
 /** The errors that made tests invalid. */
 public record RequestErrors(List<RequestError> errors) {

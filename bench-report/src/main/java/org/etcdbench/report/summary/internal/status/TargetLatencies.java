@@ -17,7 +17,7 @@ import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.internal.Backlog;
 import org.etcdbench.core.result.internal.Timeouts;
 import org.etcdbench.core.scenario.Outcome;
-import org.etcdbench.report.internal.Results;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;

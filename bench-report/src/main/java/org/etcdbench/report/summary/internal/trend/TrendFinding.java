@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.internal.Groups;
+import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.summary.TrendAnswer.Badge;
 import org.etcdbench.report.summary.TrendRow;

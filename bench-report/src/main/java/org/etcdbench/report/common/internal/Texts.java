@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal;
+package org.etcdbench.report.common.internal;
 
 import java.util.List;
 import java.util.stream.Collectors;

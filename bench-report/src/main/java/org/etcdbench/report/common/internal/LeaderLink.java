@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal;
+package org.etcdbench.report.common.internal;
 
 /** The leader's network link, which carries each write once for every follower. */
 public final class LeaderLink {

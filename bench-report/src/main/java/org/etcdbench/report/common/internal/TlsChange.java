@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal;
+package org.etcdbench.report.common.internal;
 
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;

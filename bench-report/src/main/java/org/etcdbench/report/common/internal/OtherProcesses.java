@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal;
+package org.etcdbench.report.common.internal;
 
 import static org.etcdbench.core.internal.Units.PERCENT;
 

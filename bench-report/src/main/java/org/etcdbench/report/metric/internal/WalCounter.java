@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal;
+package org.etcdbench.report.metric.internal;
 
 import java.util.regex.Pattern;
 import org.etcdbench.core.result.Environment;

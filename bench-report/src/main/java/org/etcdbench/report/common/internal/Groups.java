@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal;
+package org.etcdbench.report.common.internal;
 
 import java.util.LinkedHashMap;
 import java.util.List;
