@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.internal.SameTests;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 
@@ -108,7 +108,7 @@ public record Prediction(
 
   /** Returns the same test at the predicted size in a result, or empty if it has no valid one. */
   public Optional<Row> measuredIn(Result result) {
-    return PredictionCheck.sameTest(from.details(), members, result.details())
+    return SameTests.valid(from.details(), members, result.details())
         .map(row -> new Row(result.details(), row));
   }
 

@@ -179,7 +179,7 @@ class ArchitectureTest {
         "org.etcdbench.report.format.internal.export",
         "org.etcdbench.report.format.jmh",
         "org.etcdbench.report.imported",
-        "org.etcdbench.report.internal.view.run",
+        "org.etcdbench.report.internal.json",
         "org.etcdbench.report.operator",
         "org.etcdbench.report.text");
   }

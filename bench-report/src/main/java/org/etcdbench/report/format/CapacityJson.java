@@ -1,7 +1,7 @@
 package org.etcdbench.report.format;
 
-import static org.etcdbench.report.format.internal.export.JsonFields.array;
-import static org.etcdbench.report.format.internal.export.JsonFields.lower;
+import static org.etcdbench.report.internal.json.JsonFields.array;
+import static org.etcdbench.report.internal.json.JsonFields.lower;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,8 +12,8 @@ import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.format.internal.export.JsonFields;
 import org.etcdbench.report.format.internal.export.RowFigures;
+import org.etcdbench.report.internal.json.JsonFields;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.text.JsonText;
 

@@ -14,8 +14,8 @@ import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.Omission;
 import org.etcdbench.report.compare.internal.OtherWrites;
-import org.etcdbench.report.format.internal.export.AnswerJson;
 import org.etcdbench.report.format.internal.export.JsonFormat;
+import org.etcdbench.report.internal.json.AnswerJson;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.summary.Summary;
 

@@ -1,9 +1,9 @@
 package org.etcdbench.report.format;
 
-import static org.etcdbench.report.format.internal.export.JsonFields.array;
-import static org.etcdbench.report.format.internal.export.JsonFields.finite;
-import static org.etcdbench.report.format.internal.export.JsonFields.lower;
-import static org.etcdbench.report.format.internal.export.JsonFields.objectOrNull;
+import static org.etcdbench.report.internal.json.JsonFields.array;
+import static org.etcdbench.report.internal.json.JsonFields.finite;
+import static org.etcdbench.report.internal.json.JsonFields.lower;
+import static org.etcdbench.report.internal.json.JsonFields.objectOrNull;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

@@ -1,6 +1,6 @@
 package org.etcdbench.report.format;
 
-import static org.etcdbench.report.format.internal.export.JsonFields.objectOrNull;
+import static org.etcdbench.report.internal.json.JsonFields.objectOrNull;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -12,12 +12,13 @@ import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.format.internal.export.AnswerJson;
-import org.etcdbench.report.internal.scaleout.ClientFigure;
+import org.etcdbench.report.internal.json.AnswerJson;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
+import org.etcdbench.report.internal.scaleout.PredictedClients;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.internal.ClientFigure;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
 import org.etcdbench.report.text.JsonText;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +107,7 @@ public final class ForecastJson {
   private static void put(ObjectNode node, Forecast.Clients clients) {
     node.put("writes_per_sec", clients.writesPerSec());
     for (ClientFigure figure : ClientFigure.values()) {
-      Forecast.Figure one = figure.in(clients);
+      Forecast.Figure one = PredictedClients.figure(clients, figure);
       put(
           node.putObject(figure.key())
               .put("current_ms", one.currentMs())

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.format.internal.export.AnswerJson;
+import org.etcdbench.report.internal.json.AnswerJson;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.text.JsonText;
 

@@ -1,6 +1,6 @@
 package org.etcdbench.report.format;
 
-import static org.etcdbench.report.format.internal.export.JsonFields.array;
+import static org.etcdbench.report.internal.json.JsonFields.array;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,8 +22,8 @@ import org.etcdbench.core.result.log.LogSource;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.core.result.log.RequestGroup;
 import org.etcdbench.core.result.log.SlowRequest;
-import org.etcdbench.report.internal.logs.LogProblems;
 import org.etcdbench.report.summary.LogAnswer;
+import org.etcdbench.report.summary.internal.logs.LogProblems;
 import org.etcdbench.report.text.JsonText;
 
 /** An analysis of logs as JSON. The fields are listed in {@code docs/reference/fields.md}. */

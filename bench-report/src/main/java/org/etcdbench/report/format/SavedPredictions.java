@@ -20,12 +20,12 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.internal.CompletedRuns;
-import org.etcdbench.report.internal.scaleout.ClientFigure;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.scaleout.TargetCheck;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecast.Range;
+import org.etcdbench.report.scaleout.internal.ClientFigure;
 import org.etcdbench.report.text.JsonText;
 
 /**

@@ -15,9 +15,9 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.report.internal.scaleout.ClientFigure;
-import org.etcdbench.report.internal.scaleout.MeasuredClients;
-import org.etcdbench.report.internal.scaleout.MemberMeans;
+import org.etcdbench.report.scaleout.internal.ClientFigure;
+import org.etcdbench.report.scaleout.internal.MeasuredClients;
+import org.etcdbench.report.scaleout.internal.MemberMeans;
 
 /**
  * The model of one run's writes if they were spread over all members, and of linearizable reads

@@ -28,7 +28,7 @@ import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.compare.internal.OtherWrites;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
-import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.scaleout.internal.SameTests;
 
 /** Predicts latencies after a change of membership. It reads nothing but a result. */
 public final class Forecaster {
@@ -247,7 +247,7 @@ public final class Forecaster {
                 outcome ->
                     model.predict(
                         outcome,
-                        PredictionCheck.sameTest(row, outcome.members(), result)
+                        SameTests.valid(row, outcome.members(), result)
                             .filter(any -> !plan.namesMembers()),
                         tail,
                         Optional.of(remedied(model)).filter(any -> explained),

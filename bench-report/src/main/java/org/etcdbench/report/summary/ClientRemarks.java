@@ -7,7 +7,7 @@ import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.MemberClients;
+import org.etcdbench.report.scaleout.internal.MemberClients;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Names the members through which requests took much longer than through the others. */

@@ -13,7 +13,6 @@ import org.etcdbench.core.result.StepEffect.Figure;
 import org.etcdbench.core.result.WriteAudit;
 import org.etcdbench.report.summary.DisturbAnswer.Standing;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
-import org.etcdbench.report.summary.internal.disturb.ElectionTimeouts;
 import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 import org.etcdbench.report.summary.internal.disturb.WatchFigure;
 

@@ -14,9 +14,9 @@ import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogTimeline;
 import org.etcdbench.core.result.log.SlowRequest.Cost;
 import org.etcdbench.core.result.log.SlowRequests;
-import org.etcdbench.report.internal.logs.CauseText;
-import org.etcdbench.report.internal.logs.LogProblems;
-import org.etcdbench.report.internal.logs.LogTimes;
+import org.etcdbench.report.summary.internal.logs.CauseText;
+import org.etcdbench.report.summary.internal.logs.LogProblems;
+import org.etcdbench.report.summary.internal.logs.LogTimes;
 
 /**
  * The diagnosis of a log analysis, as text that all formats share.

@@ -19,7 +19,7 @@ import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.internal.scaleout.IdenticalMembers;
+import org.etcdbench.report.summary.internal.run.IdenticalMembers;
 import org.etcdbench.report.summary.internal.run.MemberResources;
 import org.etcdbench.report.summary.internal.run.OtherLimits;
 

@@ -9,9 +9,9 @@ import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.ComparedRows;
-import org.etcdbench.report.internal.scaleout.StoppedRuns;
 import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.scaleout.LatencySplit;
+import org.etcdbench.report.summary.internal.run.StoppedRuns;
 
 /** The summary's sentences about slow members and the leader. */
 record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanation explanation) {

@@ -23,7 +23,6 @@ import org.etcdbench.report.summary.internal.sizing.KubernetesAnswer;
 import org.etcdbench.report.summary.internal.status.EarlyStop;
 import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.summary.internal.status.GentleRun;
-import org.etcdbench.report.summary.internal.status.RateAdvice;
 import org.etcdbench.report.summary.internal.status.ReliableResult;
 import org.etcdbench.report.summary.internal.status.RequestErrors;
 

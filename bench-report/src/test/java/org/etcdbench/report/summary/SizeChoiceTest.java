@@ -7,7 +7,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.summary.internal.sizing.SizeChoice;
+import org.etcdbench.report.summary.internal.capacity.SizeChoice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

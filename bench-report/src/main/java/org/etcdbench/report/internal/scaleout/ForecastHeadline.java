@@ -8,6 +8,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.internal.ClientFigure;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.HeadlineChange;

@@ -7,12 +7,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.ComparedRows;
@@ -20,6 +18,9 @@ import org.etcdbench.report.compare.internal.pairing.InvocationError;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.internal.ClientFigure;
+import org.etcdbench.report.scaleout.internal.MeasuredClients;
+import org.etcdbench.report.scaleout.internal.SameTests;
 import org.etcdbench.report.stats.LogEstimate;
 
 /**
@@ -119,7 +120,10 @@ public record PredictionCheck(
       clients
           .get()
           .ms(figure)
-          .ifPresent(ms -> checks.add(check(figure, figure.in(expected).predictedMs(), ms)));
+          .ifPresent(
+              ms ->
+                  checks.add(
+                      check(figure, PredictedClients.figure(expected, figure).predictedMs(), ms)));
     }
     return checks;
   }
@@ -190,12 +194,6 @@ public record PredictionCheck(
     return actual.get().isLedBy(assumed.leader()) ? Resemblance.SAME : Resemblance.OTHER_LEADER;
   }
 
-  /** The valid test of a result that has the load and data of another, at this size. */
-  public static Optional<ScenarioResult> sameTest(
-      ScenarioResult row, int members, BenchResult result) {
-    return sameTests(row, members, result).filter(other -> other.verdict().valid()).findFirst();
-  }
-
   /** Empty unless the later result has a valid test to check a prediction from this row against. */
   public static Optional<PredictionCheck> of(
       String load, String change, Forecast.Size predicted, ScenarioResult row, BenchResult after) {
@@ -203,8 +201,10 @@ public record PredictionCheck(
         predicted
             .clients()
             .flatMap(any -> MeasuredClients.spreading(row, predicted.members(), after));
-    return sameTest(row, predicted.members(), after)
-        .or(() -> clients.flatMap(any -> sameTests(row, predicted.members(), after).findFirst()))
+    return SameTests.valid(row, predicted.members(), after)
+        .or(
+            () ->
+                clients.flatMap(any -> SameTests.all(row, predicted.members(), after).findFirst()))
         .filter(any -> predicted.latencyMs().isPresent() || clients.isPresent())
         .map(
             later ->
@@ -216,22 +216,5 @@ public record PredictionCheck(
                     ActualChange.between(row, later),
                     clients,
                     Map.of()));
-  }
-
-  private static Stream<ScenarioResult> sameTests(
-      ScenarioResult row, int members, BenchResult result) {
-    return result.scenarios().stream()
-        .filter(other -> other.voters() == members && alike(row, other));
-  }
-
-  /**
-   * Whether two tests differ only in size, and in these keys. A gentle load has one connection for
-   * each member, so connections are left out too.
-   */
-  static boolean alike(ScenarioResult row, ScenarioResult other, ScenarioKey... ignored) {
-    return Stream.of(ScenarioKey.values())
-        .filter(key -> key != ScenarioKey.MEMBERS && key != ScenarioKey.CONNS)
-        .filter(key -> !List.of(ignored).contains(key))
-        .allMatch(key -> row.key(key).equals(other.key(key)));
   }
 }

@@ -1,4 +1,4 @@
-/** Decides whether the values of a metric in two results are comparable. Internal. */
+/** Knows where versions of etcd count a metric differently. Internal. */
 @NullMarked
 package org.etcdbench.report.metric.internal;
 

@@ -16,6 +16,7 @@ import org.etcdbench.core.diagnosis.internal.History;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Quorum;
 import org.etcdbench.core.diagnosis.internal.Signal;
+import org.etcdbench.report.internal.json.JsonFields;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
 import org.etcdbench.report.text.JsonText;
 

@@ -1,7 +1,7 @@
 package org.etcdbench.report.format.internal.export;
 
-import static org.etcdbench.report.format.internal.export.JsonFields.finite;
-import static org.etcdbench.report.format.internal.export.JsonFields.lower;
+import static org.etcdbench.report.internal.json.JsonFields.finite;
+import static org.etcdbench.report.internal.json.JsonFields.lower;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,9 +20,10 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.internal.CompletedRuns;
-import org.etcdbench.report.compare.internal.MemberClients;
 import org.etcdbench.report.compare.internal.ProbeReads;
+import org.etcdbench.report.internal.json.JsonFields;
 import org.etcdbench.report.internal.view.run.FindingNotes;
+import org.etcdbench.report.scaleout.internal.MemberClients;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.diagnosis.internal.SnapshotPair;
+import org.etcdbench.report.internal.json.JsonFields;
 
 /** The database files of a diagnosis as JSON. It is usually saved, so key names are hidden. */
 final class SnapshotJson {

@@ -26,9 +26,9 @@ import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.ResultCommand;
-import org.etcdbench.report.summary.internal.sizing.DecidingCheck;
+import org.etcdbench.report.summary.internal.capacity.DecidingCheck;
+import org.etcdbench.report.summary.internal.capacity.SizeChoice;
 import org.etcdbench.report.summary.internal.sizing.KubernetesSetup;
-import org.etcdbench.report.summary.internal.sizing.SizeChoice;
 import org.etcdbench.report.summary.internal.status.FailedCalls;
 import org.etcdbench.report.table.CapacityCells;
 

@@ -22,8 +22,8 @@ import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.CapacityAnswer;
+import org.etcdbench.report.summary.internal.capacity.SizeChoice;
 import org.etcdbench.report.summary.internal.run.FaultTolerance;
-import org.etcdbench.report.summary.internal.sizing.SizeChoice;
 
 /**
  * The first screen of a check of one rate at several sizes: the answer, and a row for each size.

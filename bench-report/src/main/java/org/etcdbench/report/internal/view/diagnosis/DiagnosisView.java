@@ -23,9 +23,9 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Tone;
-import org.etcdbench.report.internal.logs.LogProblems;
 import org.etcdbench.report.internal.view.logs.LogView;
 import org.etcdbench.report.summary.LogAnswer;
+import org.etcdbench.report.summary.internal.logs.LogProblems;
 
 /** One ranked answer from all evidence, with what was checked and what is missing. */
 public final class DiagnosisView {

@@ -23,7 +23,7 @@ import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.summary.DisturbComparison;
 import org.etcdbench.report.summary.DisturbedEvent;
 import org.etcdbench.report.summary.DisturbedEvent.Range;
-import org.etcdbench.report.summary.internal.disturb.ElectionTimeouts;
+import org.etcdbench.report.summary.internal.disturb.LeaderChanges;
 import org.etcdbench.report.summary.internal.disturb.LeaseSentences;
 import org.etcdbench.report.summary.internal.disturb.WatchCosts;
 import org.etcdbench.report.summary.internal.disturb.WatchFigure;
@@ -158,7 +158,7 @@ public final class DisturbComparisonView {
   }
 
   private static String leaderChanged(DisturbedEvent event) {
-    long runs = ElectionTimeouts.leaderChanges(event);
+    long runs = LeaderChanges.count(event.runs());
     if (event.runs().size() == 1) {
       return runs == 1 ? "yes" : "no";
     }

@@ -13,12 +13,13 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
-import org.etcdbench.report.internal.scaleout.ClientFigure;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
-import org.etcdbench.report.internal.scaleout.MeasuredClients;
+import org.etcdbench.report.internal.scaleout.PredictedClients;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecast.Range;
+import org.etcdbench.report.scaleout.internal.ClientFigure;
+import org.etcdbench.report.scaleout.internal.MeasuredClients;
 
 /** The latencies of all members' clients, with a column for each measured or predicted cluster. */
 final class ClientTable {
@@ -41,7 +42,9 @@ final class ClientTable {
       return Optional.empty();
     }
     List<Column> columns = new ArrayList<>();
-    columns.add(measured(test.row(), "now", figure -> current(figure.in(all.get(0)))));
+    columns.add(
+        measured(
+            test.row(), "now", figure -> current(PredictedClients.figure(all.get(0), figure))));
     for (Forecast.Size size : test.sizes()) {
       columns.add(predicted(size));
       size.measured()
@@ -112,7 +115,10 @@ final class ClientTable {
   private static Column predicted(Forecast.Size size) {
     return new Column(
         Head.figures(ForecastTables.predictedLabel(size)),
-        figure -> text(size.clients().map(clients -> figure.in(clients).predictedMs())),
+        figure ->
+            text(
+                size.clients()
+                    .map(clients -> PredictedClients.figure(clients, figure).predictedMs())),
         text(size.latencyMs()),
         text(size.p99Ms()));
   }

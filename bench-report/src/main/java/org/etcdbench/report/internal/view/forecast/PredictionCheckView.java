@@ -20,10 +20,10 @@ import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.scaleout.ActualChange;
-import org.etcdbench.report.internal.scaleout.MeasuredClients;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.internal.MeasuredClients;
 
 /** Earlier predictions beside what was measured after the change. */
 public final class PredictionCheckView {

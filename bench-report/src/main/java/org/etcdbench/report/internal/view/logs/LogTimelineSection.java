@@ -25,7 +25,7 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
-import org.etcdbench.report.internal.logs.LogTimes;
+import org.etcdbench.report.summary.internal.logs.LogTimes;
 
 /** The timeline of a log analysis, as a chart and as a table. */
 final class LogTimelineSection {

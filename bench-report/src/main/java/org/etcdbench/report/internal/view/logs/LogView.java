@@ -16,9 +16,9 @@ import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Tone;
-import org.etcdbench.report.internal.logs.LogProblems;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.summary.LogTables;
+import org.etcdbench.report.summary.internal.logs.LogProblems;
 import org.etcdbench.report.table.PlainTable;
 
 /** The diagnosis, timeline and tables of a log analysis. */

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.common.internal.Groups;
-import org.etcdbench.report.compare.internal.MemberClients;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.scaleout.internal.MemberClients;
 
 /** Shows the mean latency through each member. */
 final class ClientSection {

@@ -11,8 +11,8 @@ import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
-import org.etcdbench.report.internal.scaleout.IdenticalMembers;
 import org.etcdbench.report.scaleout.Explanation;
+import org.etcdbench.report.summary.internal.run.IdenticalMembers;
 
 /** Shows which members a write waits for. */
 final class QuorumSection {

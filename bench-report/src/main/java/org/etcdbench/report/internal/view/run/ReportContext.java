@@ -106,7 +106,7 @@ public record ReportContext(Comparison comparison, Summary summary, List<Group> 
   }
 
   /** The compared key of a single result's page, which always compares scenarios. */
-  ScenarioKey key() {
+  public ScenarioKey key() {
     return comparison.key().ofScenario().orElseThrow();
   }
 

@@ -1,11 +1,9 @@
-package org.etcdbench.report.compare.internal;
+package org.etcdbench.report.scaleout.internal;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.internal.scaleout.MeasuredClients;
-import org.etcdbench.report.internal.scaleout.MemberMeans;
 
 /**
  * The mean latency through each member, in a test of writes over all members at a fixed rate.

@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal.logs;
+package org.etcdbench.report.summary.internal.logs;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary.internal.sizing;
+package org.etcdbench.report.summary.internal.capacity;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,7 @@
-package org.etcdbench.report.internal.scaleout;
+package org.etcdbench.report.scaleout.internal;
 
 import java.util.List;
 import java.util.Locale;
-import org.etcdbench.report.scaleout.Forecast;
 
 /** The mean latencies that are predicted for the clients of all members. */
 public enum ClientFigure {
@@ -40,15 +39,6 @@ public enum ClientFigure {
 
   public boolean isOfSlowest() {
     return this == SLOWEST_WRITES || this == SLOWEST_READS;
-  }
-
-  public Forecast.Figure in(Forecast.Clients clients) {
-    return switch (this) {
-      case WRITES -> clients.writes();
-      case SLOWEST_WRITES -> clients.slowestWrites();
-      case READS -> clients.reads();
-      case SLOWEST_READS -> clients.slowestReads();
-    };
   }
 
   /** The figures to show. Which of several similar members is the slowest is mostly chance. */

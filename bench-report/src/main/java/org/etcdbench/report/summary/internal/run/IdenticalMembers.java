@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal.scaleout;
+package org.etcdbench.report.summary.internal.run;
 
 import java.util.List;
 import java.util.Set;

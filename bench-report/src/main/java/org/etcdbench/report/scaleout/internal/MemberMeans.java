@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal.scaleout;
+package org.etcdbench.report.scaleout.internal;
 
 import java.util.Collections;
 import java.util.List;

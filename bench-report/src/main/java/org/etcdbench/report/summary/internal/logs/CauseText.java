@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal.logs;
+package org.etcdbench.report.summary.internal.logs;
 
 import java.util.List;
 import java.util.Optional;

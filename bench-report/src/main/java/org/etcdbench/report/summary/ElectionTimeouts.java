@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary.internal.disturb;
+package org.etcdbench.report.summary;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +10,10 @@ import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.DisturbStep;
 import org.etcdbench.core.result.StepEffect;
 import org.etcdbench.report.common.internal.StoredTexts;
-import org.etcdbench.report.summary.DisturbComparison;
-import org.etcdbench.report.summary.DisturbedEvent;
+import org.etcdbench.report.summary.internal.disturb.LeaderChanges;
 
 /** Answers which election timeouts kept the leader, and what each costs in a failover. */
-public final class ElectionTimeouts {
+final class ElectionTimeouts {
   /** Matches the flag and its environment variable, in an override or a profile. */
   private static final Pattern SETTING =
       Pattern.compile("(?i)election[-_]timeout[\"']?[=:] ?[\"']?(\\d{1,9})");
@@ -25,7 +24,7 @@ public final class ElectionTimeouts {
   /** One event with one timeout. */
   private record Outcome(String timeout, DisturbedEvent event) {
     long kept() {
-      return event.runs().size() - leaderChanges(event);
+      return event.runs().size() - LeaderChanges.count(event.runs());
     }
   }
 
@@ -34,7 +33,7 @@ public final class ElectionTimeouts {
   /**
    * One sentence for each event that affects a leader; none unless each side has its own timeout.
    */
-  public static List<String> sentences(List<DisturbComparison.Side> sides) {
+  static List<String> sentences(List<DisturbComparison.Side> sides) {
     List<String> timeouts =
         sides.stream()
             .map(side -> Units.number(timeoutMs(side.result().profile())) + " ms")
@@ -66,20 +65,11 @@ public final class ElectionTimeouts {
         .reduce(DEFAULT_MS, (earlier, later) -> later);
   }
 
-  /** The number of runs in which another member became the leader before the next event. */
-  public static long leaderChanges(DisturbedEvent event) {
-    return event.runs().stream()
-        .filter(
-            step ->
-                step.seen().stream()
-                    .anyMatch(seen -> seen.kind() == DisturbStep.SeenChange.Kind.BECAME_LEADER))
-        .count();
-  }
-
   private static List<String> ofEvent(List<Outcome> outcomes) {
     DisturbStep step = outcomes.get(0).event().first();
     String name = StoredTexts.eventName(step);
-    boolean changed = outcomes.stream().anyMatch(one -> leaderChanges(one.event()) > 0);
+    boolean changed =
+        outcomes.stream().anyMatch(one -> LeaderChanges.count(one.event().runs()) > 0);
     List<String> sentences = new ArrayList<>();
     if (StoredTexts.hasAction(step, "stall-leader", "pause-leader", "cut-off-leader")
         || (changed && StoredTexts.hasAction(step, "stall", "pause", "cut-off"))) {

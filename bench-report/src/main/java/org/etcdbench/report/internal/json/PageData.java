@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal.view.run;
+package org.etcdbench.report.internal.json;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Difference;
-import org.etcdbench.report.format.internal.export.AnswerJson;
+import org.etcdbench.report.internal.view.run.ReportContext;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;

@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary.internal.sizing;
+package org.etcdbench.report.summary.internal.capacity;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +15,7 @@ import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.Mark;
+import org.etcdbench.report.summary.internal.sizing.LinkCeiling;
 
 /**
  * Which cluster sizes sustain a requested rate. A size does so if all of its tests pass.

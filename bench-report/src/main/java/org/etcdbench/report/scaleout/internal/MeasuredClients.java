@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal.scaleout;
+package org.etcdbench.report.scaleout.internal;
 
 import static org.etcdbench.core.internal.Units.NS_PER_MS;
 
@@ -51,7 +51,7 @@ public record MeasuredClients(ScenarioResult row, List<RunResult> runs) {
       ScenarioResult toLeader, int members, BenchResult result) {
     return result.scenarios().stream()
         .filter(row -> row.voters() == members)
-        .filter(row -> PredictionCheck.alike(row, toLeader, ScenarioKey.TARGET))
+        .filter(row -> SameTests.alike(row, toLeader, ScenarioKey.TARGET))
         .flatMap(row -> of(row).stream())
         .filter(MeasuredClients::writesThroughAll)
         .findFirst();

@@ -1,8 +1,8 @@
-package org.etcdbench.report.format.internal.export;
+package org.etcdbench.report.internal.json;
 
-import static org.etcdbench.report.format.internal.export.JsonFields.array;
-import static org.etcdbench.report.format.internal.export.JsonFields.finite;
-import static org.etcdbench.report.format.internal.export.JsonFields.lower;
+import static org.etcdbench.report.internal.json.JsonFields.array;
+import static org.etcdbench.report.internal.json.JsonFields.finite;
+import static org.etcdbench.report.internal.json.JsonFields.lower;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;

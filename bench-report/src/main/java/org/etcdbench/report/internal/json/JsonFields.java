@@ -1,4 +1,4 @@
-package org.etcdbench.report.format.internal.export;
+package org.etcdbench.report.internal.json;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

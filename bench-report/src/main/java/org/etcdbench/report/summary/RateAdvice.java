@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary.internal.status;
+package org.etcdbench.report.summary;
 
 import java.util.Comparator;
 import java.util.List;
@@ -14,10 +14,9 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.summary.ResultCommand;
 
 /** Says what to change after an open load did not reach its rate. */
-public record RateAdvice(BenchResult result) {
+record RateAdvice(BenchResult result) {
   /** Fewer requests in flight do not keep a leader busy, so they cannot show its limit. */
   private static final int FEW_IN_FLIGHT = 32;
 
@@ -32,7 +31,7 @@ public record RateAdvice(BenchResult result) {
   }
 
   /** One or two sentences. */
-  public String text() {
+  String text() {
     Invocation invocation = result.profile().invocation();
     boolean original = invocation != null && invocation.imitatesEtcdBenchmark();
     boolean withoutOptions = result.imported() || ResultCommand.hasCustomCode(result);

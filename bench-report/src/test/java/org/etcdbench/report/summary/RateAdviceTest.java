@@ -1,4 +1,4 @@
-package org.etcdbench.report.summary.internal.status;
+package org.etcdbench.report.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,18 @@
+package org.etcdbench.report.internal.scaleout;
+
+import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.internal.ClientFigure;
+
+/** Looks up what a forecast says about the clients of all members. */
+public final class PredictedClients {
+  private PredictedClients() {}
+
+  public static Forecast.Figure figure(Forecast.Clients clients, ClientFigure figure) {
+    return switch (figure) {
+      case WRITES -> clients.writes();
+      case SLOWEST_WRITES -> clients.slowestWrites();
+      case READS -> clients.reads();
+      case SLOWEST_READS -> clients.slowestReads();
+    };
+  }
+}
