@@ -192,7 +192,8 @@ public final class Bench {
    * refuses it. {@link #capacity} and {@link #disturb} choose their own times, and log a warning.
    */
   public Bench time(Duration length) {
-    return set("measurement.iterations", 1).set("measurement.time", Durations.format(length));
+    return new Bench(settings.withValue("measurement.iterations", List.of("1")))
+        .set("measurement.time", Durations.format(length));
   }
 
   /**
@@ -246,7 +247,7 @@ public final class Bench {
   /**
    * Sets any profile key except {@code forks}, like {@code -p} on the command line: {@code
    * set("value-size", "1KiB", "64KiB")}. Each key's default is in {@code
-   * docs/reference/profile-keys.md}.
+   * docs/reference/profile-keys.md}. A run logs a warning for a key that it does not apply.
    */
   public Bench set(String key, Object... values) {
     return new Bench(settings.withStatedValue(key, texts(values)));
@@ -462,7 +463,7 @@ public final class Bench {
         settings
             .goal()
             .map(goal -> List.of(Durations.format(goal.maxTime())))
-            .map(limit -> settings.withoutValue("runs").withValue("max-time", limit))
+            .map(limit -> settings.withValue("max-time", limit))
             .orElse(settings);
     List<Experiment.Compare.Variant> variants =
         Stream.concat(Stream.of(baseline), Stream.of(others))

@@ -1,13 +1,14 @@
 package org.etcdbench.api;
 
 import com.google.common.collect.Comparators;
-import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.common.primitives.Doubles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
@@ -20,12 +21,14 @@ import org.etcdbench.core.text.BuiltInProfiles;
  * Everything that a {@link Bench} has been told.
  *
  * @param values the profile keys that override the profile, in the order in which they were set
+ * @param implied the keys of the values that the user did not name
  * @param goal when to stop adding runs; empty for a fixed number
  */
 record BenchSettings(
     Placement placement,
     ProfileSource profile,
     Map<String, List<String>> values,
+    Set<String> implied,
     OwnTests own,
     Optional<RunGoal> goal,
     boolean pprof,
@@ -38,7 +41,14 @@ record BenchSettings(
 
   static BenchSettings at(Placement placement) {
     return new BenchSettings(
-        placement, ONE_TEST, Map.of(), OwnTests.NONE, Optional.empty(), false, Launch.Check.NONE);
+        placement,
+        ONE_TEST,
+        Map.of(),
+        Set.of(),
+        OwnTests.NONE,
+        Optional.empty(),
+        false,
+        Launch.Check.NONE);
   }
 
   private static ProfileSource source(String name, String text) {
@@ -46,20 +56,23 @@ record BenchSettings(
   }
 
   BenchSettings withPlacement(Placement other) {
-    return new BenchSettings(other, profile, values, own, goal, pprof, check);
+    return new BenchSettings(other, profile, values, implied, own, goal, pprof, check);
   }
 
   BenchSettings withProfile(String name, String text) {
-    return new BenchSettings(placement, source(name, text), values, own, goal, pprof, check);
+    return new BenchSettings(
+        placement, source(name, text), values, implied, own, goal, pprof, check);
   }
 
+  /** Sets a key that the user did not name. */
   BenchSettings withValue(String key, List<String> given) {
-    return withValues(Bench.with(values, key, given));
+    return withValues(Bench.with(values, key, given), Sets.union(implied, Set.of(key)));
   }
 
   /** Like {@link #withValue}, for a key that the user named. */
   BenchSettings withStatedValue(String key, List<String> given) {
-    BenchSettings changed = withValue(key, given);
+    BenchSettings changed =
+        withValues(Bench.with(values, key, given), Sets.difference(implied, Set.of(key)));
     return key.equals(GENERATOR_WARMUP)
         ? changed.withOwn(own.withWarmupLimit(duration(given)))
         : changed;
@@ -86,29 +99,28 @@ record BenchSettings(
     return sets(key) ? this : withValue(key, List.of(value));
   }
 
-  BenchSettings withoutValue(String key) {
-    return withValues(Maps.filterKeys(values, other -> !other.equals(key)));
-  }
-
-  private BenchSettings withValues(Map<String, List<String>> others) {
-    return new BenchSettings(placement, profile, others, own, goal, pprof, check);
+  private BenchSettings withValues(Map<String, List<String>> others, Set<String> othersImplied) {
+    return new BenchSettings(
+        placement, profile, others, Set.copyOf(othersImplied), own, goal, pprof, check);
   }
 
   BenchSettings withOwn(OwnTests tests) {
-    return new BenchSettings(placement, profile, values, tests, goal, pprof, check);
+    return new BenchSettings(placement, profile, values, implied, tests, goal, pprof, check);
   }
 
   BenchSettings withGoal(RunGoal other) {
-    return new BenchSettings(placement, profile, values, own, Optional.of(other), pprof, check);
+    return new BenchSettings(
+        placement, profile, values, implied, own, Optional.of(other), pprof, check);
   }
 
   BenchSettings withPprof() {
-    return new BenchSettings(placement, profile, values, own, goal, true, check);
+    return new BenchSettings(placement, profile, values, implied, own, goal, true, check);
   }
 
   /** Adds a check of the plan, which runs before the earlier ones. */
   BenchSettings checkedBy(Launch.Check more) {
-    return new BenchSettings(placement, profile, values, own, goal, pprof, more.andThen(check));
+    return new BenchSettings(
+        placement, profile, values, implied, own, goal, pprof, more.andThen(check));
   }
 
   boolean sets(String key) {
@@ -144,6 +156,6 @@ record BenchSettings(
               key.equals("slo") ? stated.stream().map(own::target).toList() : stated;
           overrides.add(new ProfileOverride(key, given, key + "=" + String.join(",", given)));
         });
-    return new RunProfile(profile.name(), profile.text(), overrides);
+    return new RunProfile(profile.name(), profile.text(), overrides, implied);
   }
 }

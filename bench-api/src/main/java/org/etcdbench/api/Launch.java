@@ -13,14 +13,8 @@ import org.etcdbench.core.time.Time;
  * One call of a {@link Bench}, ready to be planned and run.
  *
  * @param failures receives what the custom code of these options throws
- * @param warnings about settings that have no effect
  */
-record Launch(
-    RunOptions options,
-    Experiment experiment,
-    boolean pprof,
-    CodeFailures failures,
-    List<String> warnings) {
+record Launch(RunOptions options, Experiment experiment, boolean pprof, CodeFailures failures) {
   /** Sees the plan before anything is started or written. It refuses the plan by throwing. */
   interface Check {
     Check NONE = (launch, runner) -> {};
@@ -55,7 +49,7 @@ record Launch(
             System.getenv(),
             Time.SYSTEM,
             Optional.empty());
-    return new Launch(options, experiment, settings.pprof(), failures, method.warnings(given));
+    return new Launch(options, experiment, settings.pprof(), failures);
   }
 
   Runner prepare() throws ClusterException, InterruptedException {
@@ -73,7 +67,6 @@ record Launch(
               Runner runner = prepare();
               check.accept(this, runner);
               runner.preview().notice().forEach(listener::progress);
-              warnings.forEach(listener::warning);
               runner.preview().warnings().forEach(listener::warning);
               return runner.run(listener);
             });

@@ -1,8 +1,6 @@
 package org.etcdbench.api;
 
-import com.google.common.collect.ImmutableMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.text.BuiltInProfiles;
@@ -79,28 +77,6 @@ enum RunMethod {
             + " starts its own members, so it cannot use an existing cluster; start from EtcdBench.local or EtcdBench.ssh");
   }
 
-  /**
-   * Returns a warning for each setting that this method replaces with its own choice. They are not
-   * refused, so that one {@link Bench} can serve several methods.
-   */
-  List<String> warnings(BenchSettings settings) {
-    Map<String, String> unused =
-        switch (this) {
-          case CAPACITY ->
-              ImmutableMap.of(
-                  "clients", "clients()",
-                  "rate", "rate()",
-                  "measurement.time", "time()",
-                  "runs", "runs()");
-          case DISTURB -> Map.of("measurement.time", "time()");
-          case RUN, PREDICT, RESUME, OBSERVE, COMPARE_VERSIONS, WORKER -> Map.of();
-        };
-    return unused.entrySet().stream()
-        .filter(option -> settings.sets(option.getKey()))
-        .map(option -> option.getValue() + " has no effect on " + call)
-        .toList();
-  }
-
   /** Fills in the settings whose usual default does not suit this method. */
   BenchSettings withDefaults(BenchSettings settings) {
     if (settings.hasProfile()) {
@@ -109,10 +85,11 @@ enum RunMethod {
     if (is(DISTURB, OBSERVE)) {
       return connectedToEveryMember(settings);
     }
-    boolean onlyConns =
-        settings.sets("conns") && Stream.of("clients", "rate", "load").noneMatch(settings::sets);
-    // a profile refuses more connections than clients, and a search replaces the load anyway
-    return this == CAPACITY && onlyConns ? settings.withValue("rate", List.of("1")) : settings;
+    // the limit on the threads of blocking code applies to an open load, as a search will send
+    boolean onlyLimit =
+        settings.sets("max-in-flight")
+            && Stream.of("clients", "rate", "load").noneMatch(settings::sets);
+    return this == CAPACITY && onlyLimit ? settings.withValue("rate", List.of("1")) : settings;
   }
 
   /** With a single connection, the loss of its member would look like an outage of the cluster. */

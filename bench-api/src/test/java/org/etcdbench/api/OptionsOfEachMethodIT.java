@@ -20,6 +20,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -76,10 +77,12 @@ class OptionsOfEachMethodIT {
   private static final class Planned extends RuntimeException {
     private final transient Launch launch;
     private final transient Plan plan;
+    private final transient List<String> warnings;
 
     Planned(Launch launch, Runner runner) {
       this.launch = launch;
       this.plan = runner.preview().plan();
+      this.warnings = runner.preview().warnings();
     }
 
     Stream<Scenario> tests() {
@@ -335,7 +338,11 @@ class OptionsOfEachMethodIT {
     if (option.refusedBy().contains(where) || option.refusedBy().contains(method)) {
       assertThatIllegalArgumentException().isThrownBy(call::get);
     } else if (option.ignoredBy().contains(method)) {
-      assertThat(call.get().launch.warnings()).anyMatch(text -> text.startsWith(option.name()));
+      assertThat(call.get().warnings)
+          .filteredOn(text -> text.contains(" ignores "))
+          .singleElement()
+          .asString()
+          .contains(option.name());
     } else {
       assertThat(option.effect()).accepts(call.get());
     }
@@ -368,11 +375,31 @@ class OptionsOfEachMethodIT {
   }
 
   @Test
+  void aDisturbanceIsNotForked() {
+    Planned planned = plan(Where.MANAGED, DISTURB, base(Where.MANAGED, DISTURB).set("forks", 2));
+
+    assertThat(planned.plan.forked()).isFalse();
+    assertThat(planned.warnings).anyMatch(text -> text.contains("forks"));
+  }
+
+  @Test
+  void theDefaultsOfTheLibraryGetNoWarning() {
+    Bench code =
+        EtcdBench.local(3)
+            .measureBlocking("mine", test -> test, (test, i) -> {})
+            .rate(20)
+            .warmup(ofSeconds(1));
+
+    assertThat(plan(Where.MANAGED, DISTURB, code).warnings)
+        .noneMatch(text -> text.matches(".*(conns|target|warmup).*"));
+  }
+
+  @Test
   void aSearchAcceptsConnectionsWithoutClients() {
     Planned planned = plan(Where.MANAGED, CAPACITY, EtcdBench.local(1).measure("put").conns(4));
 
     assertThat(planned.tests()).extracting(test -> test.load().conns()).containsExactly(4);
-    assertThat(planned.launch.warnings()).isEmpty();
+    assertThat(planned.warnings).noneMatch(text -> text.contains("conns"));
   }
 
   @Test

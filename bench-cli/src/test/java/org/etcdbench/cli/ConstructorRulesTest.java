@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.LintRules;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,14 @@ class ConstructorRulesTest {
         .extracting(JavaAccess::getDescription)
         .as("calls that must pass every component")
         .isEmpty();
+  }
+
+  @Test
+  void onlyTheBuilderCreatesScenarios() {
+    assertThat(ArchitectureTest.CLASSES.get(Scenario.class).getConstructorCallsToSelf())
+        .filteredOn(call -> !isDelegation(call))
+        .extracting(call -> call.getOriginOwner().getSimpleName())
+        .containsExactly("ScenarioBuilder");
   }
 
   @Test

@@ -182,7 +182,9 @@ class DocsTest {
       List<String> dry = new ArrayList<>(args);
       dry.remove("--dry-run");
       dry.add("--dry-run");
-      CliRun.runWith(cacheWithVersionsOf(args), dry.toArray(String[]::new)).endsWith(ExitCode.OK);
+      CliRun run = CliRun.runWith(cacheWithVersionsOf(args), dry.toArray(String[]::new));
+      assertThat(run.endsWith(ExitCode.OK).err())
+          .doesNotContain(" ignores ", "No test uses", "No member gets");
     }
   }
 

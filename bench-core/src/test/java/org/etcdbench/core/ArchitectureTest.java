@@ -5,6 +5,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.ENUMS;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.RECORDS;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -29,6 +30,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.binary.Offending;
 import org.etcdbench.core.internal.NativeLibraries;
+import org.etcdbench.core.scenario.internal.Identifiers;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.etcdbench.core.tier.LintRules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -487,6 +490,10 @@ class ArchitectureTest {
             resideInAPackage(in("run.internal.."))
                 .and(not(resideInAnyPackage(in("run.internal.load"), in("run.internal.prefill")))),
             resideInAPackage(in("run")).and(RECORDS.or(ENUMS).or(INTERFACES)))
+        // released records copy and identify themselves through these, which other modules need too
+        .ignoreDependency(
+            resideInAPackage(in("scenario")),
+            belongToAnyOf(ScenarioBuilder.class, Identifiers.class))
         .check(PRODUCTION);
   }
 
@@ -539,6 +546,7 @@ class ArchitectureTest {
           ".access",
           ".scenario",
           ".scenario.internal",
+          ".scenario.internal.setting",
           ".schedule",
           ".steady",
           ".capacity",

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.capacity.Criterion;
@@ -17,6 +18,7 @@ import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Arrival;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -25,6 +27,7 @@ import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.SteadyLoads;
+import org.etcdbench.core.scenario.internal.ScenarioBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the tests of a profile into capacity searches. */
@@ -35,7 +38,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
   /** Exceeds what one generator can send; a search that reaches it has found no limit. */
   private static final double MAX_PER_SEC = 200_000;
 
-  private static final int MIN_IN_FLIGHT = 2000;
+  private static final int DEFAULT_IN_FLIGHT = 2000;
 
   /** The time to start members and measure their idle latency. */
   private static final Duration OVERHEAD = Duration.ofSeconds(20);
@@ -112,7 +115,7 @@ record CapacityPlanner(Experiment.Capacity asked) {
    *
    * @throws RunRefusedException if a target is missing, or cannot be searched for
    */
-  CapacityPlan plan(Plan phased) {
+  CapacityPlan plan(Plan phased, InFlightLimits limits, Consumer<String> warnings) {
     Plan profile =
         phased.with(phased.scenarios().stream().map(SteadyLoads::heaviestPhase).toList());
     boolean kubernetes =
@@ -125,25 +128,22 @@ record CapacityPlanner(Experiment.Capacity asked) {
       throw new RunRefusedException("specify at least one target, such as --slo 'put.p99<20ms'");
     }
     List<Criterion> criteria = criteria(targets);
-    List<Scenario> all = profile.scenarios().stream().map(scenario -> test(scenario, 1)).toList();
+    List<Scenario> all = profile.scenarios().stream().map(this::withoutLoad).toList();
     targets.forEach(target -> checkOperation(target, all));
     checkRequests(criteria);
-    Map<List<Object>, Integer> conns = new LinkedHashMap<>();
-    Map<List<Object>, Scenario> tests = new LinkedHashMap<>();
+    Map<Scenario, List<Scenario>> tests = new LinkedHashMap<>();
     for (Scenario scenario : profile.scenarios()) {
-      if (targets.stream().anyMatch(slo -> slo.concerns(test(scenario, 1)))) {
+      if (targets.stream().anyMatch(slo -> slo.concerns(withoutLoad(scenario)))) {
         if (scenario.operation().waitsForLeases()) {
           throw new RunRefusedException(
               scenario.operation().label()
                   + " has no capacity to search for, because its duration depends on the lease TTL and not on the rate; use the run command instead");
         }
-        List<Object> key = withoutLoad(scenario);
-        conns.merge(key, scenario.load().conns(), Math::max);
-        tests.putIfAbsent(key, scenario);
+        tests.computeIfAbsent(withoutLoad(scenario), first -> new ArrayList<>()).add(scenario);
       }
     }
-    List<Scenario> searched = new ArrayList<>();
-    tests.forEach((key, scenario) -> searched.add(test(scenario, conns.getOrDefault(key, 1))));
+    List<Scenario> searched =
+        tests.values().stream().map(alike -> merged(alike, limits, warnings)).toList();
     return new CapacityPlan(
         with(profile, searched, 1), targets, asked.effort(), asked.atLeastPerSec());
   }
@@ -192,30 +192,36 @@ record CapacityPlanner(Experiment.Capacity asked) {
     }
   }
 
-  private static List<Object> withoutLoad(Scenario scenario) {
-    return List.of(
-        scenario.members(),
-        scenario.driver(),
-        scenario.name(),
-        scenario.parameters(),
-        scenario.readConsistency(),
-        scenario.listed(),
-        scenario.mixed(),
-        scenario.leases(),
-        scenario.watched(),
-        scenario.target(),
-        scenario.stored(),
-        scenario.data());
+  /** Returns a value that is equal for the tests that share a search. */
+  private Scenario withoutLoad(Scenario scenario) {
+    // the timeout is not part of the ID, so two searches could not differ only in it
+    return ScenarioBuilder.copyOf(test(scenario, 1, 1)).timeout(Durations.LONGEST).build();
+  }
+
+  /** Returns the search for tests that differ only in load, with the largest of their limits. */
+  private Scenario merged(List<Scenario> alike, InFlightLimits limits, Consumer<String> warnings) {
+    int conns = alike.stream().mapToInt(test -> test.load().conns()).max().orElseThrow();
+    Optional<Integer> stated =
+        alike.stream().flatMap(test -> limits.of(test).stream()).max(Integer::compare);
+    stated
+        .filter(limit -> limit < conns)
+        .map(
+            limit ->
+                "max-in-flight is raised from "
+                    + limit
+                    + " to "
+                    + conns
+                    + ", which is one request for each connection; to keep it, set conns to at most "
+                    + limit)
+        .ifPresent(warnings);
+    return test(alike.get(0), conns, stated.orElse(DEFAULT_IN_FLIGHT));
   }
 
   /** Returns the scenario with the maximum rate and the duration of a whole search. */
-  private Scenario test(Scenario scenario, int conns) {
+  private Scenario test(Scenario scenario, int conns, int maxInFlight) {
     return scenario.with(
         new OpenLoad(
-            conns,
-            new Rate.Constant(mostPerSec()),
-            Arrival.POISSON,
-            Math.max(MIN_IN_FLIGHT, conns)),
+            conns, new Rate.Constant(mostPerSec()), Arrival.POISSON, Math.max(maxInFlight, conns)),
         new Iterations(0, new IterationLength.Time(Duration.ofSeconds(1))),
         new Iterations(1, new IterationLength.Time(asked.effort().budget())));
   }

@@ -2,9 +2,11 @@ package org.etcdbench.api.runner;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.etcdbench.core.cluster.Allowance;
@@ -52,6 +54,32 @@ record Planner(
   record Planned(List<Job> jobs, RunPreview preview, Body body) {}
 
   Planned plan(Experiment experiment) throws ClusterException, InterruptedException {
+    Planned planned = planByKind(experiment);
+    Set<String> warnings = new LinkedHashSet<>();
+    for (int i = 0; i < planned.jobs().size(); i++) {
+      warnings.addAll(
+          new UnusedSettings(given(experiment, i), experiment, planned.jobs().get(i)).warnings());
+    }
+    RunPreview preview = planned.preview();
+    warnings.addAll(preview.warnings());
+    return new Planned(
+        planned.jobs(),
+        new RunPreview(
+            preview.plans(), preview.expected(), preview.notice(), List.copyOf(warnings)),
+        planned.body());
+  }
+
+  /** A job's profile as the user gave it. Asking for the gentle load replaces the file's load. */
+  private RunProfile given(Experiment experiment, int job) {
+    if (experiment instanceof Experiment.Compare compare) {
+      return compare.variants().get(job).profile();
+    }
+    return experiment instanceof Experiment.Run run && isGentle(run)
+        ? options.profile().withDefault("rate", GentleLoad.REQUESTS_PER_SEC)
+        : options.profile();
+  }
+
+  private Planned planByKind(Experiment experiment) throws ClusterException, InterruptedException {
     if (experiment instanceof Experiment.Capacity capacity) {
       return capacity(capacity);
     }
@@ -74,9 +102,7 @@ record Planner(
   }
 
   private RunProfile sized(RunProfile profile) {
-    return existing
-        .map(there -> profile.without("members").with("members", there.size()))
-        .orElse(profile);
+    return existing.map(there -> profile.replacing("members", there.size())).orElse(profile);
   }
 
   private MemberNames names() {
@@ -249,14 +275,21 @@ record Planner(
 
   private Planned capacity(Experiment.Capacity asked) throws InterruptedException {
     CapacityPlanner planner = new CapacityPlanner(asked);
-    CapacityPlan search = RunRefusedException.checked(() -> planner.plan(read(profile())));
+    // a search has no clients, so they must not limit its connections
+    RunProfile profile =
+        profile().sets("conns") ? profile().withDefault("idle-conns", true) : profile();
+    Plan stated = read(profile);
+    List<String> warnings = new ArrayList<>();
+    CapacityPlan search =
+        RunRefusedException.checked(
+            () -> planner.plan(stated, InFlightLimits.of(profile), warnings::add));
     Plan plan = search.plan();
     Plan most = planner.atMost(search);
     return planned(
         List.of(new Job(plan.source().name() + "-capacity", plan, options.site())),
         planner.expected(search),
         notice(most, LoadFootprint.of(most), notice -> notice.ofSearches(search)),
-        List.of(),
+        warnings,
         (sessions, listener) ->
             List.of(new CapacityBenchmark(search, sessions.get(0), listener.searches()).run()));
   }
@@ -268,14 +301,16 @@ record Planner(
                 () ->
                     new RunRefusedException(
                         "events require members that run as processes, locally or over SSH; remove --cluster docker"));
-    Plan given = read(profile()).withoutSizeRuns();
+    // the results of several processes could not be merged
+    RunProfile profile =
+        read(profile()).forked() ? profile().without("forks").with("runs", 1) : profile();
+    Plan given = read(profile).withoutSizeRuns();
     boolean cuts =
         DisturbPlanner.script(given).events().stream()
             .anyMatch(event -> event.action() == Action.CUT_OFF);
     Plan plan =
         cuts && given.machine().peerDelay().none()
-            ? withOwnTests(
-                profile().without("peer-delay").with("peer-delay", MIN_PEER_DELAY).plan(names()))
+            ? withOwnTests(profile.replacing("peer-delay", MIN_PEER_DELAY).plan(names()))
             : given;
     List<String> warnings = new ArrayList<>();
     DisturbPlan disturb =
@@ -300,10 +335,10 @@ record Planner(
         read(
             profile()
                 .with("runs", 1)
-                .with("warmup.iterations", 0)
-                .with("measurement.iterations", 1)
-                .with("measurement.time", Durations.format(length))
-                .with("iteration-limit", Durations.format(length.plusMinutes(1))));
+                .replacing("warmup.iterations", 0)
+                .replacing("measurement.iterations", 1)
+                .replacing("measurement.time", Durations.format(length))
+                .replacing("iteration-limit", Durations.format(length.plusMinutes(1))));
     Plan all = RunRefusedException.checked(() -> ObserveBenchmark.allLoads(plan, length));
     LoadFootprint footprint = LoadFootprint.concurrent(all, length);
     return planned(
@@ -348,7 +383,9 @@ record Planner(
             .count()
         > 1) {
       throw new RunRefusedException(
-          "the compared configurations must run the same tests; to compare different tests, pass several values to -p, such as -p members=3,5");
+          "the compared configurations must run the same tests; to compare different tests, pass several values to -p, such as -p "
+              + ListAdvice.of(
+                  variants.get(0).profile(), first, variants.get(variants.size() - 1).profile()));
     }
     return planned(
         jobs,

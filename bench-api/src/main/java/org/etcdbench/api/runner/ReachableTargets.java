@@ -15,7 +15,6 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
-import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.verdict.LearnerChecks;
 
 /**
@@ -30,7 +29,7 @@ record ReachableTargets(ExistingMembers cluster) {
    * endpoints then have the other role, so the tests that can run as written keep their members.
    */
   private Optional<Target> substitute(RunProfile profile) {
-    if (!isPartial() || profile.sets(KEY) || !isBuiltIn(profile)) {
+    if (!isPartial() || profile.sets(KEY) || !profile.isBuiltIn()) {
       return Optional.empty();
     }
     Plan asWritten =
@@ -39,12 +38,6 @@ record ReachableTargets(ExistingMembers cluster) {
             .with("members", cluster.size())
             .plan(cluster.memberNames());
     return unreachable(asWritten).flatMap(missing -> reachableRole());
-  }
-
-  private static boolean isBuiltIn(RunProfile profile) {
-    return BuiltInProfiles.names().stream()
-        .flatMap(name -> BuiltInProfiles.text(name).stream())
-        .anyMatch(profile.text()::equals);
   }
 
   /** The profile, with another target if it is built in and cannot run as written. */

@@ -56,7 +56,7 @@ final class RepetitionPlanner {
   }
 
   private Plan withRuns(RunProfile of, int runs) {
-    return plans.apply(of.without(RUNS).with(RUNS, runs)).withoutSizeRuns();
+    return plans.apply(of.replacing(RUNS, runs)).withoutSizeRuns();
   }
 
   private int fitting(RunGoal goal, boolean existing) {
@@ -135,7 +135,7 @@ final class RepetitionPlanner {
     RunSchedule schedule = new RunSchedule(asked.goal(), bounds, session.time());
     return new RepeatedBenchmark(
             withEveryRepetition(profile),
-            withEveryRepetition(profile.without(WARMUP).with(WARMUP, "0s")),
+            withEveryRepetition(profile.replacing(WARMUP, "0s")),
             source(),
             schedule.timing(session),
             asked.resumed().map(Resumption::stored))

@@ -3,8 +3,10 @@ package org.etcdbench.api.runner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult;
@@ -65,7 +67,8 @@ public final class Resumption {
 
   /** The stored profile text, without overrides. The runner adds the stored ones. */
   public RunProfile profile() {
-    return new RunProfile(stored.profile().name() + ".yaml", stored.profile().text(), List.of());
+    return new RunProfile(
+        stored.profile().name() + ".yaml", stored.profile().text(), List.of(), Set.of());
   }
 
   /** The folder that contains the result. */
@@ -103,12 +106,18 @@ public final class Resumption {
   }
 
   RunProfile withStoredOverrides(RunProfile asked) {
-    Stream<ProfileOverride> kept =
+    List<ProfileOverride> kept =
         stored.profile().overrides().stream()
             .map(text -> RunRefusedException.checked(() -> ProfileOverride.parse(text)))
-            .filter(override -> !asked.sets(override.key()));
+            .filter(override -> !asked.sets(override.key()))
+            .toList();
+    Set<String> implied = new HashSet<>(asked.impliedKeys());
+    kept.forEach(override -> implied.add(override.key()));
     return new RunProfile(
-        asked.fileName(), asked.text(), Stream.concat(kept, asked.overrides().stream()).toList());
+        asked.fileName(),
+        asked.text(),
+        Stream.concat(kept.stream(), asked.overrides().stream()).toList(),
+        implied);
   }
 
   private Site site(Site asked) {

@@ -1,24 +1,37 @@
 package org.etcdbench.api.runner;
 
+import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.AccessSettings;
+import org.etcdbench.core.internal.ProfileTexts;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.internal.setting.StatedValue;
+import org.etcdbench.core.text.BuiltInProfiles;
 
 /**
  * A profile with the user's overrides.
  *
  * @param fileName used in messages, and as the result's name if the profile sets none
+ * @param impliedKeys the keys of overrides that the user did not name, such as a program's
+ *     defaults. They get no warning if a run does not apply them
  */
-public record RunProfile(String fileName, String text, List<ProfileOverride> overrides) {
-
+public record RunProfile(
+    String fileName, String text, List<ProfileOverride> overrides, Set<String> impliedKeys) {
   public RunProfile {
     overrides = List.copyOf(overrides);
+    impliedKeys = Set.copyOf(impliedKeys);
+  }
+
+  /** Creates a profile whose overrides are all the user's. */
+  public RunProfile(String fileName, String text, List<ProfileOverride> overrides) {
+    this(fileName, text, overrides, Set.of());
   }
 
   /**
@@ -29,7 +42,7 @@ public record RunProfile(String fileName, String text, List<ProfileOverride> ove
   public static RunProfile read(Path file, List<String> overrides) {
     try {
       List<ProfileOverride> parsed = overrides.stream().map(ProfileOverride::parse).toList();
-      return new RunProfile(file.toString(), Profiles.text(file), parsed);
+      return new RunProfile(file.toString(), Profiles.text(file), parsed, Set.of());
     } catch (ProfileException | IllegalArgumentException e) {
       throw RunRefusedException.because(e);
     }
@@ -44,14 +57,18 @@ public record RunProfile(String fileName, String text, List<ProfileOverride> ove
     return new RunProfile(
         fileName,
         text,
-        RunRefusedException.checked(() -> others.stream().map(ProfileOverride::parse).toList()));
+        RunRefusedException.checked(() -> others.stream().map(ProfileOverride::parse).toList()),
+        Set.of());
   }
 
-  /** Adds an override. Setting a key twice is reported when the plan is read. */
+  /** Adds an implied override. Setting a key twice is reported when the plan is read. */
   RunProfile with(String key, Object value) {
     ProfileOverride added = ProfileOverride.parse(key + "=" + value);
     return new RunProfile(
-        fileName, text, Stream.concat(overrides.stream(), Stream.of(added)).toList());
+        fileName,
+        text,
+        Stream.concat(overrides.stream(), Stream.of(added)).toList(),
+        Sets.union(impliedKeys, Set.of(key)));
   }
 
   /** Adds an override unless the user has set that key. */
@@ -59,9 +76,17 @@ public record RunProfile(String fileName, String text, List<ProfileOverride> ove
     return sets(key) ? this : with(key, value);
   }
 
+  /** Sets a key whether or not the user has set it. */
+  RunProfile replacing(String key, Object value) {
+    return without(key).with(key, value);
+  }
+
   RunProfile without(String key) {
     return new RunProfile(
-        fileName, text, overrides.stream().filter(one -> !one.key().equals(key)).toList());
+        fileName,
+        text,
+        overrides.stream().filter(one -> !one.key().equals(key)).toList(),
+        impliedKeys);
   }
 
   boolean sets(String key) {
@@ -72,6 +97,21 @@ public record RunProfile(String fileName, String text, List<ProfileOverride> ove
     try {
       return Profiles.parse(fileName, text, overrides, names);
     } catch (ProfileException | IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  /** Whether the text is that of a built-in profile, apart from comments. */
+  boolean isBuiltIn() {
+    return BuiltInProfiles.names().stream()
+        .flatMap(name -> BuiltInProfiles.text(name).stream())
+        .anyMatch(builtIn -> ProfileTexts.haveSameSettings(builtIn, text));
+  }
+
+  List<StatedValue> statedValues() {
+    try {
+      return Profiles.statedValues(fileName, text, overrides);
+    } catch (ProfileException e) {
       throw RunRefusedException.because(e);
     }
   }

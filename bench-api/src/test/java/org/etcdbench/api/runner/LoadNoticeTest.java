@@ -149,7 +149,9 @@ class LoadNoticeTest {
     return new CapacityPlanner(new Experiment.Capacity(effort, atLeast, most))
         .plan(
             TestProfiles.plan(
-                "{ slo: [" + targets + "], scenarios: [{ operation: [put, range] }] }"));
+                "{ slo: [" + targets + "], scenarios: [{ operation: [put, range] }] }"),
+            new InFlightLimits(Optional.empty(), List.of()),
+            warning -> {});
   }
 
   private static String load(CapacityPlan search) {

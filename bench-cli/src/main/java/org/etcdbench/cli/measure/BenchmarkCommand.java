@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.RunProfile;
@@ -266,7 +267,8 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private RunProfile profile(Translation translation, Setup setup, ClusterOptions cluster) {
     ChosenProfile profile =
         new ChosenProfile(
-            new RunProfile("the profile of --print-profile", translation.profile(), List.of()));
+            new RunProfile(
+                "the profile of --print-profile", translation.profile(), List.of(), Set.of()));
     profile.set(cluster);
     if (cluster.existing() && cluster.safety().stopIf().isEmpty()) {
       // the advice after a stop reads the limit from the overrides

@@ -3,9 +3,12 @@ package org.etcdbench.cli.measure;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,6 +28,8 @@ import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
+import org.etcdbench.core.scenario.internal.setting.Setting;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 import org.etcdbench.core.time.Time;
 
 /** Prints what a plan would run, and for how long. */
@@ -46,6 +51,22 @@ final class DryRun {
 
   /** The numeric columns, which are right-aligned. */
   private static final Set<Integer> RIGHT_ALIGNED = Set.of(0, 5, 6, 7);
+
+  /** The settings that the columns of {@link #HEADER} show. */
+  private static final Set<ScenarioKey> ALWAYS_SHOWN =
+      EnumSet.of(
+          ScenarioKey.MEMBERS,
+          ScenarioKey.DRIVER,
+          ScenarioKey.OPERATION,
+          ScenarioKey.CONSISTENCY,
+          ScenarioKey.TARGET,
+          ScenarioKey.CONNS,
+          ScenarioKey.CLIENTS,
+          ScenarioKey.RATE,
+          ScenarioKey.ARRIVAL,
+          ScenarioKey.KEY_SIZE,
+          ScenarioKey.KEY_SET,
+          ScenarioKey.VALUE_SIZE);
 
   private DryRun() {}
 
@@ -87,8 +108,14 @@ final class DryRun {
     }
     out.println();
 
-    List<List<String>> rows = new ArrayList<>(List.of(HEADER));
-    plan.scenarios().forEach(scenario -> rows.add(row(plan, scenario, existing)));
+    List<Setting<?>> further = furtherColumns(plan.scenarios());
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(inserted(HEADER, further.stream().map(Setting::label).toList()));
+    for (Scenario test : plan.scenarios()) {
+      List<String> values =
+          further.stream().map(setting -> setting.valueIn(test).orElse("-")).toList();
+      rows.add(inserted(row(plan, test, existing), values));
+    }
     printAligned(rows, out);
     printDatabases(plan, out);
     printPhases(plan, out);
@@ -114,6 +141,25 @@ final class DryRun {
 
   private static String product(int tests, int runs) {
     return Units.count(tests, "test") + " x " + Units.count(runs, "run");
+  }
+
+  /** Returns the other settings in which the tests differ, one for each label. */
+  private static List<Setting<?>> furtherColumns(List<Scenario> tests) {
+    Map<String, Setting<?>> byLabel = new LinkedHashMap<>();
+    for (Setting<?> setting : Settings.ALL) {
+      if (setting.column().filter(ALWAYS_SHOWN::contains).isEmpty()
+          && Settings.distinguishes(setting, tests)) {
+        byLabel.putIfAbsent(setting.label(), setting);
+      }
+    }
+    return List.copyOf(byLabel.values());
+  }
+
+  /** Puts further cells before those about time. */
+  private static List<String> inserted(List<String> row, List<String> further) {
+    List<String> cells = new ArrayList<>(row);
+    cells.addAll(HEADER.indexOf("warm-up"), further);
+    return cells;
   }
 
   private static List<String> row(Plan plan, Scenario scenario, boolean existing) {
@@ -152,7 +198,7 @@ final class DryRun {
   }
 
   private static void printAligned(List<List<String>> rows, PrintWriter out) {
-    int[] widths = new int[HEADER.size()];
+    int[] widths = new int[rows.get(0).size()];
     for (List<String> row : rows) {
       for (int column = 0; column < widths.length; column++) {
         widths[column] = Math.max(widths[column], row.get(column).length());

@@ -78,6 +78,7 @@ import picocli.CommandLine.Spec;
       "--key",
       "--hosts",
       "--etcd-version",
+      "--against",
       "--runs",
       "--slo",
       "--dry-run",

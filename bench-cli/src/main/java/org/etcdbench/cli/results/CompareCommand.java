@@ -24,10 +24,12 @@ import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 import org.etcdbench.report.compare.Comparability;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.compare.internal.DefaultComparison;
 import org.etcdbench.report.compare.internal.ImportLimits;
 import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.compare.internal.InvocationSpread;
@@ -86,7 +88,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "KEY",
       completionCandidates = KeyNames.class,
       description =
-          "Key to compare by: ${COMPLETION-CANDIDATES}. The last one compares whole results. Results of the Java library can also be compared by a parameter of your code. Default for one result: db_size for a storage run, and otherwise the first of members, driver, the db_ keys, watchers and rate that varies. Default for several results: result, or members if each is imported or from an existing cluster, and has another size.")
+          "Key to compare by: ${COMPLETION-CANDIDATES}. The last one compares whole results. Results of the Java library can also be compared by a parameter of your code. Default for one result: db_size for a storage run, and otherwise the first of members, driver, the db_ keys, watchers, rate and the keys after variant that varies. Default for several results: result, or members if each is imported or from an existing cluster, and has another size.")
   private @Nullable String by;
 
   @Option(
@@ -114,6 +116,7 @@ public final class CompareCommand implements Callable<Integer> {
     public Iterator<String> iterator() {
       return Stream.of(
               Stream.of(ScenarioKey.values()).map(ScenarioKey::label),
+              Settings.variantLabels().stream(),
               Stream.of(EnvironmentKey.values()).map(EnvironmentKey::label),
               Stream.of(ComparedKey.RESULT))
           .flatMap(labels -> labels)
@@ -237,7 +240,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   private static ComparedKey defaultKey(List<BenchResult> results) {
     if (results.size() == 1) {
-      return new ComparedKey.OfScenario(Comparison.mostTelling(results.get(0)));
+      return DefaultComparison.of(results.get(0)).key();
     }
     List<List<Optional<String>>> sizes =
         results.stream()

@@ -12,6 +12,7 @@ import org.etcdbench.core.access.AccessSettings;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.CpuShare;
+import org.etcdbench.core.scenario.internal.setting.StatedValue;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
 
@@ -123,6 +124,19 @@ public final class Profiles {
     problems.throwIfAny();
     lists.values().removeIf(values -> values.size() == 1);
     return lists;
+  }
+
+  /**
+   * Lists the values that remain in a profile after the overrides are applied, so that a caller can
+   * report those that it does not use. Only {@link #parse} checks that they are valid.
+   *
+   * @throws ProfileException if the text is not a YAML map
+   */
+  public static List<StatedValue> statedValues(
+      String fileName, String text, List<ProfileOverride> overrides) throws ProfileException {
+    Problems unchecked = new Problems();
+    MapNode tree = YamlTree.parse(fileName, TextFile.plain(text), unchecked);
+    return StatedValues.in(Overrides.apply(tree, overrides, unchecked));
   }
 
   /** Rejects etcd arguments and security settings, which an existing cluster would ignore. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Operation;
@@ -49,24 +50,21 @@ final class ScenarioEntries {
     return rows;
   }
 
-  /** Rejects top-level open-load settings that no scenario would use. */
+  /**
+   * Rejects a top-level arrival that no scenario would use. A capacity search applies {@code
+   * max-in-flight} to closed loads too, so that is only a warning in other runs.
+   */
   private void checkUse(LoadLayer base) {
     boolean open = entries.stream().anyMatch(entry -> entry.layer().load().open());
     if (entries.isEmpty() || open || base.open()) {
       return;
     }
-    Stream.concat(
-            base.arrival().values().stream().map(a -> new Unused("arrival", a.place())),
-            base.maxInFlight().values().stream().map(m -> new Unused("max-in-flight", m.place())))
-        .forEach(
-            unused ->
-                problems.add(
-                    unused.place(),
-                    ConflictChecker.requiresOpenLoad(unused.key())
-                        + ", and this profile has none"));
+    for (Axis.Located<Arrival> unused : base.arrival().values()) {
+      problems.add(
+          unused.place(),
+          ConflictChecker.requiresOpenLoad("arrival") + ", and this profile has none");
+    }
   }
-
-  private record Unused(String key, SourceLocation place) {}
 
   private static List<Node> items(Section top, Problems problems) {
     Optional<Node> node = top.node("scenarios");

@@ -30,6 +30,24 @@ class ExpansionTest {
   }
 
   @Test
+  void aListOfIntervalsCanIncludeNoCompaction() throws ProfileException {
+    String puts = "scenarios: [{ operation: put }]";
+
+    assertThat(ids(puts, "compact-interval=None,1s", "compact-keep=10,20"))
+        .containsExactly(
+            ids(puts).get(0),
+            ids(puts, "compact-interval=1s", "compact-keep=10").get(0),
+            ids(puts, "compact-interval=1s", "compact-keep=20").get(0));
+  }
+
+  @Test
+  void aListThatAnOperationDoesNotUseAddsNoTest() throws ProfileException {
+    assertThat(ids("scenarios: [{ operation: [put, txn, stm] }]", "txn-puts=1,2", "stm-keys=1,2,3"))
+        .hasSize(1 + 2 + 3)
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void variesConsistencyBeforeTargetAndKeySpaceAfterKeySize() throws ProfileException {
     assertThat(
             ids(

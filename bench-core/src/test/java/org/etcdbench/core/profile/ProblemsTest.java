@@ -124,7 +124,6 @@ class ProblemsTest {
           arrival: poisson              | 10 | arrival applies only to an open load (a scenario with rate or phases), and this profile has none
           arrival: bursty               | 10 | arrival must be constant or poisson, got: 'bursty'
           max-in-flight: 0              | 16 | max-in-flight must be 1..1000000, got: 0
-          max-in-flight: 5              | 16 | max-in-flight applies only to an open load (a scenario with rate or phases), and this profile has none
           driver: grpc                  | 9  | unknown driver 'grpc'; available drivers: lean, jetcd, loopback
           warmup: {gate: warm}          | 16 | warmup.gate must be time, requests or steady, got: 'warm'
           warmup: {gate: requests}      | 16 | warmup.gate requests needs warmup.requests

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 
 /** The setting that varies between the scenarios of a comparison. */
 public sealed interface ComparedKey {
@@ -35,7 +36,10 @@ public sealed interface ComparedKey {
     }
   }
 
-  /** Compares by one parameter of custom code. Results store all of them as the variant. */
+  /**
+   * Compares by one part of the variant: a parameter of custom code, or a setting such as {@code
+   * stm_isolation}.
+   */
   record OfParameter(String label) implements ComparedKey {
     public OfParameter {
       Objects.requireNonNull(label, "label is null");
@@ -78,7 +82,11 @@ public sealed interface ComparedKey {
     }
     Optional<ComparedKey> ofScenario = ScenarioKey.labelled(label).map(OfScenario::new);
     Optional<ComparedKey> ofEnvironment = EnvironmentKey.labelled(label).map(OfEnvironment::new);
-    return ofScenario.or(() -> ofEnvironment).orElseThrow(() -> noKey(label));
+    Optional<ComparedKey> ofVariant =
+        Optional.of(label.replace('-', '_'))
+            .filter(Settings.variantLabels()::contains)
+            .map(OfParameter::new);
+    return ofScenario.or(() -> ofVariant).or(() -> ofEnvironment).orElseThrow(() -> noKey(label));
   }
 
   private static IllegalArgumentException noKey(String label) {
@@ -87,6 +95,8 @@ public sealed interface ComparedKey {
             + label
             + "'; test keys: "
             + ScenarioKey.labels()
+            + ", "
+            + String.join(", ", Settings.variantLabels())
             + "; environment keys: "
             + EnvironmentKey.labels()
             + "; or "

@@ -11,6 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.DefaultComparison;
 import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.Omission;
 import org.etcdbench.report.compare.internal.OtherWrites;
@@ -79,7 +80,7 @@ public final class ComparisonJson {
 
   /** Writes {@code comparison.json}, which compares the rows of a result by the default key. */
   static void write(BenchResult result, Appendable out) throws IOException {
-    Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
+    Comparison comparison = DefaultComparison.of(result);
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", JsonFormat.VERSION);
     object.put("id", result.id());

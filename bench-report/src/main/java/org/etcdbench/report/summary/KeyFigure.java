@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.DefaultComparison;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
@@ -60,7 +61,7 @@ public final class KeyFigure {
    * runs give an estimate for it.
    */
   public static List<KeyFigure> of(BenchResult result) {
-    Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
+    Comparison comparison = DefaultComparison.of(result);
     return new KeyFigures(List.of(result), comparison).all();
   }
 

@@ -10,6 +10,7 @@ import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.DefaultComparison;
 import org.etcdbench.report.metric.Metric;
 
 /**
@@ -182,7 +183,7 @@ public record Summary(
 
   /** Summarizes a result with the given targets. */
   public static Summary of(BenchResult result, List<Slo> slos) {
-    return of(result, Comparison.by(Comparison.mostTelling(result), result), slos);
+    return of(result, DefaultComparison.of(result), slos);
   }
 
   /** Summarizes a result whose comparison is already computed. */

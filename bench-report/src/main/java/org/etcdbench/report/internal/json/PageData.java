@@ -24,7 +24,7 @@ public final class PageData {
     ObjectNode root = JSON.createObjectNode();
     root.put("id", result.id());
     root.put("status", result.status().name());
-    root.put("comparedBy", context.key().label());
+    root.put("comparedBy", context.comparison().key().label());
     AnswerJson.put(root, result, context.summary());
     ArrayNode rows = root.putArray("rows");
     ArrayNode ratios = root.putArray("ratios");

@@ -10,12 +10,16 @@ public enum RunKind {
   OBSERVATION,
   /** Several builds or settings that take turns. */
   COMPARISON,
-  /** Runs that are added until a time limit or a precision is reached. */
-  OPEN_ENDED,
+  /** Runs that are added for as long as they fit a time limit. */
+  TIME_LIMIT,
+  /** Runs that are added until the answer is precise enough. */
+  PRECISION,
   /** No throughput test is compared between cluster sizes. */
   NO_SIZE_COMPARISON,
   /** The members are started for the run. */
   MANAGED_MEMBERS,
+  /** The managed members run on the user's hosts. */
+  HOSTS,
   /** The members were already running. */
   EXISTING_CLUSTER,
   /** A test calls a library user's code. */

@@ -44,6 +44,11 @@ final class ScenarioValues {
     return openLoad(test).map(OpenLoad::maxInFlight);
   }
 
+  /** A capacity search raises the limit to one request for each connection. */
+  static boolean limitsInFlight(Scenario test, int limit) {
+    return maxInFlight(test).equals(Optional.of(Math.max(limit, test.load().conns())));
+  }
+
   static Optional<Data> generatedKeys(Scenario test) {
     return ownData(test).filter(data -> test.operation().hasKeys());
   }

@@ -41,7 +41,7 @@ public final class Setting<T> {
   private String fingerprintName;
   private Optional<ScenarioKey> column = Optional.empty();
   private Optional<Setting<?>> refined = Optional.empty();
-  private Optional<String> scope = Optional.empty();
+  private Optional<String> explanation = Optional.empty();
   private boolean inVariant;
   private boolean overridable;
 
@@ -66,7 +66,12 @@ public final class Setting<T> {
 
   /** Declares which tests use the setting, in words that follow "it applies only to". */
   Setting<T> onlyFor(String tests) {
-    scope = Optional.of(tests);
+    return explainedBy("it applies only to " + tests);
+  }
+
+  /** Declares why no test may use a value, as a clause. */
+  Setting<T> explainedBy(String clause) {
+    explanation = Optional.of(clause);
     return this;
   }
 
@@ -168,7 +173,7 @@ public final class Setting<T> {
   }
 
   /** The setting that this one adds a detail to. */
-  public Optional<Setting<?>> refined() {
+  Optional<Setting<?>> refined() {
     return refined;
   }
 
@@ -189,9 +194,9 @@ public final class Setting<T> {
         || test.kinds().stream().anyMatch(kind -> usedBy.test(kind, value));
   }
 
-  /** The tests that can use it, in words; empty if that needs no explanation. */
-  public Optional<String> scope() {
-    return scope;
+  /** Why no test may use a value, as a clause; empty if that needs no explanation. */
+  public Optional<String> explanation() {
+    return explanation;
   }
 
   /** Whether a kind of run applies the whole setting. */

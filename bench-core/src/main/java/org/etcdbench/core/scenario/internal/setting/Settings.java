@@ -5,10 +5,12 @@ import static org.etcdbench.core.scenario.internal.setting.RunKind.COMPARISON;
 import static org.etcdbench.core.scenario.internal.setting.RunKind.CUSTOM_CODE;
 import static org.etcdbench.core.scenario.internal.setting.RunKind.EVENTS;
 import static org.etcdbench.core.scenario.internal.setting.RunKind.EXISTING_CLUSTER;
+import static org.etcdbench.core.scenario.internal.setting.RunKind.HOSTS;
 import static org.etcdbench.core.scenario.internal.setting.RunKind.MANAGED_MEMBERS;
 import static org.etcdbench.core.scenario.internal.setting.RunKind.NO_SIZE_COMPARISON;
 import static org.etcdbench.core.scenario.internal.setting.RunKind.OBSERVATION;
-import static org.etcdbench.core.scenario.internal.setting.RunKind.OPEN_ENDED;
+import static org.etcdbench.core.scenario.internal.setting.RunKind.PRECISION;
+import static org.etcdbench.core.scenario.internal.setting.RunKind.TIME_LIMIT;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Call;
@@ -62,7 +65,8 @@ public final class Settings {
   public static final Setting<Operation> OPERATION =
       value("operation", Values.oneOf(Operation.alone(), Operation::label))
           .inColumn(ScenarioKey.OPERATION)
-          .usedIf(ScenarioValues::sends);
+          .usedIf(ScenarioValues::sends)
+          .explainedBy("a capacity search needs a target for it");
 
   public static final Setting<Consistency> CONSISTENCY =
       value("consistency", Values.oneOf(Consistency.class, Consistency::label))
@@ -116,8 +120,9 @@ public final class Settings {
 
   public static final Setting<Boolean> IDLE_CONNS = value("idle-conns", Values::flag);
 
-  public static final Setting<String> EXISTING_KEYS =
-      map("existing-keys").inColumn(ScenarioKey.KEY_SET);
+  static {
+    map("existing-keys").inColumn(ScenarioKey.KEY_SET);
+  }
 
   public static final Setting<Integer> KEY_SIZE =
       value("key-size", ScenarioBounds.KEY_SIZE)
@@ -189,7 +194,7 @@ public final class Settings {
       value("watchers", ScenarioBounds.WATCHERS)
           .inColumn(ScenarioKey.WATCHERS)
           .value(test -> Optional.of(test.watchers()))
-          .onlyFor("tests that write values, in runs and capacity searches")
+          .onlyFor("tests that write values, and not to a run with events")
           .ignoredBy(CUSTOM_CODE);
 
   public static final Setting<Integer> WATCH_KEYS =
@@ -251,13 +256,13 @@ public final class Settings {
       value("members", ScenarioBounds.MEMBERS)
           .inColumn(ScenarioKey.MEMBERS)
           .value(test -> Optional.of(test.members()))
-          .onlyFor("managed members");
+          .explainedBy("an existing cluster has its own size");
 
   public static final Setting<KeyOrder> KEY_ORDER =
       value("key-order", Values.oneOf(KeyOrder.class, KeyOrder::label))
           .value(test -> ScenarioValues.generatedKeys(test).map(Data::keyOrder))
           .inFingerprint(test -> Optional.of(test.data().keyOrder().label()))
-          .onlyFor("generated keys; in a mix, set it on each call");
+          .onlyFor("generated keys, and each call of a mix has its own");
 
   static {
     ofProfile("seed").inFingerprint(test -> Optional.of(Long.toString(test.data().seed())));
@@ -282,9 +287,9 @@ public final class Settings {
 
   public static final Setting<Integer> MAX_IN_FLIGHT =
       value("max-in-flight", ScenarioBounds.MAX_IN_FLIGHT)
-          .value(ScenarioValues::maxInFlight)
+          .usedIf(ScenarioValues::limitsInFlight)
           .inFingerprint(test -> ScenarioValues.maxInFlight(test).map(String::valueOf))
-          .onlyFor(OPEN_LOADS + ", and must be at least conns");
+          .onlyFor(OPEN_LOADS);
 
   static {
     map("phases")
@@ -295,6 +300,7 @@ public final class Settings {
 
     map("mix")
         .inColumn(ScenarioKey.MIX)
+        .usedIf((test, entry) -> test.mixed().isPresent())
         .inFingerprintAs("mix_shares", test -> test.mixed().map(Identifiers::shares));
   }
 
@@ -332,12 +338,13 @@ public final class Settings {
     ofProfile("name").fileOnly();
     ofProfile("description").fileOnly();
     ofProfile("runs")
-        .ignoredBy(CAPACITY, OBSERVATION)
+        .ignoredBy(CAPACITY, OBSERVATION, TIME_LIMIT)
         .partlyIgnoredBy("runs in a profile file", EVENTS);
     ofProfile("max-time").ignoredBy(CAPACITY, EVENTS, OBSERVATION);
     ofProfile("forks").ignoredBy(CAPACITY, EVENTS, OBSERVATION);
     mapOfProfile("size-runs")
-        .ignoredBy(CAPACITY, EVENTS, OBSERVATION, COMPARISON, OPEN_ENDED, NO_SIZE_COMPARISON);
+        .ignoredBy(
+            CAPACITY, EVENTS, OBSERVATION, COMPARISON, TIME_LIMIT, PRECISION, NO_SIZE_COMPARISON);
     ofProfile("fresh-members").ignoredBy(CAPACITY, EVENTS, EXISTING_CLUSTER);
     ofProfile("max-error-pct").ignoredBy(EVENTS, OBSERVATION);
     ofProfile("generator-warmup");
@@ -345,8 +352,8 @@ public final class Settings {
     ofProfile("stop-if").ignoredBy(MANAGED_MEMBERS);
     ofProfile("slo");
     ofProfile("events").ignoredBy(CAPACITY, OBSERVATION);
-    ofProfile("member-cpus").ignoredBy(EXISTING_CLUSTER);
-    ofProfile("pairing").ignoredBy(CAPACITY, EVENTS, EXISTING_CLUSTER);
+    ofProfile("member-cpus").ignoredBy(HOSTS, EXISTING_CLUSTER);
+    ofProfile("pairing").ignoredBy(CAPACITY, EVENTS, HOSTS, EXISTING_CLUSTER);
     ofProfile("peer-delay");
     ofProfile("peer-jitter");
     ofProfile("sync-delay");
@@ -371,6 +378,11 @@ public final class Settings {
     return ALL.stream().filter(setting -> setting.key().equals(outer)).findFirst();
   }
 
+  /** The labels of the settings that results store in the variant. */
+  public static List<String> variantLabels() {
+    return ALL.stream().filter(Setting::isInVariant).map(Setting::label).toList();
+  }
+
   /** Names the settings that distinguish a test, but have no column of their own. */
   public static Optional<String> variant(Scenario test) {
     return ALL.stream()
@@ -385,6 +397,24 @@ public final class Settings {
       setting.fingerprintOf(test).ifPresent(item -> items.put(item.getKey(), item.getValue()));
     }
     return items;
+  }
+
+  /**
+   * Whether tests of the same operation differ in a setting. A detail that only follows the setting
+   * that it refines does not count, such as one {@code compact-keep} in all tests that compact.
+   */
+  public static boolean distinguishes(Setting<?> setting, List<Scenario> tests) {
+    return tests.stream().collect(Collectors.groupingBy(Scenario::operation)).values().stream()
+        .anyMatch(alike -> varies(setting, alike));
+  }
+
+  private static boolean varies(Setting<?> setting, List<Scenario> tests) {
+    if (setting.refined().isEmpty()) {
+      return tests.stream().map(setting::valueIn).distinct().count() > 1;
+    }
+    Setting<?> refined = setting.refined().get();
+    return tests.stream().flatMap(test -> setting.valueIn(test).stream()).distinct().count() > 1
+        && !tests.stream().allMatch(test -> setting.valueIn(test).equals(refined.valueIn(test)));
   }
 
   private static <T> Setting<T> value(String key, ValueParser<T> parser) {

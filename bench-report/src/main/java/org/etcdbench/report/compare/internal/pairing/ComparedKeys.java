@@ -17,15 +17,19 @@ public final class ComparedKeys {
   private final Set<ScenarioKey> compared;
   private final Set<ScenarioKey> others;
 
-  /** The compared parameter of custom code. Its other parameters must be equal. */
+  /** The compared part of the variant. Its other parts must be equal. */
   private final Optional<String> parameter;
 
+  private final List<String> varyingSettings;
+
   private ComparedKeys(EnumSet<ScenarioKey> compared) {
-    this(compared, Optional.empty());
+    this(compared, Optional.empty(), List.of());
   }
 
-  private ComparedKeys(EnumSet<ScenarioKey> compared, Optional<String> parameter) {
+  private ComparedKeys(
+      EnumSet<ScenarioKey> compared, Optional<String> parameter, List<String> varyingSettings) {
     this.parameter = parameter;
+    this.varyingSettings = varyingSettings;
     this.compared = Collections.unmodifiableSet(compared);
     this.others = Collections.unmodifiableSet(EnumSet.complementOf(compared));
   }
@@ -33,7 +37,10 @@ public final class ComparedKeys {
   /** Returns the compared key together with the keys that necessarily vary with it. */
   public static ComparedKeys of(ComparedKey key, List<ScenarioResult> rows) {
     if (key instanceof ComparedKey.OfParameter) {
-      return new ComparedKeys(EnumSet.of(ScenarioKey.VARIANT), Optional.of(key.label()));
+      return new ComparedKeys(
+          EnumSet.of(ScenarioKey.VARIANT),
+          Optional.of(key.label()),
+          Parameters.varyingSettings(rows));
     }
     return key.ofScenario()
         .map(of -> ofScenarios(of, rows))
@@ -87,14 +94,18 @@ public final class ComparedKeys {
   /** Whether the row has a value for the key. Environment and result keys apply to every row. */
   public static boolean applies(ComparedKey key, ScenarioResult row) {
     return key instanceof ComparedKey.OfParameter
-        ? row.scenario().parameters().containsKey(key.label())
+        ? Parameters.of(row).containsKey(key.label())
         : key.ofScenario().map(of -> row.key(of).isPresent()).orElse(true);
   }
 
   /** The row's parameters besides the compared one, as {@code mode=fast}; none for other keys. */
   public List<String> otherParameters(ScenarioResult row) {
-    return row.scenario().parameters().entrySet().stream()
-        .filter(one -> parameter.isPresent() && !parameter.get().equals(one.getKey()))
+    if (parameter.isEmpty()) {
+      return List.of();
+    }
+    return Parameters.of(row).entrySet().stream()
+        .filter(one -> !parameter.get().equals(one.getKey()))
+        .filter(one -> row.scenario().custom() || varyingSettings.contains(one.getKey()))
         .map(one -> one.getKey() + "=" + one.getValue())
         .toList();
   }
@@ -133,7 +144,7 @@ public final class ComparedKeys {
   /** The row's value of the compared keys; a conns/clients pair if both are compared. */
   public String value(ScenarioResult row) {
     if (parameter.isPresent()) {
-      return row.scenario().parameters().getOrDefault(parameter.get(), "");
+      return Parameters.of(row).getOrDefault(parameter.get(), "");
     }
     if (compared.contains(ScenarioKey.MEMBERS)) {
       return row.key(ScenarioKey.MEMBERS).orElse("");

@@ -8,6 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.DefaultComparison;
 import org.etcdbench.report.internal.view.summary.ValueLabels;
 import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Mark;
@@ -36,7 +37,7 @@ public record ReportContext(Comparison comparison, Summary summary, List<Group> 
 
   /** Compares the rows of a result by its default key. */
   public static ReportContext of(BenchResult result) {
-    Comparison comparison = Comparison.by(Comparison.mostTelling(result), result);
+    Comparison comparison = DefaultComparison.of(result);
     return of(comparison, Summary.of(result, comparison, result.profile().objectives()));
   }
 
