@@ -3,6 +3,7 @@ package org.etcdbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.etcdbench.cli.console.ExitCode;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,6 +32,13 @@ class SettingListsTest {
     assertThat(out.lines().filter(line -> line.contains(" lean ")))
         .hasSize(4)
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void theKeysThatBenchmarkGeneratesGetNoWarning() {
+    CliRun run = CliRun.runBare("benchmark", "--members=3,7", "put", "--dry-run");
+
+    assertThat(run.endsWith(ExitCode.OK).err()).doesNotContain("size-runs");
   }
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.internal.TlsChoice;
 import org.etcdbench.core.observe.metrics.internal.match.MemberPages;
 import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.CapacityBenchmark;
 import org.etcdbench.core.run.CapacityPlan;
@@ -55,10 +56,12 @@ record Planner(
 
   Planned plan(Experiment experiment) throws ClusterException, InterruptedException {
     Planned planned = planByKind(experiment);
+    boolean translated = options.invocation().filter(Invocation::imitatesEtcdBenchmark).isPresent();
     Set<String> warnings = new LinkedHashSet<>();
     for (int i = 0; i < planned.jobs().size(); i++) {
       warnings.addAll(
-          new UnusedSettings(given(experiment, i), experiment, planned.jobs().get(i)).warnings());
+          new UnusedSettings(given(experiment, i), translated, experiment, planned.jobs().get(i))
+              .warnings());
     }
     RunPreview preview = planned.preview();
     warnings.addAll(preview.warnings());

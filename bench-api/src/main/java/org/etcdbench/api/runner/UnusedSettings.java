@@ -29,17 +29,22 @@ final class UnusedSettings {
   private final Set<RunKind> kinds;
   private final List<Scenario> tests;
 
-  /** Omits the text of a built-in profile or of a resumed result, which the user did not write. */
+  /** Omits a text that the user did not write or choose, such as a built-in profile. */
   private final List<StatedValue> given;
 
-  UnusedSettings(RunProfile profile, Experiment experiment, Job job) {
+  /**
+   * Prepares the warnings of one job.
+   *
+   * @param translated whether the profile's text was generated from the flags of etcd's benchmark
+   */
+  UnusedSettings(RunProfile profile, boolean translated, Experiment experiment, Job job) {
     this.plan = job.plan();
     this.kinds = kinds(experiment, job);
     boolean steady = kinds.contains(RunKind.EVENTS) || kinds.contains(RunKind.OBSERVATION);
     this.tests =
         steady ? plan.scenarios().stream().map(SteadyLoads::firstPhase).toList() : plan.scenarios();
     boolean resumed = experiment instanceof Experiment.Run run && run.resumed().isPresent();
-    boolean ownFile = !resumed && !profile.isBuiltIn();
+    boolean ownFile = !resumed && !translated && !profile.isBuiltIn();
     this.given =
         profile.statedValues().stream()
             .filter(

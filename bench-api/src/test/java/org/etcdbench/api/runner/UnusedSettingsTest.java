@@ -22,7 +22,7 @@ class UnusedSettingsTest {
 
   private static List<String> warnings(Experiment experiment, RunProfile profile) {
     return new UnusedSettings(
-            profile, experiment, new Job("test", profile.plan(MemberNames.ours()), LOCAL))
+            profile, false, experiment, new Job("test", profile.plan(MemberNames.ours()), LOCAL))
         .warnings();
   }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.internal.pairing.AnySize;
 import org.etcdbench.report.table.Pair;
 import org.etcdbench.report.table.Row;
@@ -121,8 +122,10 @@ record Sweep(ScenarioKey across, ScenarioKey down, List<Area> maps) {
     return Optional.empty();
   }
 
+  /** A part of the variant cannot be an axis, so each variant then gets its own map. */
   private static boolean comparesAny(ReportContext context) {
-    return context.pairs().findAny().isPresent();
+    return context.pairs().findAny().isPresent()
+        && !(context.comparison().key() instanceof ComparedKey.OfParameter);
   }
 
   private static boolean varies(ReportContext context, ScenarioKey key) {
