@@ -163,7 +163,7 @@ class EverySettingIT {
             "(ignores?|No test uses)[^;]* " + Pattern.quote(sample.key()) + "(?![\\w-])");
     List<String> warnings =
         other.get().warnings().stream()
-            .filter(text -> names.matcher(text.split(", because")[0]).find())
+            .filter(text -> names.matcher(text.split(", because", 2)[0]).find())
             .toList();
     assertThat(warnings).hasSizeLessThan(2);
     if (!warnings.isEmpty()) {

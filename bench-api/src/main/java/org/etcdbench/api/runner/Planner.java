@@ -56,6 +56,13 @@ record Planner(
 
   Planned plan(Experiment experiment) throws ClusterException, InterruptedException {
     Planned planned = planByKind(experiment);
+    // the process that the user started has already warned
+    return Fork.of(options.environment()).isPresent()
+        ? planned
+        : withUnusedSettings(planned, experiment);
+  }
+
+  private Planned withUnusedSettings(Planned planned, Experiment experiment) {
     boolean translated = options.invocation().filter(Invocation::imitatesEtcdBenchmark).isPresent();
     Set<String> warnings = new LinkedHashSet<>();
     for (int i = 0; i < planned.jobs().size(); i++) {

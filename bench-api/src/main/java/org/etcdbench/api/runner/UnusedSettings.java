@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.run.Plan;
@@ -27,7 +28,9 @@ import org.etcdbench.core.scenario.internal.setting.StatedValue.Origin;
 final class UnusedSettings {
   private final Plan plan;
   private final Set<RunKind> kinds;
-  private final List<Scenario> tests;
+
+  /** The tests, and the calls of their mixes. */
+  private final List<Scenario> rows;
 
   /** Omits a text that the user did not write or choose, such as a built-in profile. */
   private final List<StatedValue> given;
@@ -41,8 +44,12 @@ final class UnusedSettings {
     this.plan = job.plan();
     this.kinds = kinds(experiment, job);
     boolean steady = kinds.contains(RunKind.EVENTS) || kinds.contains(RunKind.OBSERVATION);
-    this.tests =
-        steady ? plan.scenarios().stream().map(SteadyLoads::firstPhase).toList() : plan.scenarios();
+    this.rows =
+        plan.scenarios().stream()
+            .map(test -> steady ? SteadyLoads.firstPhase(test) : test)
+            .flatMap(test -> Stream.concat(Stream.of(test), test.kinds().stream()))
+            .distinct()
+            .toList();
     boolean resumed = experiment instanceof Experiment.Run run && run.resumed().isPresent();
     boolean ownFile = !resumed && !translated && !profile.isBuiltIn();
     this.given =
@@ -74,12 +81,8 @@ final class UnusedSettings {
       kinds.add(RunKind.COMPARISON);
       plan.source().runGoal().ifPresent(goal -> kinds.add(RunKind.TIME_LIMIT));
     }
-    if (plan.scenarios().stream()
-            .filter(Scenario::saturates)
-            .map(Scenario::members)
-            .distinct()
-            .count()
-        < 2) {
+    Stream<Scenario> saturating = plan.scenarios().stream().filter(Scenario::saturates);
+    if (saturating.map(Scenario::members).distinct().count() < 2) {
       kinds.add(RunKind.NO_SIZE_COMPARISON);
     }
     kinds.add(
@@ -131,9 +134,7 @@ final class UnusedSettings {
     boolean excused =
         value.origin() != Origin.OVERRIDE
             && (value.setting().equals(Settings.OPERATION) || choosesOperations());
-    return !excused
-        && tests.stream()
-            .noneMatch(test -> value.setting().isUsedBy(test, value.name(), value.text()));
+    return !excused && !value.setting().isUsedByAny(rows, value.name(), value.text());
   }
 
   private boolean choosesOperations() {
@@ -186,7 +187,7 @@ final class UnusedSettings {
         || !(isOverridden(Settings.RATE) || isOverridden(Settings.CLIENTS))) {
       return "";
     }
-    int conns = tests.stream().mapToInt(test -> test.load().conns()).max().orElseThrow();
+    int conns = rows.stream().mapToInt(test -> test.load().conns()).max().orElseThrow();
     return "; it uses " + Units.count(conns, "connection") + " unless you set conns";
   }
 

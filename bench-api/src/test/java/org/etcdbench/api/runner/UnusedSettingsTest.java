@@ -110,6 +110,17 @@ class UnusedSettingsTest {
   }
 
   @Test
+  void anInvalidValueThatTheRunnerReplacesIsNamedAndNotRefused() {
+    RunProfile profile = TestProfiles.of("{ members: 12, scenarios: [{ operation: put }] }");
+    Job job = new Job("test", profile.with("members", 3).plan(MemberNames.ours()), LOCAL);
+
+    assertThat(new UnusedSettings(profile, false, RUN, job).warnings())
+        .singleElement()
+        .asString()
+        .contains("members=12");
+  }
+
+  @Test
   void anImpliedOverrideGetsNoWarning() {
     assertThat(warnings(SEARCH, builtIn("writes").with("runs", 3))).isEmpty();
   }

@@ -1,4 +1,7 @@
-/** Rules about scenarios that several modules share. Internal. */
+/**
+ * Builds and identifies scenarios, and has the rules about them that several modules share.
+ * Internal.
+ */
 @NullMarked
 package org.etcdbench.core.scenario.internal;
 

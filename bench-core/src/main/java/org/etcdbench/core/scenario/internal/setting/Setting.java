@@ -1,6 +1,7 @@
 package org.etcdbench.core.scenario.internal.setting;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -183,15 +184,20 @@ public final class Setting<T> {
   }
 
   /**
-   * Whether a test, or a call of its mix, applies a value.
+   * Whether any of the rows applies a value. No row applies an invalid one, which a profile can
+   * have if an override replaced it.
    *
+   * @param rows tests, and the calls of their mixes
    * @param name the key, or the dotted key of an entry if this setting is a map
-   * @param text a valid value
    */
-  public boolean isUsedBy(Scenario test, String name, String text) {
-    T value = parser.parse(name, text);
-    return usedBy.test(test, value)
-        || test.kinds().stream().anyMatch(kind -> usedBy.test(kind, value));
+  public boolean isUsedByAny(List<Scenario> rows, String name, String text) {
+    T value;
+    try {
+      value = parser.parse(name, text);
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+    return rows.stream().anyMatch(row -> usedBy.test(row, value));
   }
 
   /** Why no test may use a value, as a clause; empty if that needs no explanation. */
