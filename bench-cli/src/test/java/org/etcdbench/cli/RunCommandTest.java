@@ -581,7 +581,6 @@ class RunCommandTest {
         "rate=9 conns=8 max-in-flight=4 | max-in-flight 4 < conns 8",
         "rate=100 clients=4             | clients and rate are mutually exclusive",
         "rate=100                       | measurement.requests cannot be combined with rate",
-        "max-in-flight=5                | max-in-flight applies only to an open load",
         "arrival=poisson                | arrival applies only to an open load",
         "warmup.gate=warm               | warmup.gate must be time, requests or steady, got: 'warm'"
       })

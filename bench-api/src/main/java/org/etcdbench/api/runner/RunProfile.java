@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.AccessSettings;
-import org.etcdbench.core.internal.ProfileTexts;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
@@ -101,11 +100,11 @@ public record RunProfile(
     }
   }
 
-  /** Whether the text is that of a built-in profile, apart from comments. */
+  /** Whether the text is that of a built-in profile. */
   boolean isBuiltIn() {
     return BuiltInProfiles.names().stream()
         .flatMap(name -> BuiltInProfiles.text(name).stream())
-        .anyMatch(builtIn -> ProfileTexts.haveSameSettings(builtIn, text));
+        .anyMatch(text::equals);
   }
 
   List<StatedValue> statedValues() {
