@@ -716,6 +716,9 @@
                   <exclude>org.etcdbench.report.html.*Generated</exclude>
                   <!-- public only to cross a package boundary; includes their subpackages -->
                   <exclude>org.etcdbench.*.internal</exclude>
+                  <!-- members of a package-private interface, which no program could name -->
+                  <exclude>org.etcdbench.core.profile.KeySpace$Bytes</exclude>
+                  <exclude>org.etcdbench.core.profile.KeySpace$Count</exclude>
                 </excludes>
               </parameter>
             </configuration>

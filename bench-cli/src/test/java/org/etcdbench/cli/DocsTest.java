@@ -67,7 +67,7 @@ class DocsTest {
   /** Arguments that need real members, run until a time limit, or run nothing. */
   private static final Pattern NOT_WITH_LOOPBACK =
       Pattern.compile(
-          "--(hosts|endpoints|resume|precision|max-time|dry-run)|docker.*|kubernetes|storage|db-size=.*|etcd\\.(env|flags)\\..*");
+          "--(hosts|endpoints|resume|precision|max-time|dry-run)|docker.*|kubernetes|storage|(db-size|compact-interval)=.*|etcd\\.(env|flags)\\..*");
 
   @TempDir private static Path directory;
   private static Path mine;
