@@ -85,11 +85,11 @@ enum RunMethod {
     if (is(DISTURB, OBSERVE)) {
       return connectedToEveryMember(settings);
     }
-    // the limit on the threads of blocking code applies to an open load, as a search will send
-    boolean onlyLimit =
-        settings.sets("max-in-flight")
+    // a search sends an open load, so the rules of one apply to its connections and its limit
+    boolean needsRate =
+        Stream.of("conns", "max-in-flight").anyMatch(settings::sets)
             && Stream.of("clients", "rate", "load").noneMatch(settings::sets);
-    return this == CAPACITY && onlyLimit ? settings.withValue("rate", List.of("1")) : settings;
+    return this == CAPACITY && needsRate ? settings.withValue("rate", List.of("1")) : settings;
   }
 
   /** With a single connection, the loss of its member would look like an outage of the cluster. */

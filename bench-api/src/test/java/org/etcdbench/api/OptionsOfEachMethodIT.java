@@ -395,6 +395,18 @@ class OptionsOfEachMethodIT {
   }
 
   @Test
+  void aSearchWithConnectionsWarnsOfAnArrivalInsteadOfRefusingIt() {
+    Bench bench = EtcdBench.local(1).measure("put").conns(4).set("arrival", "poisson");
+
+    assertThat(plan(Where.MANAGED, CAPACITY, bench).warnings)
+        .filteredOn(text -> text.contains(" ignores "))
+        .singleElement()
+        .asString()
+        .contains("arrival")
+        .doesNotContain("rate");
+  }
+
+  @Test
   void aSearchAcceptsConnectionsWithoutClients() {
     Planned planned = plan(Where.MANAGED, CAPACITY, EtcdBench.local(1).measure("put").conns(4));
 

@@ -153,14 +153,9 @@ public final class Setting<T> {
     return overridable;
   }
 
-  /** Whether it is part of a test's ID, so that the tests of one profile can differ in it. */
-  public boolean identifies() {
-    return inVariant || column.isPresent();
-  }
-
-  /** Whether a list of values expands to one test for each. */
+  /** Whether a list of values expands to one test for each. Their IDs must then differ. */
   public boolean acceptsList() {
-    return identifies() && form == Form.SCENARIO_VALUE;
+    return (inVariant || column.isPresent()) && form == Form.SCENARIO_VALUE;
   }
 
   /** The column in which results store it; empty if it has none of its own. */
