@@ -57,18 +57,20 @@ record Planner(
   Planned plan(Experiment experiment) throws ClusterException, InterruptedException {
     Planned planned = planByKind(experiment);
     // the process that the user started has already warned
-    return Fork.of(options.environment()).isPresent()
-        ? planned
-        : withUnusedSettings(planned, experiment);
+    return Fork.of(options.environment()).isPresent() ? planned : withWarnings(planned, experiment);
   }
 
-  private Planned withUnusedSettings(Planned planned, Experiment experiment) {
+  private Planned withWarnings(Planned planned, Experiment experiment) {
     boolean translated = options.invocation().filter(Invocation::imitatesEtcdBenchmark).isPresent();
     Set<String> warnings = new LinkedHashSet<>();
     for (int i = 0; i < planned.jobs().size(); i++) {
+      Job job = planned.jobs().get(i);
       warnings.addAll(
-          new UnusedSettings(given(experiment, i), translated, experiment, planned.jobs().get(i))
-              .warnings());
+          new UnusedSettings(given(experiment, i), translated, experiment, job).warnings());
+      // a search fits its trials to the quota
+      if (!(experiment instanceof Experiment.Capacity)) {
+        QuotaWarning.of(job).ifPresent(warnings::add);
+      }
     }
     RunPreview preview = planned.preview();
     warnings.addAll(preview.warnings());

@@ -53,11 +53,13 @@ final class CapacityProgress implements CapacityListener, RunListener {
 
   @Override
   public void trialEnded(CapacityTrial trial) {
+    String operation = trial.only().map(only -> only.label() + " ").orElse("");
     say(
         "  "
             + CapacityWords.verdict(trial)
             + String.format(Locale.ROOT, " after %.0f s", trial.seconds())
-            + trial.p99().map(ms -> ", p99 " + Units.time(ms)).orElse("")
+            + trial.p99().map(ms -> ", " + operation + "p99 " + Units.time(ms)).orElse("")
+            + (trial.generatorDelayed() ? " (raised by the generator)" : "")
             + ", "
             + Units.percent(trial.latePct(), 2)
             + " late");

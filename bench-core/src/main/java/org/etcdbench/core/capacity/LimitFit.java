@@ -12,9 +12,9 @@ import org.etcdbench.core.result.CapacityEstimate;
  * The probability distribution of the capacity, given all trials. This is the Bayesian threshold
  * estimation of QUEST+ (Watson 2017), on a grid.
  *
- * <p>The models of {@link TrialLikelihood} are summed out, so trials that contradict each other
- * widen the distribution. Rates are corrected for the machine's speed as far as that explains the
- * trials better.
+ * <p>The {@link LimitModel models} are summed out, so trials that contradict each other widen the
+ * distribution. Rates are corrected for the machine's speed as far as that explains the trials
+ * better.
  */
 final class LimitFit {
   /** The capacity is proportional to the reference load's throughput to one of these powers. */

@@ -49,7 +49,20 @@ public final class RateCheck implements Search {
       return trial(TrialReason.ASKED);
     }
     boolean failedOnce = seen.trials() == 1 && now.upper().isPresent();
-    return failedOnce ? trial(TrialReason.FAILED_ONCE) : Optional.empty();
+    if (failedOnce) {
+      return trial(TrialReason.FAILED_ONCE);
+    }
+    return now.upper().isEmpty() && seen.overloads() == 0 ? remainder(seen) : Optional.empty();
+  }
+
+  /** Trials that were shortened, as for a database's quota, add up to the usual length. */
+  private Optional<Proposal> remainder(RateEvidence seen) {
+    Duration done = Duration.ofSeconds(Math.round(seen.seconds()));
+    Duration missing = effort.confirmation().dividedBy(2).minus(done);
+    return done.isZero() || missing.compareTo(STEP) < 0
+        ? Optional.empty()
+        : Optional.of(
+            new Proposal(perSec, missing, effort.confirmation().minus(done), TrialReason.LONGER));
   }
 
   private Optional<Proposal> trial(TrialReason reason) {

@@ -16,7 +16,7 @@ import org.etcdbench.core.result.TrialVerdict;
 /**
  * Searches for the highest rate that meets the targets. It steps up or down until one trial has met
  * them and one has not. It then runs short trials around the current {@link LimitFit estimate},
- * which all trials refine. Finally it holds the lower end of the interval for longer, to catch what
+ * which all trials refine. Finally it holds a rate below the estimate for longer, to catch what
  * happens only every few minutes.
  */
 public final class RateSearch implements Search {
@@ -52,13 +52,10 @@ public final class RateSearch implements Search {
   /** Leaves a margin to {@link CapacityEstimate#useful}, because confirmations can widen it. */
   private static final double USEFUL_SPREAD = 1.8;
 
-  private static final Duration SHORTEST = Duration.ofSeconds(10);
+  static final Duration SHORTEST = Duration.ofSeconds(10);
 
   /** Poisson arrivals may fall short of the expected number of requests. */
   private static final double REQUESTS_MARGIN = 1.25;
-
-  /** A confirmation that misses is repeated at a rate that is lower by at least this factor. */
-  private static final double CONFIRMATION_STEP = 1.15;
 
   private final Effort effort;
   private final Confirmations confirmations;
@@ -72,20 +69,12 @@ public final class RateSearch implements Search {
   private Optional<LimitFit> fit = Optional.empty();
   private Duration spent = Duration.ZERO;
   private boolean confirming;
-  private final List<Trial> confirmationTrials = new ArrayList<>();
 
-  /** The trials that must pass at the end of a search. */
-  private record Confirmations(int count, Duration each) {
-    static final Confirmations SHORT = new Confirmations(3, Duration.ofMinutes(1));
+  /** The trials since the search began to step, whose number sets the size of the next step. */
+  private int steps;
 
-    static Confirmations of(Effort effort) {
-      return new Confirmations(effort.confirmations(), effort.confirmation());
-    }
-
-    Duration total() {
-      return each.multipliedBy(count);
-    }
-  }
+  /** The lowest rate that could not be tested; see {@link #staysBelow}. */
+  private double untestablePerSec = Double.POSITIVE_INFINITY;
 
   /**
    * A search that approaches the limit from below, for a cluster that has other clients.
@@ -95,7 +84,7 @@ public final class RateSearch implements Search {
    */
   public RateSearch(
       Effort effort, List<Criterion> criteria, double firstPerSec, double mostPerSec) {
-    this(effort, criteria, firstPerSec, mostPerSec, true, Confirmations.of(effort));
+    this(effort, criteria, firstPerSec, mostPerSec, true, confirmations(effort, criteria));
   }
 
   private RateSearch(
@@ -123,19 +112,18 @@ public final class RateSearch implements Search {
   public static RateSearch near(
       Effort effort, List<Criterion> criteria, double guessPerSec, double mostPerSec) {
     return new RateSearch(
-        effort, criteria, guessPerSec, mostPerSec, false, Confirmations.of(effort));
+        effort, criteria, guessPerSec, mostPerSec, false, confirmations(effort, criteria));
+  }
+
+  private static Confirmations confirmations(Effort effort, List<Criterion> criteria) {
+    return new Confirmations(List.copyOf(criteria), effort.confirmations(), effort.confirmation());
   }
 
   /** A new search like this one, whose confirmations last at most a minute each. */
   public RateSearch withoutLongTrials() {
-    boolean tooLong = confirmations.each().compareTo(Confirmations.SHORT.each()) > 0;
+
     return new RateSearch(
-        effort,
-        criteria,
-        firstPerSec,
-        mostPerSec,
-        cautious,
-        tooLong ? Confirmations.SHORT : confirmations);
+        effort, criteria, firstPerSec, mostPerSec, cautious, confirmations.withoutLongTrials());
   }
 
   /** Below this rate a trial of this length has too few requests to show that a target is met. */
@@ -153,12 +141,13 @@ public final class RateSearch implements Search {
     likelihoods.add(new TrialLikelihood(trial, criteria, likelihoods.isEmpty()));
     spent = spent.plus(took);
     if (confirming) {
-      confirmationTrials.add(trial);
+      confirmations.add(trial);
     }
-    if (!trial.missed(criteria)) {
-      trials.removeIf(one -> one.overloaded() && one.perSec() == trial.perSec());
-      likelihoods.removeIf(one -> !trials.contains(one.trial()));
-    }
+    // the fit keeps an overload that did not recur, because it shows how much the trials vary
+    boolean contradicts =
+        !trial.missed(criteria)
+            && trials.removeIf(one -> one.overloaded() && one.perSec() == trial.perSec());
+    steps = contradicts ? 1 : steps + 1;
     long missed = trials.stream().filter(one -> one.missed(criteria)).count();
     fit =
         missed > 0 && missed < trials.size()
@@ -171,27 +160,29 @@ public final class RateSearch implements Search {
     spent = spent.plus(took);
   }
 
-  /** Returns the estimate, unless the maximum allowed rate passed and is below it. */
+  @Override
+  public boolean staysBelow(double perSec) {
+    untestablePerSec = Math.min(untestablePerSec, perSec);
+    return perSec > leastPerSec;
+  }
+
+  /** Returns the estimate, unless it lies beyond the rates that could be tested. */
   @Override
   public Optional<CapacityEstimate> estimate() {
     return fit.map(LimitFit::estimate)
-        .map(this::includingFailedConfirmations)
+        .map(confirmations::widen)
+        .filter(estimate -> estimate.perSec() < untestablePerSec)
         .filter(estimate -> estimate.perSec() < mostPerSec || !passed(mostPerSec));
-  }
-
-  /** Many short trials can outweigh a failed confirmation, but its rate must not look safe. */
-  private CapacityEstimate includingFailedConfirmations(CapacityEstimate fitted) {
-    double lowPerSec =
-        confirmationTrials.stream()
-            .filter(trial -> trial.outcome(criteria) == TrialVerdict.FAILS)
-            .mapToDouble(Trial::perSec)
-            .reduce(fitted.lowPerSec(), Math::min);
-    return new CapacityEstimate(fitted.perSec(), lowPerSec, fitted.highPerSec());
   }
 
   @Override
   public boolean settled() {
-    return estimate().filter(it -> it.spread() <= effort.width() * effort.width()).isPresent();
+    return estimate().filter(it -> narrow(it.spread())).isPresent();
+  }
+
+  /** Whether an interval whose ends differ by this factor has the precision that was asked. */
+  private boolean narrow(double spread) {
+    return spread <= effort.width() * effort.width();
   }
 
   /**
@@ -233,8 +224,13 @@ public final class RateSearch implements Search {
 
   @Override
   public Optional<Proposal> next() {
+    if (untestablePerSec <= leastPerSec) {
+      return Optional.empty();
+    }
     if (trials.isEmpty()) {
-      return shortTrial(firstPerSec, TrialReason.FIRST);
+      return firstPerSec < untestablePerSec
+          ? shortTrial(firstPerSec, TrialReason.FIRST)
+          : shortTrial(allowed(untestablePerSec / MAX_STEP), TrialReason.LOWER);
     }
     if (fit.isEmpty()) {
       return trials.get(0).missed(criteria) ? lower() : higher();
@@ -244,7 +240,7 @@ public final class RateSearch implements Search {
       return shortTrial(suspect.get().perSec(), TrialReason.FAILED_ONCE);
     }
     if (confirming || located()) {
-      return confirm(allowed(toConfirm(fit.get().estimate())));
+      return confirm(allowed(confirmations.nextPerSec(toConfirm(fit.get().estimate()))));
     }
     double quantile =
         passesEasily()
@@ -261,14 +257,14 @@ public final class RateSearch implements Search {
 
   /**
    * An overload that is the lowest miss, although a slightly lower rate passed. One long pause
-   * looks the same, and the search would never go above it again. So it is repeated, and forgotten
-   * if the rate then passes.
+   * looks the same, and the search would never go above it again. So it is repeated, and no longer
+   * bounds the search if the rate then passes.
    */
   private Optional<Trial> suspectOverload() {
     return trials.stream()
         .filter(trial -> trial.missed(criteria))
         .min(Comparator.comparingDouble(Trial::perSec))
-        .filter(Trial::overloaded)
+        .filter(lowest -> lowest.overloaded() && lowest.perSec() < untestablePerSec)
         .filter(
             lowest ->
                 trials.stream().filter(trial -> trial.perSec() == lowest.perSec()).count() == 1)
@@ -282,8 +278,8 @@ public final class RateSearch implements Search {
 
   private Optional<Proposal> higher() {
     double highest = rates().getMax();
-    return highest >= mostPerSec
-        ? confirm(mostPerSec)
+    return highest >= ceilingPerSec()
+        ? confirm(allowed(highest))
         : shortTrial(allowed(highest * (cautious ? CAUTIOUS_STEP : step())), TrialReason.HIGHER);
   }
 
@@ -299,7 +295,7 @@ public final class RateSearch implements Search {
   }
 
   private double step() {
-    return Math.min(MAX_STEP, Math.pow(FIRST_STEP, trials.size()));
+    return Math.min(MAX_STEP, Math.pow(FIRST_STEP, steps));
   }
 
   private DoubleSummaryStatistics rates() {
@@ -307,8 +303,29 @@ public final class RateSearch implements Search {
   }
 
   private double allowed(double perSec) {
-    double bounded = cautious ? Math.min(perSec, rates().getMax() * CAUTIOUS_STEP) : perSec;
-    return Math.min(mostPerSec, Math.max(leastPerSec, CapacityEstimate.round(bounded)));
+    double bounded =
+        cautious && !trials.isEmpty() ? Math.min(perSec, rates().getMax() * CAUTIOUS_STEP) : perSec;
+    return Math.min(ceilingPerSec(), Math.max(leastPerSec, CapacityEstimate.round(bounded)));
+  }
+
+  /**
+   * The highest rate to try next. It halves the gap to a rate that could not be tested, until the
+   * gap is within the precision.
+   */
+  private double ceilingPerSec() {
+    if (untestablePerSec > mostPerSec) {
+      return mostPerSec;
+    }
+    double testedPerSec =
+        trials.stream()
+            .mapToDouble(Trial::perSec)
+            .filter(perSec -> perSec < untestablePerSec)
+            .max()
+            .orElse(Math.max(leastPerSec, CapacityEstimate.round(untestablePerSec / FIRST_STEP)));
+    double middlePerSec = CapacityEstimate.round(Math.sqrt(testedPerSec * untestablePerSec));
+    return narrow(untestablePerSec / testedPerSec) || middlePerSec >= untestablePerSec
+        ? testedPerSec
+        : middlePerSec;
   }
 
   /**
@@ -317,32 +334,28 @@ public final class RateSearch implements Search {
    */
   private boolean located() {
     double spread = estimate().map(CapacityEstimate::spread).orElse(1.0);
-    return (spread <= effort.width() && trials.size() >= MIN_TRIALS)
+    return (narrow(spread) && trials.size() >= MIN_TRIALS)
         || (spread <= USEFUL_SPREAD && spent.compareTo(USUAL_SEARCH) >= 0)
         || left().compareTo(confirmations.total().plus(SHORTEST.dividedBy(2))) < 0;
+  }
+
+  /**
+   * The lower end of the interval. A quick search has so few trials that its confirmation must also
+   * narrow the interval, so it goes halfway to the estimate.
+   */
+  private double toConfirm(CapacityEstimate estimate) {
+    return effort == Effort.QUICK
+        ? Math.sqrt(estimate.lowPerSec() * estimate.perSec())
+        : estimate.lowPerSec();
   }
 
   private Duration left() {
     return effort.budget().minus(spent);
   }
 
-  /** A rate that passes is kept, so that its confirmations add up. */
-  private double toConfirm(CapacityEstimate estimate) {
-    if (confirmationTrials.isEmpty()) {
-      return estimate.lowPerSec();
-    }
-    Trial last = confirmationTrials.get(confirmationTrials.size() - 1);
-    return last.missed(criteria)
-        ? Math.min(estimate.lowPerSec(), last.perSec() / CONFIRMATION_STEP)
-        : last.perSec();
-  }
-
   private Optional<Proposal> confirm(double perSec) {
     confirming = true;
-    long confirmed = confirmationTrials.stream().filter(trial -> !trial.missed(criteria)).count();
-    return confirmed >= confirmations.count()
-        ? Optional.empty()
-        : trial(perSec, confirmations.each(), TrialReason.CONFIRM);
+    return trial(perSec, confirmations.nextLength(), TrialReason.CONFIRM);
   }
 
   private Optional<Proposal> shortTrial(double perSec, TrialReason reason) {

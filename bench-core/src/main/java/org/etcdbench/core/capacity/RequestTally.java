@@ -135,26 +135,41 @@ public final class RequestTally {
     return (int) Math.min(Integer.MAX_VALUE, ns / SLOT_NS);
   }
 
+  /** Returns the lateness of a running load, over the requests whose latency limit has expired. */
   public List<Lateness> lateness(long nowNs) {
-    return criteria.stream().map(criterion -> lateness(criterion, nowNs)).toList();
+    return criteria.stream().map(criterion -> lateness(criterion, nowNs, false)).toList();
   }
 
-  /** Computes lateness over the requests whose latency limit has expired. */
-  private Lateness lateness(Criterion criterion, long nowNs) {
+  /**
+   * Returns the lateness of a load that has ended. It includes the last requests, as the load's
+   * percentiles do. Only those that the stop left unsent before their limit are omitted.
+   *
+   * @param stoppedNs a time at which the load was still running
+   */
+  public List<Lateness> finalLateness(long stoppedNs) {
+    return criteria.stream().map(criterion -> lateness(criterion, stoppedNs, true)).toList();
+  }
+
+  private Lateness lateness(Criterion criterion, long nowNs, boolean ended) {
     int index = criteria.indexOf(criterion);
-    int end = settled(criterion, nowNs);
+    int settled = settled(criterion, nowNs);
+    int slots = settled;
     long all = 0;
-    for (int slot = 0; slot < end; slot++) {
+    for (int slot = 0; slot < settled; slot++) {
       all += concerned(index, slot);
+    }
+    for (int slot = settled; ended && slot < due.length(); slot++) {
+      int answered = good.get(index).get(slot) + bad.get(index).get(slot);
+      all += answered;
+      slots = answered > 0 ? slot + 1 : slots;
     }
     if (all == 0) {
       return Lateness.NONE;
     }
-    double seconds = end * SLOT_NS / NS_PER_S;
-    double perSec = all / seconds;
-    Episodes episodes = new Episodes(perSec);
-    for (int slot = 0; slot < end; slot++) {
-      episodes.add(slot, late(criterion, index, slot));
+    double seconds = slots * SLOT_NS / NS_PER_S;
+    Episodes episodes = new Episodes(all / seconds);
+    for (int slot = 0; slot < slots; slot++) {
+      episodes.add(slot, slot < settled ? late(criterion, index, slot) : bad.get(index).get(slot));
     }
     return episodes.over(seconds, all);
   }

@@ -19,6 +19,16 @@ public interface Search {
   /** A trial took this long but does not count, so the search proposes it again if time allows. */
   default void skipped(Duration took) {}
 
+  /**
+   * Notes that this rate cannot be tested, for a reason other than the cluster's speed, and that no
+   * higher one can.
+   *
+   * @return whether the search can continue with lower rates
+   */
+  default boolean staysBelow(double perSec) {
+    return false;
+  }
+
   Bounds bounds();
 
   /** The capacity with its interval; empty until one trial has met the targets and one has not. */

@@ -1,21 +1,20 @@
 package org.etcdbench.core.capacity;
 
+import static org.etcdbench.core.capacity.LimitModel.OVERLOAD_EXCESS;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
- * How well each capacity explains one trial, under each model of the cluster.
+ * How well each capacity explains one trial, under each {@link LimitModel}.
  *
- * <p>A trial's <i>excess</i> is its odds of a late request divided by the odds that the target
- * allows. At rate r and capacity C, the expected excess is m = f + (1 − f)(r / C)^b. The floor f
- * stands for stalls that occur at any rate, and the slope b for how sharp the limit is.
+ * <p>Late requests are weak evidence, because a short trial has few episodes. Whether the cluster
+ * kept up is strong evidence in both directions, because a queue overflows at one rate.
  *
- * <p>Requests are late in episodes, so their number says little. Episodes are modelled as a Poisson
- * process of λ√m per second with exponential sizes, a Tweedie distribution of power 1.5.
- *
- * <p>Each trial's capacity differs from C by a random factor, and a few trials are disturbed so
- * much that they overload at any rate. So no single trial decides a search.
+ * <p>Each trial's capacity differs from the cluster's by a random factor, and a few trials are
+ * disturbed so much that they overload at any rate. So no single trial decides a search.
  */
 final class TrialLikelihood {
   /** Spacing of the grid in log rate: 1%. */
@@ -24,39 +23,21 @@ final class TrialLikelihood {
   /** A trial does not distinguish between capacities that are further from its rate. */
   private static final int MAX_STEPS = 150;
 
-  /** From a share that grows slowly with the rate to a queue that overflows within 2%. */
-  private static final double[] SLOPES = {2, 4, 8, 16, 32, 64, 128};
+  /** Distributions of a trial's random factor, with these standard deviations in grid steps. */
+  private static final List<double[]> SCATTERS =
+      IntStream.of(0, 6, 10, 15).mapToObj(TrialLikelihood::normalWeights).toList();
 
-  private static final double[] FLOORS = {0.003, 0.03, 0.15, 0.5};
+  /** The likelihood that a trial keeps up with a rate at which the model overloads. */
+  private static final double LUCKY = 0.01;
 
-  /** Beyond this excess a trial only shows that the rate is too high, not by how much. */
-  private static final double MAX_EXCESS = 10;
-
-  /** Values of λ: at the limit, from one episode in 30 s to one in 2.5 s. */
-  private static final double[] EPISODES_PER_SEC = {0.035, 0.08, 0.18, 0.4};
-
-  /**
-   * The gamma prior of λ counts as two episodes, at one in 5 s. In simulation, a weaker prior
-   * leaves long tails, and a stronger one makes the interval miss too often.
-   */
-  private static final double PRIOR_SHAPE = 4;
-
-  private static final double PRIOR_SECONDS = 20;
-
-  /** Standard deviations of a trial's random factor, in grid steps. */
-  private static final int[] SCATTER_STEPS = {0, 5, 12};
-
-  /** A normal distribution at -2 to 2 standard deviations. */
-  private static final double[] SCATTER_WEIGHTS = {0.06, 0.24, 0.4, 0.24, 0.06};
+  /** At this excess, half of the requests miss a p99 target, and the trial would be stopped. */
+  private static final double MAX_EXPECTED_EXCESS = 100;
 
   /** The likelihood of an overload that a pause of the machine causes, at any rate. */
   private static final double DISTURBED = 0.003;
 
   /** The likelihood that a cold generator or cold members make the first trial miss. */
   private static final double COLD = 0.1;
-
-  /** An overload ends a trial early because the outcome is certain, so it counts as this long. */
-  private static final double OVERLOAD_SECONDS = 20;
 
   private final Trial trial;
   private final double seconds;
@@ -71,8 +52,8 @@ final class TrialLikelihood {
 
     private final double logPrior;
 
-    private Curve(double episodesPerSec) {
-      logPrior = PRIOR_SHAPE * Math.log(episodesPerSec) - PRIOR_SECONDS * episodesPerSec;
+    private Curve(double logPrior) {
+      this.logPrior = logPrior;
     }
 
     /** The logarithm of the model's weight before any trial. */
@@ -90,19 +71,15 @@ final class TrialLikelihood {
     int worst = trial.worst(criteria);
     Lateness seen = trial.lateness().get(worst);
     this.trial = trial;
-    this.seconds = trial.overloaded() ? OVERLOAD_SECONDS : seen.seconds();
+    this.seconds = seen.seconds();
     this.excess =
-        trial.overloaded() ? MAX_EXCESS : Math.min(MAX_EXCESS, seen.excess(criteria.get(worst)));
+        trial.overloaded()
+            ? OVERLOAD_EXCESS
+            : Math.min(OVERLOAD_EXCESS, seen.excess(criteria.get(worst)));
     this.episodes = seen.effectiveEpisodes();
     double disturbed = trial.overloaded() ? DISTURBED : 0;
     this.atAnyRate = first && excess > 1 ? COLD : disturbed;
-    for (double slope : SLOPES) {
-      for (double floor : FLOORS) {
-        for (double episodesPerSec : EPISODES_PER_SEC) {
-          addCurves(slope, floor, episodesPerSec);
-        }
-      }
-    }
+    LimitModel.all().forEach(this::addCurves);
   }
 
   Trial trial() {
@@ -114,16 +91,13 @@ final class TrialLikelihood {
     return curves;
   }
 
-  private void addCurves(double slope, double floor, double episodesPerSec) {
+  private void addCurves(LimitModel model) {
     double[] relative = new double[2 * MAX_STEPS + 1];
-    for (int i = 0; i < relative.length; i++) {
-      double growth = Math.exp(slope * (MAX_STEPS - i) * GRID_STEP);
-      relative[i] = relativeToPeak(floor + (1 - floor) * growth, episodesPerSec);
-    }
-    double logPeak = logPeak(episodesPerSec);
-    for (int steps : SCATTER_STEPS) {
-      Curve curve = new Curve(episodesPerSec);
-      Arrays.setAll(curve.logs, i -> logPeak + Math.log(scattered(relative, i, steps)));
+    Arrays.setAll(relative, i -> relativeToPeak(model, (MAX_STEPS - i) * GRID_STEP) + atAnyRate);
+    double logPeak = logPeak(model.episodesPerSec());
+    for (double[] weights : SCATTERS) {
+      Curve curve = new Curve(model.logPrior());
+      Arrays.setAll(curve.logs, i -> logPeak + Math.log(scattered(relative, i, weights)));
       curves.add(curve);
     }
   }
@@ -131,23 +105,40 @@ final class TrialLikelihood {
   /** The likelihood peaks where the expected excess equals the observed one. */
   private double logPeak(double episodesPerSec) {
     // a censored trial fits every λ equally
-    return excess >= MAX_EXCESS
+    return excess >= OVERLOAD_EXCESS
         ? 0
         : 2 * (episodes * Math.log(episodesPerSec) - episodesPerSec * seconds * Math.sqrt(excess));
   }
 
-  private double relativeToPeak(double expectedExcess, double episodesPerSec) {
-    double root = Math.sqrt(Math.min(MAX_EXCESS, expectedExcess));
+  private double relativeToPeak(LimitModel model, double logLoad) {
+    double overloadChance = model.overloadChance(logLoad);
+    if (trial.overloaded()) {
+      return overloadChance;
+    }
+    // with this many late requests, a trial may have been on either side of the overload
+    boolean censored = excess >= OVERLOAD_EXCESS;
+    double cap = censored ? OVERLOAD_EXCESS : MAX_EXPECTED_EXCESS;
+    double root = Math.sqrt(Math.min(cap, model.expectedExcess(logLoad)));
     double deviance = seconds * (root + excess / root - 2 * Math.sqrt(excess));
-    return Math.exp(-episodesPerSec * deviance) + atAnyRate;
+    double keptUp = censored ? 1 : 1 - overloadChance + LUCKY;
+    return keptUp * Math.exp(-model.episodesPerSec() * deviance);
   }
 
-  private static double scattered(double[] likelihood, int index, int steps) {
+  /** Returns the weights of the steps within three standard deviations, which sum to 1. */
+  private static double[] normalWeights(int deviationSteps) {
+    double[] densities =
+        IntStream.rangeClosed(-3 * deviationSteps, 3 * deviationSteps)
+            .mapToDouble(step -> step == 0 ? 0 : (double) step / deviationSteps)
+            .map(z -> Math.exp(-z * z / 2))
+            .toArray();
+    double sum = Arrays.stream(densities).sum();
+    return Arrays.stream(densities).map(density -> density / sum).toArray();
+  }
+
+  private static double scattered(double[] likelihood, int index, double[] weights) {
     double sum = 0;
-    for (int i = 0; i < SCATTER_WEIGHTS.length; i++) {
-      sum +=
-          SCATTER_WEIGHTS[i]
-              * clamped(likelihood, index + (i - SCATTER_WEIGHTS.length / 2) * steps);
+    for (int i = 0; i < weights.length; i++) {
+      sum += weights[i] * clamped(likelihood, index + i - weights.length / 2);
     }
     return sum;
   }

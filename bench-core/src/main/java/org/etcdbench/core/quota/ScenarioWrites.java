@@ -85,6 +85,27 @@ public final class ScenarioWrites {
         + sum(scenario, kind -> kind.operation().writes() ? bytesEach(kind.data()) : 0);
   }
 
+  /**
+   * A lower bound on the history that one run of an open load writes, in bytes: its keys and values
+   * alone. It is 0 for a closed load.
+   */
+  public static double leastBytesAtFixedRate(Scenario scenario) {
+    if (!(scenario.load() instanceof OpenLoad)) {
+      return 0;
+    }
+    // a warm-up can end early
+    Scenario measured =
+        scenario.with(
+            scenario.load(), new Iterations(0, scenario.warmup().length()), scenario.measurement());
+    return sum(
+        measured,
+        kind ->
+            kind.operation().makesEvent()
+                ? kind.data().keysPerWrite()
+                    * (kind.data().keySizeBytes() + kind.data().meanValueBytes())
+                : 0);
+  }
+
   /** Returns the database growth from the prefill, in bytes. */
   static double bytesBefore(Scenario scenario) {
     return prefilled(scenario).mapToDouble(data -> data.keySpace() * bytesEach(data)).sum();

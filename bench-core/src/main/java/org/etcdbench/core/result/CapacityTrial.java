@@ -2,6 +2,7 @@ package org.etcdbench.core.result;
 
 import java.util.Objects;
 import java.util.Optional;
+import org.etcdbench.core.scenario.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param stealPct CPU steal time on the members' machine; null if unknown
  * @param referencePerSec mean throughput of the reference load before and after the trial; null if
  *     not measured
+ * @param operation the operation whose requests the lateness and the percentiles describe; null for
+ *     all requests of the test
+ * @param generatorDelayed whether delays of the load generator raised the p99 materially
  */
 public record CapacityTrial(
     double perSec,
@@ -38,10 +42,47 @@ public record CapacityTrial(
     @Nullable Double recoverySeconds,
     @Nullable TrialExclusion excluded,
     @Nullable Double stealPct,
-    @Nullable Double referencePerSec) {
+    @Nullable Double referencePerSec,
+    @Nullable Operation operation,
+    boolean generatorDelayed) {
   public CapacityTrial {
     Objects.requireNonNull(reason, "reason is null");
     Objects.requireNonNull(verdict, "verdict is null");
+  }
+
+  /** Creates a trial whose figures describe all requests. */
+  public CapacityTrial(
+      double perSec,
+      int run,
+      TrialReason reason,
+      TrialVerdict verdict,
+      boolean overloaded,
+      double seconds,
+      double latePct,
+      int episodes,
+      @Nullable Double p50Ms,
+      @Nullable Double p99Ms,
+      @Nullable Double recoverySeconds,
+      @Nullable TrialExclusion excluded,
+      @Nullable Double stealPct,
+      @Nullable Double referencePerSec) {
+    this(
+        perSec,
+        run,
+        reason,
+        verdict,
+        overloaded,
+        seconds,
+        latePct,
+        episodes,
+        p50Ms,
+        p99Ms,
+        recoverySeconds,
+        excluded,
+        stealPct,
+        referencePerSec,
+        null,
+        false);
   }
 
   /** Creates a trial that is not excluded from the search. */
@@ -71,7 +112,9 @@ public record CapacityTrial(
         recoverySeconds,
         null,
         null,
-        null);
+        null,
+        null,
+        false);
   }
 
   /** A trial without a reference load. */
@@ -103,7 +146,14 @@ public record CapacityTrial(
         recoverySeconds,
         excluded,
         stealPct,
-        null);
+        null,
+        null,
+        false);
+  }
+
+  /** The operation whose requests the figures describe; empty for all requests of the test. */
+  public Optional<Operation> only() {
+    return Optional.ofNullable(operation);
   }
 
   /** The machine's speed, as requests per second of a reference load; empty if not measured. */

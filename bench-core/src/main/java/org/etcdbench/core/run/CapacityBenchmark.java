@@ -166,12 +166,16 @@ public final class CapacityBenchmark {
     RecoveryProbe probe = new RecoveryProbe(session, held, test, plan);
     List<Criterion> criteria = CapacityPlan.criteria(capacity.targets(test));
     double mostPerSec = ((OpenLoad) test.load()).warmupPerSec();
-    Search rates = rates(test, cluster, probe, criteria, mostPerSec);
+    BetweenTrials between = new BetweenTrials(cluster, test, probe, capacity.asked().isEmpty());
+    Search rates =
+        cluster.managed()
+            ? ratesOfManaged(test, probe, between.roomForRequests(), criteria, mostPerSec)
+            : new CautiousSearch(capacity, test).start();
     List<CapacityTrial> trials = new ArrayList<>();
     RateTrials onCluster =
         new RateTrials(
             time,
-            new OnCluster(test, held, probe, found.size() + 1),
+            new OnCluster(test, held, between, found.size() + 1),
             plan.stopRules(),
             criteria,
             probe,
@@ -186,24 +190,22 @@ public final class CapacityBenchmark {
     return conclude(test, search, rates, ended, trials, mostPerSec);
   }
 
-  private Search rates(
+  private Search ratesOfManaged(
       Scenario test,
-      Cluster cluster,
       RecoveryProbe probe,
+      double roomForRequests,
       List<Criterion> criteria,
       double mostPerSec)
       throws ClusterException, InterruptedException {
-    if (!cluster.managed()) {
-      return new CautiousSearch(capacity, test).start();
-    }
     Effort effort = capacity.effort();
     // also warms up the members
-    double closedPerSec = probe.closedPerSec(CLOSED);
+    double closedPerSec = probe.closedPerSec(CLOSED, roomForRequests / 2);
     Optional<Double> asked = capacity.asked();
-    return asked.isPresent()
-        ? new RateCheck(effort, criteria, asked.get(), false)
-        : RateTrials.suited(
-            RateSearch.near(effort, criteria, closedPerSec * GUESS_SHARE, mostPerSec), test);
+    if (asked.isPresent()) {
+      return new RateCheck(effort, criteria, asked.get(), false);
+    }
+    double guessPerSec = GUESS_SHARE * probe.withWatchersPerSec(closedPerSec, roomForRequests / 4);
+    return RateTrials.suited(RateSearch.near(effort, criteria, guessPerSec, mostPerSec), test);
   }
 
   /** Runs the trials, returning a failure or interrupt as an outcome to keep earlier results. */
@@ -288,16 +290,16 @@ public final class CapacityBenchmark {
     private final int number;
     private int place;
 
-    OnCluster(Scenario test, HeldCluster held, RecoveryProbe probe, int number) {
+    OnCluster(Scenario test, HeldCluster held, BetweenTrials between, int number) {
       this.test = test;
       this.held = held;
-      this.between = new BetweenTrials(held.cluster(), test, probe, capacity.asked().isEmpty());
+      this.between = between;
       this.number = number;
     }
 
     @Override
-    public Optional<Double> betweenTrials() throws ClusterException, InterruptedException {
-      return between.run();
+    public BetweenTrials between() {
+      return between;
     }
 
     @Override

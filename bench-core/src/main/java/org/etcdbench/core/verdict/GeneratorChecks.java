@@ -101,7 +101,7 @@ public final class GeneratorChecks {
     ThroughputChecks.of(checks.measured, row.scenario().clients().orElse(0))
         .ifPresent(findings::add);
     if (row.scenario().driver() != DriverKind.LOOPBACK) {
-      checks.inAnyPhase(phase -> cpu(phase, checks.threadLimitPct)).ifPresent(findings::add);
+      cpu(row).ifPresent(findings::add);
     }
     checks.inAnyPhase(phase -> BacklogChecks.of(phase, checks.floorNs)).ifPresent(findings::add);
     // if even the median is distorted, no latency is left to report
@@ -220,6 +220,11 @@ public final class GeneratorChecks {
       return iteration.schedule().map(ScheduleResult::due).orElse(0L)
           / (double) Math.max(1, iteration.windowNs());
     }
+  }
+
+  static Optional<Finding> cpu(ScenarioResult row) {
+    GeneratorChecks checks = new GeneratorChecks(row, row);
+    return checks.inAnyPhase(phase -> cpu(phase, checks.threadLimitPct));
   }
 
   static Optional<Finding> cpu(List<IterationResult> iterations) {

@@ -26,19 +26,52 @@ public final class GeneratorInfluence {
   }
 
   /**
+   * Like {@link #saturation(RunResult)}, with every check by which a run's latencies are the
+   * generator's rather than the cluster's. That includes a driver whose own work dominates them.
+   */
+  public static Optional<String> saturation(ScenarioResult test) {
+    return GeneratorChecks.cpu(test)
+        .or(
+            () ->
+                OverheadChecks.of(test)
+                    .filter(finding -> finding.code() == Finding.Code.GENERATOR_DOMINATES))
+        .map(Finding::message);
+  }
+
+  /**
+   * Whether the generator's delays raised a figure so much that a report withholds it.
+   *
+   * @param row the test, or one of its parts
+   */
+  public static boolean distorts(Slo.Figure figure, ScenarioResult row, ScenarioResult test) {
+    return GeneratorChecks.distorted(row, test).contains(figure);
+  }
+
+  /**
    * Of the requests that failed or took longer than the limit, the share that would have done so
    * without the generator's start delay. A wait for a free slot is the cluster's doing and counts.
    */
   public static double shareLateAnyway(RunResult run, Duration limit) {
+    return shareLateAnyway(run.measured(), limit, Duration.ZERO);
+  }
+
+  /**
+   * Like {@link #shareLateAnyway(RunResult, Duration)}, and without the driver's own work.
+   *
+   * @param driverWork the part of each request's service time that the driver may have caused
+   */
+  public static double shareLateAnyway(
+      List<IterationResult> iterations, Duration limit, Duration driverWork) {
+    long serviceLimitNs = limit.plus(driverWork).toNanos();
     long late = 0;
     long lateAnyway = 0;
-    for (IterationResult iteration : run.measured()) {
+    for (IterationResult iteration : iterations) {
       boolean queued = iteration.schedule().filter(GeneratorChecks::waited).isPresent();
       for (OutcomeResult outcome : iteration.outcomes()) {
         boolean ok = outcome.outcome() == Outcome.OK;
         long count = ok ? outcome.response().countAbove(limit.toNanos()) : outcome.count();
         late += count;
-        lateAnyway += ok && !queued ? outcome.service().countAbove(limit.toNanos()) : count;
+        lateAnyway += ok && !queued ? outcome.service().countAbove(serviceLimitNs) : count;
       }
     }
     return late == 0 ? 1 : (double) lateAnyway / late;

@@ -11,6 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.format.internal.export.RowFigures;
 import org.etcdbench.report.internal.json.JsonFields;
@@ -70,6 +71,8 @@ public final class CapacityJson {
     node.put("episodes", trial.episodes());
     node.put("p50_ms", trial.p50().orElse(null));
     node.put("p99_ms", trial.p99().orElse(null));
+    node.put("operation", trial.only().map(Operation::label).orElse(null));
+    node.put("generator_delayed", trial.generatorDelayed());
     node.put("recovery_seconds", trial.recovery().orElse(null));
     node.put("steal_pct", trial.steal().orElse(null));
     node.put("reference_per_sec", trial.reference().orElse(null));

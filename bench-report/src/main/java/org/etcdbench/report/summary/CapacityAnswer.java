@@ -19,9 +19,12 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.core.scenario.internal.OperationRows;
 import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Measured;
@@ -269,22 +272,47 @@ public record CapacityAnswer(
 
   /** The requests of all trials that count for a requested rate; empty if there are none. */
   public Optional<Measured> atAskedRate(BenchResult result) {
+    return atAskedRate(result, Optional.empty());
+  }
+
+  /**
+   * Like {@link #atAskedRate(BenchResult)}, for the latency of one operation.
+   *
+   * @param only see {@link CapacityTrial#only}
+   */
+  public Optional<Measured> atAskedRate(BenchResult result, Optional<Operation> only) {
     CapacityResult first = searches.get(0);
     List<Integer> counted = askedTrials().stream().map(CapacityTrial::run).toList();
     return first
         .asked()
         .flatMap(perSec -> rowAt(result, first, perSec))
+        .map(whole -> rowsOf(only, whole, result))
         .map(
-            row ->
+            rows ->
                 new ScenarioResult(
-                    row.scenario(),
-                    row.runs().stream().filter(run -> counted.contains(run.run())).toList(),
+                    rows.get(0).scenario(),
+                    rows.stream()
+                        .flatMap(row -> row.runs().stream())
+                        .filter(run -> counted.contains(run.run()))
+                        .toList(),
                     new Verdict(List.of()),
                     null,
                     null,
                     null))
         .filter(ScenarioResult::measuredAnything)
         .map(Measured::of);
+  }
+
+  private static List<ScenarioResult> rowsOf(
+      Optional<Operation> only, ScenarioResult whole, BenchResult result) {
+    List<String> ids =
+        only.stream()
+            .flatMap(operation -> OperationRows.of(whole.scenario(), operation).stream())
+            .map(Scenario::id)
+            .toList();
+    List<ScenarioResult> parts =
+        result.scenarios().stream().filter(row -> ids.contains(row.scenario().id())).toList();
+    return parts.isEmpty() ? List.of(whole) : parts;
   }
 
   /** The trials at a requested rate, except ignored ones. */

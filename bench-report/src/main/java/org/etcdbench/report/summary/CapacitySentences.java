@@ -228,11 +228,13 @@ record CapacitySentences(CapacityAnswer answer) {
     return search.trials().stream()
         .filter(trial -> answer.standing() == Standing.NONE && search.asked().isEmpty())
         .min(Comparator.comparingDouble(CapacityTrial::perSec))
-        .flatMap(CapacityTrial::p50)
         .filter(
-            ms ->
+            trial ->
                 search.targets().stream()
-                    .anyMatch(slo -> slo.figure() != Slo.Figure.ERRORS && ms > slo.limit()))
+                    .filter(slo -> trial.only().isEmpty() || slo.only().equals(trial.only()))
+                    .filter(slo -> slo.figure() != Slo.Figure.ERRORS)
+                    .anyMatch(slo -> trial.p50().filter(ms -> ms > slo.limit()).isPresent()))
+        .flatMap(CapacityTrial::p50)
         .map(
             ms ->
                 "Even the median latency at that rate was "
@@ -289,18 +291,22 @@ record CapacitySentences(CapacityAnswer answer) {
         seconds >= 2 * SECONDS_PER_MINUTE
             ? Units.fixed(seconds / SECONDS_PER_MINUTE, 0) + " min"
             : Units.fixed(seconds, 0) + " s";
-    List<Double> p99 =
+    List<CapacityTrial> trials =
         search.trialsAt(perSec).stream()
             .filter(trial -> !trial.overloaded() && trial.exclusion().isEmpty())
-            .flatMap(trial -> trial.p99().stream())
-            .sorted()
+            .filter(trial -> trial.p99().isPresent())
             .toList();
     String latency =
-        p99.isEmpty()
-            ? ""
-            : " with a p99 of "
-                + (p99.size() > 1 ? "at most " : "")
-                + Units.time(p99.get(p99.size() - 1));
+        trials.stream()
+            .max(Comparator.comparingDouble(trial -> trial.p99().orElseThrow()))
+            .map(
+                slowest ->
+                    " with a "
+                        + slowest.only().map(only -> only.label() + " ").orElse("")
+                        + "p99 of "
+                        + (trials.size() > 1 || slowest.generatorDelayed() ? "at most " : "")
+                        + Units.time(slowest.p99().orElseThrow()))
+            .orElse("");
     return Units.number(perSec)
         + "/s passed for "
         + time

@@ -11,31 +11,68 @@ public final class BetweenTrials {
   private static final Duration REFERENCE = Duration.ofSeconds(1);
 
   private final Cluster cluster;
+  private final Scenario test;
   private final RecoveryProbe probe;
-  private final boolean compacts;
   private final boolean measures;
   private Optional<Double> latestPerSec = Optional.empty();
+
+  /** The most room that the databases have had. */
+  private double mostFreeBytes;
+
+  /** An empty store has revision 1. */
+  private long compactedRevision = 1;
 
   /** The check of a single rate has no trials to compare, so {@code searching} is false for it. */
   public BetweenTrials(Cluster cluster, Scenario test, RecoveryProbe probe, boolean searching) {
     this.cluster = cluster;
+    this.test = test;
     this.probe = probe;
-    // a load at full speed or a compaction would harm the other clients of an existing cluster
+    // a load at full speed would harm the other clients of an existing cluster
     this.measures = searching && cluster.managed();
-    // a trial ends before its API servers would compact, so the database would only grow
-    this.compacts = measures && test.apiServers().isPresent();
+  }
+
+  /** Removes the history of earlier loads from managed members, and returns the room left. */
+  DatabaseRoom makeRoom() throws ClusterException, InterruptedException {
+    if (!cluster.managed() || !test.mayWrite()) {
+      return DatabaseRoom.UNLIMITED;
+    }
+    if (!needsHistory() || usedHalfOfTheRoom()) {
+      long revision = cluster.control().revision();
+      if (revision > compactedRevision) {
+        cluster.control().compact(revision);
+        compactedRevision = revision;
+      }
+    }
+    return room();
+  }
+
+  private DatabaseRoom room() throws InterruptedException {
+    return DatabaseRoom.of(cluster.snapshot(false).answered());
+  }
+
+  /** How many of the test's requests fit in the databases, after {@link #makeRoom}. */
+  public double roomForRequests() throws ClusterException, InterruptedException {
+    return makeRoom().requests(test);
+  }
+
+  /** {@code db-history} is a setting of the test, and custom code may read old revisions. */
+  private boolean needsHistory() {
+    return test.custom() || test.stored().filter(database -> database.history() > 1).isPresent();
+  }
+
+  private boolean usedHalfOfTheRoom() throws InterruptedException {
+    double freeBytes = room().freeBytes();
+    mostFreeBytes = Math.max(mostFreeBytes, freeBytes);
+    return freeBytes < mostFreeBytes / 2;
   }
 
   /**
-   * Runs before the first trial and after each one.
+   * Runs the reference load. Call it before the first trial and after each one.
    *
-   * @return the mean throughput of the reference load before and after the trial that has ended, in
-   *     requests per second; empty unless both were measured
+   * @return its mean throughput before and after the trial that has ended, in requests per second;
+   *     empty unless both were measured
    */
-  public Optional<Double> run() throws ClusterException, InterruptedException {
-    if (compacts) {
-      cluster.control().compact(cluster.control().revision());
-    }
+  Optional<Double> referencePerSec() throws ClusterException, InterruptedException {
     Optional<Double> earlierPerSec = latestPerSec;
     if (measures) {
       latestPerSec = Optional.of(probe.referencePerSec(REFERENCE)).filter(perSec -> perSec > 0);

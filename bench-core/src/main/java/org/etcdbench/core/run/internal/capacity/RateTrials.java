@@ -1,7 +1,5 @@
 package org.etcdbench.core.run.internal.capacity;
 
-import static org.etcdbench.core.internal.Units.NS_PER_MS;
-
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -10,21 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.etcdbench.core.capacity.Criterion;
-import org.etcdbench.core.capacity.Lateness;
 import org.etcdbench.core.capacity.Proposal;
 import org.etcdbench.core.capacity.RateCheck;
+import org.etcdbench.core.capacity.RateEvidence;
 import org.etcdbench.core.capacity.RateSearch;
 import org.etcdbench.core.capacity.Search;
 import org.etcdbench.core.capacity.Trial;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.load.LoadWatch;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult.End;
 import org.etcdbench.core.result.CapacityTrial;
-import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
-import org.etcdbench.core.result.Latency;
-import org.etcdbench.core.result.MachineUse;
-import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.TrialExclusion;
 import org.etcdbench.core.result.TrialVerdict;
@@ -59,11 +54,8 @@ public final class RateTrials {
           Code.DATA_DIFFERS,
           Code.TIMED_OUT);
 
-  /** A meaningful p99 needs at least ten requests above it. */
-  private static final int MIN_FOR_P99 = 1000;
-
-  private static final Iterations WARMUP =
-      new Iterations(1, new IterationLength.Time(Duration.ofSeconds(1)));
+  /** The unmeasured load before each trial. */
+  static final Duration WARMUP = Duration.ofSeconds(1);
 
   private final Time time;
   private final Runner runner;
@@ -73,7 +65,18 @@ public final class RateTrials {
   private final Duration usual;
   private final CapacityListener listener;
   private final BiConsumer<CapacityTrial, RunResult> keep;
-  private final TrialExclusions exclusions;
+  private final TrialExclusions exclusions = new TrialExclusions();
+  private double highestTriedPerSec;
+
+  /** The lowest rate that could not be tested. */
+  private Optional<Untestable> untestable = Optional.empty();
+
+  /**
+   * A rate that something other than the cluster's speed keeps the search from testing.
+   *
+   * @param ended how the search ends if it finds no limit below that rate
+   */
+  private record Untestable(double perSec, Ended ended) {}
 
   /** Executes one run at a given rate. */
   public interface Runner {
@@ -84,8 +87,7 @@ public final class RateTrials {
     MeasuredRun run(Scenario scenario, Duration longest, LoadWatch watch)
         throws ClusterException, InterruptedException;
 
-    /** See {@link BetweenTrials#run}. */
-    Optional<Double> betweenTrials() throws ClusterException, InterruptedException;
+    BetweenTrials between();
   }
 
   /**
@@ -111,7 +113,6 @@ public final class RateTrials {
     this.usual = usual;
     this.listener = listener;
     this.keep = keep;
-    this.exclusions = new TrialExclusions(criteria);
   }
 
   /**
@@ -123,120 +124,133 @@ public final class RateTrials {
 
   /** Runs proposed trials until the search completes or is aborted. */
   public Ended run(Search search) throws ClusterException, InterruptedException {
-    runner.betweenTrials();
+    runner.between().referencePerSec();
     for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {
-      Optional<Ended> ended = execute(next.get(), search);
+      long beganNs = time.nanoTime();
+      Scenario scenario = runner.scenario(next.get());
+      Optional<Proposal> fitted = runner.between().makeRoom().fit(next.get(), scenario, criteria);
+      Optional<Ended> ended =
+          fitted.isPresent()
+              ? execute(fitted.get(), scenario, search, beganNs)
+              : withoutRoom(next.get().perSec(), search);
       if (ended.isPresent()) {
         return ended.get();
       }
     }
-    return new Ended(End.COMPLETE, "");
+    return conclusion(search);
   }
 
-  private Optional<Ended> execute(Proposal proposal, Search search)
+  private Ended conclusion(Search search) {
+    return untestable
+        .filter(limit -> !foundLimitBelow(limit.perSec(), search))
+        .map(Untestable::ended)
+        .orElse(new Ended(End.COMPLETE, ""));
+  }
+
+  private static boolean foundLimitBelow(double perSec, Search search) {
+    return search
+        .estimate()
+        .map(CapacityEstimate::perSec)
+        .or(() -> search.bounds().upper().map(RateEvidence::perSec))
+        .filter(limit -> limit < perSec)
+        .isPresent();
+  }
+
+  /** Returns how the search ends, unless it can continue below this rate. */
+  private Optional<Ended> stayBelow(double perSec, Ended ended, Search search) {
+    untestable = Optional.of(new Untestable(perSec, ended));
+    return search.staysBelow(perSec) ? Optional.empty() : Optional.of(ended);
+  }
+
+  private Optional<Ended> withoutRoom(double perSec, Search search) {
+    String why =
+        String.format(
+            Locale.ROOT,
+            "a trial at %,.0f requests/s could fill the database; raise its quota with -p etcd.args=--quota-backend-bytes=N",
+            perSec);
+    Ended failed = new Ended(End.FAILED, why);
+    if (stayBelow(perSec, new Ended(End.HIGHEST_ALLOWED, why), search).isPresent()) {
+      return Optional.of(failed);
+    }
+    if (perSec > highestTriedPerSec) {
+      return Optional.empty();
+    }
+    // the keys themselves have used up the room, and lower rates would only add more
+    return Optional.of(
+        search.bounds().lower().isPresent() ? new Ended(conclusion(search).end(), why) : failed);
+  }
+
+  private Optional<Ended> execute(Proposal proposal, Scenario scenario, Search search, long beganNs)
       throws ClusterException, InterruptedException {
     listener.trialStarted(proposal, search.bounds());
-    long beganNs = time.nanoTime();
-    Scenario scenario = runner.scenario(proposal);
+    highestTriedPerSec = Math.max(highestTriedPerSec, proposal.perSec());
     TrialWatch watch = new TrialWatch(proposal, criteria);
     MeasuredRun measured = runner.run(scenario, proposal.longest(), watch);
-    RunResult run = measured.run();
     Trial trial = watch.trial(measured.fellBehind());
-    Optional<TrialExclusion> excluded = exclusions.of(trial, measured, watch.aborted());
+    TrialRun run = new TrialRun(trial, criteria, scenario, measured);
+    Optional<TrialExclusion> excluded = exclusions.of(run, watch.aborted());
+    Optional<Ended> ended = ended(run).or(() -> generatorLimit(proposal.perSec(), search));
+    boolean counts = excluded.isEmpty() && ended.isEmpty();
     Optional<Duration> recovery = Optional.empty();
-    Optional<Ended> ended = ended(run);
     if (trial.overloaded() && ended.isEmpty()) {
       listener.recovering();
       recovery = probe.recover(usual);
-      if (recovery.isEmpty()) {
-        ended =
-            Optional.of(
-                new Ended(
-                    End.NOT_RECOVERED,
-                    String.format(
-                        Locale.ROOT,
-                        "the cluster had not recovered one minute after the trial at %.0f requests/s",
-                        proposal.perSec())));
-      }
+      ended = recovery.isEmpty() ? Optional.of(notRecovered(proposal)) : ended;
     }
-    if (ended.isEmpty()) {
-      trial =
-          new Trial(
-              trial.perSec(),
-              trial.overloaded(),
-              trial.lateness(),
-              runner.betweenTrials().orElse(null));
-    }
-    boolean counts =
-        excluded.isEmpty() && ended.filter(it -> it.end() != End.NOT_RECOVERED).isEmpty();
+    Optional<Double> referencePerSec =
+        ended.isEmpty() ? runner.between().referencePerSec() : Optional.empty();
     // the table must not show a verdict that the answer ignores
     TrialVerdict verdict = counts ? verdict(search, trial) : TrialVerdict.UNDECIDED;
-    CapacityTrial shown = shown(proposal, trial, verdict, run, recovery, excluded);
-    keep.accept(shown, run);
+    CapacityTrial shown =
+        run.shown(proposal.reason(), verdict, recovery, excluded, referencePerSec);
+    keep.accept(shown, measured.run());
     listener.trialEnded(shown);
     Duration took = Duration.ofNanos(time.nanoTime() - beganNs);
     if (counts) {
-      search.ended(trial, took);
+      search.ended(
+          new Trial(
+              trial.perSec(), trial.overloaded(), trial.lateness(), referencePerSec.orElse(null)),
+          took);
     } else {
       search.skipped(took);
     }
     return ended;
   }
 
-  private Optional<Ended> ended(RunResult run) {
-    if (TrialExclusions.has(run, Code.INTERRUPTED)) {
+  private Optional<Ended> generatorLimit(double perSec, Search search) {
+    return exclusions
+        .generatorLimit()
+        .map(why -> String.format(Locale.ROOT, "at %,.0f requests/s, %s", perSec, why))
+        .flatMap(why -> stayBelow(perSec, new Ended(End.GENERATOR, why), search));
+  }
+
+  private static Ended notRecovered(Proposal proposal) {
+    return new Ended(
+        End.NOT_RECOVERED,
+        String.format(
+            Locale.ROOT,
+            "the cluster had not recovered one minute after the trial at %.0f requests/s",
+            proposal.perSec()));
+  }
+
+  private Optional<Ended> ended(TrialRun trial) {
+    RunResult run = trial.run();
+    if (trial.has(Code.INTERRUPTED)) {
       return Optional.of(new Ended(End.INTERRUPTED, "the search was interrupted"));
     }
     Optional<String> harm = RunGuards.harmToOtherClients(run, stopRules);
     if (harm.isPresent()) {
       return Optional.of(new Ended(End.OTHERS_WAITED, "stopped" + harm.get()));
     }
-    Optional<Finding> fatal =
-        run.findings().stream().filter(finding -> FATAL.contains(finding.code())).findFirst();
-    if (fatal.isPresent()) {
-      return Optional.of(new Ended(End.FAILED, fatal.get().message()));
-    }
-    return exclusions.generatorLimit().map(why -> new Ended(End.GENERATOR, why));
-  }
-
-  private CapacityTrial shown(
-      Proposal proposal,
-      Trial trial,
-      TrialVerdict verdict,
-      RunResult run,
-      Optional<Duration> recovery,
-      Optional<TrialExclusion> excluded) {
-    Lateness worst = trial.lateness().get(trial.worst(criteria));
-    Latency ok = run.ok();
-    double seconds =
-        run.measured().stream().mapToLong(iteration -> iteration.windowNs()).sum() / 1e9;
-    return new CapacityTrial(
-        proposal.perSec(),
-        run.run(),
-        proposal.reason(),
-        verdict,
-        trial.overloaded(),
-        seconds,
-        100 * worst.share(),
-        worst.episodes(),
-        ok.count() == 0 ? null : ok.percentileNs(50) / NS_PER_MS,
-        ok.count() < MIN_FOR_P99 ? null : ok.percentileNs(99) / NS_PER_MS,
-        recovery.map(took -> took.toMillis() / 1e3).orElse(null),
-        excluded.orElse(null),
-        stealPct(run).orElse(null),
-        trial.referencePerSec());
+    return run.findings().stream()
+        .filter(finding -> FATAL.contains(finding.code()))
+        .findFirst()
+        .map(finding -> new Ended(End.FAILED, finding.message()));
   }
 
   /** The trial of a rate check is its only evidence, so it must pass beyond chance. */
   private TrialVerdict verdict(Search search, Trial trial) {
     return search instanceof RateCheck ? trial.verdict(criteria) : trial.outcome(criteria);
-  }
-
-  private static Optional<Double> stealPct(RunResult run) {
-    return run.observations()
-        .filter(observed -> !observed.here().isEmpty())
-        .map(Observations::machine)
-        .map(MachineUse::stolenPct);
   }
 
   /** Only a long trial would contain the API servers' compaction, and so measure another load. */
@@ -253,6 +267,6 @@ public final class RateTrials {
   }
 
   public static Scenario at(Scenario test, OpenLoad load, Iterations measurement) {
-    return test.with(load, WARMUP, measurement);
+    return test.with(load, new Iterations(1, new IterationLength.Time(WARMUP)), measurement);
   }
 }

@@ -2,6 +2,8 @@ package org.etcdbench.core.run.internal.capacity;
 
 import static org.etcdbench.core.internal.Units.NS_PER_S;
 
+import com.google.common.math.Stats;
+import com.google.common.primitives.Doubles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,12 @@ public final class RecoveryProbe {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int CLIENTS = 64;
+
+  /** How often a load at full speed checks that the database has room for more. */
+  private static final Duration SLICE = Duration.ofMillis(500);
+
+  /** A member delivers this many events in a few seconds. */
+  private static final double BURST_EVENTS = 1_000_000;
 
   private static final String REFERENCE_KEYS = "_reference/";
   private static final Data REFERENCE_DATA =
@@ -85,9 +93,48 @@ public final class RecoveryProbe {
     }
   }
 
-  /** Measures the requests per second of 64 closed-loop clients. */
-  public double closedPerSec(Duration length) throws ClusterException, InterruptedException {
-    return with(lane -> fullSpeedPerSec(lane, length));
+  /**
+   * Measures the requests per second of 64 closed-loop clients, without the test's watchers.
+   *
+   * @param maxRequests ends the load early, before it sends about this many
+   */
+  public double closedPerSec(Duration length, double maxRequests)
+      throws ClusterException, InterruptedException {
+    return with(
+        lane -> {
+          List<Double> rates = new ArrayList<>();
+          long inSlice = 0;
+          while (rates.size() < length.dividedBy(SLICE)
+              && (rates.isEmpty() || lane.sent() + inSlice <= maxRequests)) {
+            long before = lane.sent();
+            rates.add(fullSpeedPerSec(lane, SLICE));
+            inSlice = lane.sent() - before;
+          }
+          return Stats.meanOf(rates);
+        });
+  }
+
+  /**
+   * Measures the requests per second whose events the test's watchers receive. Writes do not wait
+   * for watchers, so this sends a burst, and takes the time until its last event has arrived.
+   *
+   * @param closedPerSec the throughput without watchers, which limits the result
+   */
+  public double withWatchersPerSec(double closedPerSec, double maxRequests)
+      throws ClusterException, InterruptedException {
+    if (scenario.watchers() == 0) {
+      return closedPerSec;
+    }
+    double wanted =
+        Doubles.min(closedPerSec, BURST_EVENTS / scenario.eventsPerWrite(), maxRequests);
+    return with(
+        lane -> {
+          lane.startWatchers(cluster.control());
+          long beganNs = time.nanoTime();
+          lane.runCounted(CLIENTS, Math.max(CLIENTS, (long) wanted));
+          return Math.min(
+              closedPerSec, lane.sent() * NS_PER_S / Math.max(1, time.nanoTime() - beganNs));
+        });
   }
 
   /** Gives a custom test the load of {@link #closedPerSec}, because its rate is only a limit. */
@@ -103,7 +150,7 @@ public final class RecoveryProbe {
    */
   double referencePerSec(Duration length) throws ClusterException, InterruptedException {
     if (!scenario.mayWrite()) {
-      return closedPerSec(length);
+      return with(lane -> fullSpeedPerSec(lane, length));
     }
     Scenario puts =
         ScenarioBuilder.putsLike(scenario)

@@ -40,7 +40,7 @@ final class TrialWatch extends TallyWatch {
    */
   Trial trial(boolean fellBehind) {
     boolean overloaded = fellBehind || aborted();
-    return new Trial(proposal.perSec(), overloaded, tally().lateness(seenNs), null);
+    return new Trial(proposal.perSec(), overloaded, tally().finalLateness(seenNs), null);
   }
 
   /** Whether the load was stopped because most of its requests were late. */

@@ -3,9 +3,11 @@ package org.etcdbench.report.internal.view.capacity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.chart.RateChart;
 import org.etcdbench.report.chart.ValueBar;
@@ -59,18 +61,28 @@ final class CapacityCharts {
         CapacityCells.interval(answer));
   }
 
+  /** A chart for each operation whose figures some trial shows. */
+  static List<RateChart> latencyByRate(String name, CapacityResult search) {
+    return Groups.by(search.trials(), CapacityTrial::only).entrySet().stream()
+        .map(group -> latencyByRate(name, search, group.getKey(), group.getValue()))
+        .toList();
+  }
+
   /** Plots p99, or the median if all targets are for the median. */
-  static RateChart latencyByRate(String name, CapacityResult search) {
-    boolean median = search.targets().stream().allMatch(slo -> slo.figure() == Slo.Figure.P50);
+  private static RateChart latencyByRate(
+      String name, CapacityResult search, Optional<Operation> only, List<CapacityTrial> trials) {
+    List<Slo> targets =
+        search.targets().stream().filter(slo -> only.isEmpty() || slo.only().equals(only)).toList();
+    boolean median = targets.stream().allMatch(slo -> slo.figure() == Slo.Figure.P50);
     Slo.Figure figure = median ? Slo.Figure.P50 : Slo.Figure.P99;
     return new RateChart(
         name,
-        figure.label(),
-        search.trials().stream()
+        only.map(operation -> operation.label() + " ").orElse("") + figure.label(),
+        trials.stream()
             .filter(trial -> trial.exclusion().isEmpty())
             .map(trial -> trial(trial, median))
             .toList(),
-        search.targets().stream()
+        targets.stream()
             .filter(slo -> slo.figure() == figure)
             .map(slo -> new RateChart.Target(slo.text(), slo.limit()))
             .toList(),

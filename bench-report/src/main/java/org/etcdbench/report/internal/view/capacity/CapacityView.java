@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.chart.RateChart;
 import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.OtherWrites;
@@ -35,9 +35,6 @@ import org.etcdbench.report.table.CapacityCells;
 /** The answers and trials of a capacity result. */
 public final class CapacityView {
   private static final int MAX_TABLE_ROWS = 14;
-
-  /** The columns of {@link CapacityCells#HEADERS} that the summary shows. */
-  private static final List<Integer> SUMMARY_COLUMNS = List.of(0, 1, 2, 3, 5, 6);
 
   /** The page shows the weakest status of its answers. */
   private static final List<Standing> WEAKEST_FIRST =
@@ -144,7 +141,7 @@ public final class CapacityView {
       answer.searches().stream()
           .map(search -> trials(search, detail))
           .filter(trials -> !trials.isEmpty())
-          .forEach(trials -> blocks.add(table("", trials, SUMMARY_COLUMNS)));
+          .forEach(trials -> blocks.add(TrialTable.summary(trials)));
     }
     closing().forEach(blocks::add);
     return blocks;
@@ -264,7 +261,7 @@ public final class CapacityView {
   }
 
   private Section allTrials(boolean open) {
-    List<Integer> columns = IntStream.range(0, CapacityCells.HEADERS.size()).boxed().toList();
+
     List<Figure> charts = new ArrayList<>();
     List<Block> blocks = new ArrayList<>();
     for (CapacityAnswer answer : answers) {
@@ -276,9 +273,10 @@ public final class CapacityView {
                 + answer.test()
                 + (answer.searches().size() > 1 ? ", search " + (i + 1) : "");
         if (!search.trials().isEmpty()) {
-          charts.add(
-              Figure.of(CapacityCharts.latencyByRate(name, search), "capacity-" + charts.size()));
-          blocks.add(table("Trials in the order they ran: " + name, search.trials(), columns));
+          for (RateChart chart : CapacityCharts.latencyByRate(name, search)) {
+            charts.add(Figure.of(chart, "capacity-" + charts.size()));
+          }
+          blocks.add(TrialTable.full("Trials in the order they ran: " + name, search.trials()));
         }
       }
     }
@@ -289,22 +287,5 @@ public final class CapacityView {
         "Each point is a trial at one request rate. Trials in which the cluster could not keep up are drawn at the top.",
         open,
         blocks);
-  }
-
-  private static Table table(String caption, List<CapacityTrial> trials, List<Integer> columns) {
-    List<Table.Head> heads = new ArrayList<>();
-    for (int column : columns) {
-      String text = CapacityCells.HEADERS.get(column);
-      heads.add(
-          column < CapacityCells.FIRST_TEXT ? Table.Head.figures(text) : Table.Head.text(text));
-    }
-    return Table.plain(
-        caption,
-        "",
-        heads,
-        trials.stream()
-            .map(CapacityCells::cells)
-            .map(cells -> Table.Line.of(columns.stream().map(cells::get).toList()))
-            .toList());
   }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.chart.CurveChart;
 import org.etcdbench.report.chart.RateChart;
@@ -98,15 +99,28 @@ final class SizeChoiceView {
   }
 
   private Table table() {
+    List<CapacityTrial> trials = trials();
     List<Table.Head> heads =
-        List.of(
-            Table.Head.figures("members"),
-            Table.Head.text("verdict"),
-            Table.Head.figures("served/s"),
-            Table.Head.figures(latency.label() + " (ms)"),
-            Table.Head.figures("failures tolerated"),
-            Table.Head.figures("late"));
-    return new Table("", "", heads, Table.bodies(choice.answers(), this::label, this::line));
+        new ArrayList<>(
+            List.of(
+                Table.Head.figures("members"),
+                Table.Head.text("verdict"),
+                Table.Head.figures("served/s"),
+                Table.Head.figures(latency.label() + " (ms)"),
+                Table.Head.figures("failures tolerated").asOptional(),
+                Table.Head.figures("late")));
+    if (TrialTable.namesOperations(trials)) {
+      heads.add(Table.Head.text(TrialTable.OPERATION));
+    }
+    return new Table(
+        "",
+        TrialTable.note(trials),
+        heads,
+        Table.bodies(choice.answers(), this::label, this::line));
+  }
+
+  private List<CapacityTrial> trials() {
+    return choice.answers().stream().flatMap(answer -> answer.askedTrials().stream()).toList();
   }
 
   private String label(CapacityAnswer answer) {
@@ -116,15 +130,28 @@ final class SizeChoiceView {
   }
 
   private Table.Line line(CapacityAnswer answer) {
-    return new Table.Line(
-        false,
-        List.of(
-            Table.Cell.of(Integer.toString(answer.members())),
-            verdict(answer),
-            cell(answer.atAskedRate(choice.result()).map(Measured::servedPerSec), Units::number),
-            cell(latencyMs(answer), Units::ms),
-            Table.Cell.of(Integer.toString(FaultTolerance.tolerated(answer.members()))),
-            cell(latePct(answer.askedTrials()), pct -> Units.percent(pct, pct < 9.95 ? 2 : 0))));
+    List<CapacityTrial> trials = answer.askedTrials();
+    List<Table.Cell> cells =
+        new ArrayList<>(
+            List.of(
+                Table.Cell.of(Integer.toString(answer.members())),
+                verdict(answer),
+                cell(
+                    answer.atAskedRate(choice.result()).map(Measured::servedPerSec), Units::number),
+                cell(latencyMs(answer), ms -> TrialTable.marked(Units.ms(ms), trials)),
+                Table.Cell.of(Integer.toString(FaultTolerance.tolerated(answer.members()))),
+                cell(latePct(trials), pct -> Units.percent(pct, pct < 9.95 ? 2 : 0))));
+    if (TrialTable.namesOperations(trials())) {
+      cells.add(Table.Cell.of(TrialTable.operation(decidingOperation(answer))));
+    }
+    return new Table.Line(false, cells);
+  }
+
+  /** The operation of the trial with the most late requests; empty for all requests. */
+  private static Optional<Operation> decidingOperation(CapacityAnswer answer) {
+    return answer.askedTrials().stream()
+        .max(Comparator.comparingDouble(CapacityTrial::latePct))
+        .flatMap(CapacityTrial::only);
   }
 
   private static Table.Cell cell(Optional<Double> figure, Function<Double, String> text) {
@@ -144,7 +171,7 @@ final class SizeChoiceView {
 
   private Optional<Double> latencyMs(CapacityAnswer answer) {
     return answer
-        .atAskedRate(choice.result())
+        .atAskedRate(choice.result(), decidingOperation(answer))
         .map(all -> Metrics.byName(latency.metric()).ifSupported(all) / Units.NS_PER_MS)
         .filter(Double::isFinite);
   }
