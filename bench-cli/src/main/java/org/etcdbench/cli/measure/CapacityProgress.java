@@ -59,7 +59,7 @@ final class CapacityProgress implements CapacityListener, RunListener {
             + CapacityWords.verdict(trial)
             + String.format(Locale.ROOT, " after %.0f s", trial.seconds())
             + trial.p99().map(ms -> ", " + operation + "p99 " + Units.time(ms)).orElse("")
-            + (trial.generatorDelayed() ? " (raised by the generator)" : "")
+            + (trial.p99RaisedByGenerator() ? " (raised by the generator)" : "")
             + ", "
             + Units.percent(trial.latePct(), 2)
             + " late");
@@ -72,7 +72,7 @@ final class CapacityProgress implements CapacityListener, RunListener {
 
   @Override
   public void searchEnded(CapacityResult result) {
-    if (!result.why().isEmpty()) {
+    if (result.end() != CapacityResult.End.COMPLETE && !result.why().isEmpty()) {
       say("Search ended: " + result.why());
     }
   }

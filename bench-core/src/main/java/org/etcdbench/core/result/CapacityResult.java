@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param failsPerSec the lowest failing rate, or null
  * @param narrow whether the requested precision was reached
  * @param end why the search ended
- * @param why a sentence explaining an early end; otherwise empty
+ * @param why a sentence explaining an early end, or rates that could not be tested; otherwise empty
  * @param trials the trials in execution order
  * @param estimate the capacity with its interval; null if no limit was found, and in older results
  */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     not measured
  * @param operation the operation whose requests the lateness and the percentiles describe; null for
  *     all requests of the test
- * @param generatorDelayed whether delays of the load generator raised the p99 materially
+ * @param generatorDelayed whether delays of the load generator raised the p99 materially; null in older results
  */
 public record CapacityTrial(
     double perSec,
@@ -44,7 +44,7 @@ public record CapacityTrial(
     @Nullable Double stealPct,
     @Nullable Double referencePerSec,
     @Nullable Operation operation,
-    boolean generatorDelayed) {
+    @Nullable Boolean generatorDelayed) {
   public CapacityTrial {
     Objects.requireNonNull(reason, "reason is null");
     Objects.requireNonNull(verdict, "verdict is null");
@@ -81,8 +81,7 @@ public record CapacityTrial(
         excluded,
         stealPct,
         referencePerSec,
-        null,
-        false);
+        null, null);
   }
 
   /** Creates a trial that is not excluded from the search. */
@@ -113,8 +112,7 @@ public record CapacityTrial(
         null,
         null,
         null,
-        null,
-        false);
+        null, null);
   }
 
   /** A trial without a reference load. */
@@ -147,13 +145,17 @@ public record CapacityTrial(
         excluded,
         stealPct,
         null,
-        null,
-        false);
+        null, null);
   }
 
   /** The operation whose requests the figures describe; empty for all requests of the test. */
   public Optional<Operation> only() {
     return Optional.ofNullable(operation);
+  }
+
+  /** Whether the p99 is known to be too high because of the load generator's delays. */
+  public boolean p99RaisedByGenerator() {
+    return Boolean.TRUE.equals(generatorDelayed);
   }
 
   /** The machine's speed, as requests per second of a reference load; empty if not measured. */

@@ -175,7 +175,7 @@ class RateSearchTest {
 
   @Test
   @QuickSystemTest
-  void anOverloadThatDoesNotRecurIsForgotten() {
+  void anOverloadThatDoesNotRecurDoesNotCapTheEstimate() {
     RateSearch search = RateSearch.near(Effort.STANDARD, TARGET, GUESS_PER_SEC, 1e6);
     search.ended(new Trial(GUESS_PER_SEC, true, List.of(Lateness.NONE)), Duration.ofSeconds(11));
 
@@ -185,6 +185,45 @@ class RateSearchTest {
         .anyMatch(
             trial -> trial.reason() == TrialReason.FAILED_ONCE && trial.perSec() == GUESS_PER_SEC);
     assertThat(found.estimate().perSec()).isCloseTo(KNOWN_PER_SEC, withinPercentage(5));
+  }
+
+  /**
+   * Returns the trials of a server without noise that serves 1,000/s, in which none can be longer.
+   */
+  private static List<Proposal> ideal(RateSearch search, long longestSeconds) {
+    List<Proposal> trials = new ArrayList<>();
+    for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {
+      double perSec = next.get().perSec();
+      Duration length =
+          Duration.ofSeconds(Math.min(longestSeconds, next.get().longest().toSeconds()));
+      Lateness none = new Lateness((double) length.toSeconds(), 10_000, 0, 0, 0);
+      search.ended(new Trial(perSec, perSec > 1000, List.of(none)), length);
+      trials.add(new Proposal(perSec, length, length, next.get().reason()));
+    }
+    return trials;
+  }
+
+  @Test
+  void stopsBeforeItsTimeIsOverOnceASharpLimitIsNarrowAndConfirmed() {
+    RateSearch search = RateSearch.near(Effort.QUICK, TARGET, 850, 1e6);
+
+    List<Proposal> trials = ideal(search, 300);
+
+    assertThat(search.settled()).isTrue();
+    assertThat(search.estimate().orElseThrow().lowPerSec()).isBetween(880.0, 1000.0);
+    assertThat(trials.get(trials.size() - 1).reason()).isEqualTo(TrialReason.CONFIRM);
+    assertThat(trials.stream().mapToLong(trial -> trial.longest().toSeconds()).sum())
+        .isLessThan(160);
+  }
+
+  @Test
+  void shortenedConfirmationsAddUpToTheUsualLength() {
+    List<Proposal> trials = ideal(RateSearch.near(Effort.STANDARD, TARGET, 850, 1e6), 100);
+
+    assertThat(trials)
+        .filteredOn(trial -> trial.reason() == TrialReason.CONFIRM)
+        .hasSize(6)
+        .containsOnly(trials.get(trials.size() - 1));
   }
 
   @Test

@@ -57,6 +57,23 @@ class RequestTallyTest {
   }
 
   @Test
+  void theFinalCountIncludesTheLastRequestsUnlessTheyWereNeverSent() {
+    RequestTally tally = tally("p99<100ms");
+    for (long ms = 0; ms < 10_000; ms++) {
+      tally.due(ms * MS);
+      if (ms < 9990) {
+        tally.ended(ms * MS, true, ms < 9800 ? MS : 127 * MS);
+      }
+    }
+
+    // a pause of the generator can also hide the end of the load from its last check
+    assertThat(tally.lateness(9850 * MS).get(0).share()).isZero();
+    Lateness late = tally.finalLateness(9850 * MS).get(0);
+    assertThat(late.requests()).isEqualTo(9990);
+    assertThat(late.share()).isCloseTo(190 / 9990.0, within(1e-9));
+  }
+
+  @Test
   void countsOnlyFailuresForATargetOfErrors() {
     RequestTally tally = tally("errors<1%");
     tally.due(0);

@@ -46,7 +46,8 @@ class CapacityBenchmarkIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   Path workRoot;
 
-  private CapacityResult ask(double perSec, String target) throws Exception {
+  private CapacityResult ask(double perSec, String target, int valueBytes, String... etcdArgs)
+      throws Exception {
     Scenario test =
         new Scenario(
             3,
@@ -55,7 +56,7 @@ class CapacityBenchmarkIT {
             null,
             Target.ALL,
             new OpenLoad(2, new Rate.Constant(perSec), Arrival.POISSON, 500),
-            new Data(8, 256, 1000, KeyOrder.SEQUENTIAL, 1),
+            new Data(8, valueBytes, 10, KeyOrder.SEQUENTIAL, 1),
             new Iterations(0, SECOND),
             new Iterations(1, SECOND),
             Duration.ofSeconds(5));
@@ -71,7 +72,7 @@ class CapacityBenchmarkIT {
         };
     try (LocalClusters clusters =
         LocalClusters.prepare(
-            EtcdForTests.apart(EtcdForTests.settings(EtcdForTests.any(), workRoot), FAR),
+            EtcdForTests.apart(EtcdForTests.settings(EtcdForTests.any(), workRoot, etcdArgs), FAR),
             Time.SYSTEM)) {
       Benchmark.End end =
           new CapacityBenchmark(
@@ -90,9 +91,17 @@ class CapacityBenchmarkIT {
   }
 
   @Test
+  void aCheckThatWritesMoreThanTheQuotaIsSplitIntoTrialsThatFit() throws Exception {
+    // 14 s fit in 64 MiB, and the history of all loads does not
+    CapacityResult result = ask(40, "put.p50<5s", 64 << 10, "--quota-backend-bytes=" + (64 << 20));
+
+    assertThat(result.trials()).isNotEmpty().allMatch(trial -> trial.seconds() < 15);
+  }
+
+  @Test
   void noWriteIsDoneInAMicrosecondAndThatIsTriedTwice() throws Exception {
     // too few requests for the start-delay check, which a busy machine could fail
-    CapacityResult result = ask(15, "put.p50<1us");
+    CapacityResult result = ask(15, "put.p50<1us", 256);
 
     assertThat(result.askedVerdict()).isEqualTo(TrialVerdict.FAILS);
     assertThat(result.trials())

@@ -304,7 +304,7 @@ record CapacitySentences(CapacityAnswer answer) {
                     " with a "
                         + slowest.only().map(only -> only.label() + " ").orElse("")
                         + "p99 of "
-                        + (trials.size() > 1 || slowest.generatorDelayed() ? "at most " : "")
+                        + (trials.size() > 1 || slowest.p99RaisedByGenerator() ? "at most " : "")
                         + Units.time(slowest.p99().orElseThrow()))
             .orElse("");
     return Units.number(perSec)

@@ -39,6 +39,17 @@ class CapacityTextTest {
   }
 
   @Test
+  void eachRowNamesTheOperationOfItsFiguresAndMarksTheGeneratorsDelay() throws IOException {
+    StringBuilder out = new StringBuilder();
+
+    new TerminalWriter(160, false)
+        .writeFull(CapacityView.of(result(CapacitySamples.watched())), out);
+
+    assertThat(out.toString().replaceAll("\\s+", " "))
+        .contains("5,000 put 6.0 15.8 0.10%", "5,800 watch 190 (g) 310 69%");
+  }
+
+  @Test
   void namesTheRangeOfTheMachinesSpeedOnlyIfItVaried() {
     assertThat(
             CapacityAnswer.of(result(CapacitySamples.drifting(8000.0, 12_000.0))).get(0).remarks())

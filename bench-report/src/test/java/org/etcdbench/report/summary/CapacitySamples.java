@@ -16,6 +16,7 @@ import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
@@ -160,6 +161,59 @@ public final class CapacitySamples {
         null,
         excluded,
         stealPct);
+  }
+
+  /**
+   * The fitted search with a passing trial that shows writes, and a delayed one that shows events.
+   */
+  public static CapacityResult watched() {
+    CapacityResult fitted = fitted();
+    return new CapacityResult(
+        fitted.scenario(),
+        1,
+        List.of(Slo.parse("put.p99<20ms"), Slo.parse("watch.p99<100ms")),
+        null,
+        fitted.holdsPerSec(),
+        fitted.failsPerSec(),
+        false,
+        End.COMPLETE,
+        "",
+        List.of(
+            new CapacityTrial(
+                5000,
+                1,
+                TrialReason.FIRST,
+                TrialVerdict.HOLDS,
+                false,
+                10,
+                0.1,
+                2,
+                6.0,
+                15.8,
+                null,
+                null,
+                null,
+                null,
+                Operation.PUT,
+                false),
+            new CapacityTrial(
+                5800,
+                1,
+                TrialReason.HIGHER,
+                TrialVerdict.FAILS,
+                true,
+                10,
+                69,
+                1,
+                190.0,
+                310.0,
+                null,
+                null,
+                null,
+                null,
+                Operation.WATCH,
+                true)),
+        fitted.estimate());
   }
 
   /** A search in which no rate passed. */

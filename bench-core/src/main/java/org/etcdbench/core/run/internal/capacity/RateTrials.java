@@ -10,13 +10,11 @@ import java.util.function.BiConsumer;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.capacity.Proposal;
 import org.etcdbench.core.capacity.RateCheck;
-import org.etcdbench.core.capacity.RateEvidence;
 import org.etcdbench.core.capacity.RateSearch;
 import org.etcdbench.core.capacity.Search;
 import org.etcdbench.core.capacity.Trial;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.load.LoadWatch;
-import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult.End;
 import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.Finding.Code;
@@ -66,17 +64,6 @@ public final class RateTrials {
   private final CapacityListener listener;
   private final BiConsumer<CapacityTrial, RunResult> keep;
   private final TrialExclusions exclusions = new TrialExclusions();
-  private double highestTriedPerSec;
-
-  /** The lowest rate that could not be tested. */
-  private Optional<Untestable> untestable = Optional.empty();
-
-  /**
-   * A rate that something other than the cluster's speed keeps the search from testing.
-   *
-   * @param ended how the search ends if it finds no limit below that rate
-   */
-  private record Untestable(double perSec, Ended ended) {}
 
   /** Executes one run at a given rate. */
   public interface Runner {
@@ -118,12 +105,13 @@ public final class RateTrials {
   /**
    * Why the trials ended.
    *
-   * @param why a sentence; empty if the search completed
+   * @param why a sentence; empty if nothing restricted the search
    */
   public record Ended(End end, String why) {}
 
   /** Runs proposed trials until the search completes or is aborted. */
   public Ended run(Search search) throws ClusterException, InterruptedException {
+    RateCeiling ceiling = new RateCeiling(search);
     runner.between().referencePerSec();
     for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {
       long beganNs = time.nanoTime();
@@ -131,65 +119,33 @@ public final class RateTrials {
       Optional<Proposal> fitted = runner.between().makeRoom().fit(next.get(), scenario, criteria);
       Optional<Ended> ended =
           fitted.isPresent()
-              ? execute(fitted.get(), scenario, search, beganNs)
-              : withoutRoom(next.get().perSec(), search);
+              ? execute(fitted.get(), search, ceiling, beganNs)
+              : ceiling.withoutRoom(next.get().perSec());
       if (ended.isPresent()) {
         return ended.get();
       }
     }
-    return conclusion(search);
+    return ceiling.conclusion();
   }
 
-  private Ended conclusion(Search search) {
-    return untestable
-        .filter(limit -> !foundLimitBelow(limit.perSec(), search))
-        .map(Untestable::ended)
-        .orElse(new Ended(End.COMPLETE, ""));
-  }
-
-  private static boolean foundLimitBelow(double perSec, Search search) {
-    return search
-        .estimate()
-        .map(CapacityEstimate::perSec)
-        .or(() -> search.bounds().upper().map(RateEvidence::perSec))
-        .filter(limit -> limit < perSec)
-        .isPresent();
-  }
-
-  /** Returns how the search ends, unless it can continue below this rate. */
-  private Optional<Ended> stayBelow(double perSec, Ended ended, Search search) {
-    untestable = Optional.of(new Untestable(perSec, ended));
-    return search.staysBelow(perSec) ? Optional.empty() : Optional.of(ended);
-  }
-
-  private Optional<Ended> withoutRoom(double perSec, Search search) {
-    String why =
-        String.format(
-            Locale.ROOT,
-            "a trial at %,.0f requests/s could fill the database; raise its quota with -p etcd.args=--quota-backend-bytes=N",
-            perSec);
-    Ended failed = new Ended(End.FAILED, why);
-    if (stayBelow(perSec, new Ended(End.HIGHEST_ALLOWED, why), search).isPresent()) {
-      return Optional.of(failed);
-    }
-    if (perSec > highestTriedPerSec) {
-      return Optional.empty();
-    }
-    // the keys themselves have used up the room, and lower rates would only add more
-    return Optional.of(
-        search.bounds().lower().isPresent() ? new Ended(conclusion(search).end(), why) : failed);
-  }
-
-  private Optional<Ended> execute(Proposal proposal, Scenario scenario, Search search, long beganNs)
+  private Optional<Ended> execute(
+      Proposal proposal, Search search, RateCeiling ceiling, long beganNs)
       throws ClusterException, InterruptedException {
     listener.trialStarted(proposal, search.bounds());
-    highestTriedPerSec = Math.max(highestTriedPerSec, proposal.perSec());
+    ceiling.tried(proposal.perSec());
+    Scenario scenario = runner.scenario(proposal);
     TrialWatch watch = new TrialWatch(proposal, criteria);
     MeasuredRun measured = runner.run(scenario, proposal.longest(), watch);
     Trial trial = watch.trial(measured.fellBehind());
     TrialRun run = new TrialRun(trial, criteria, scenario, measured);
     Optional<TrialExclusion> excluded = exclusions.of(run, watch.aborted());
-    Optional<Ended> ended = ended(run).or(() -> generatorLimit(proposal.perSec(), search));
+    Optional<Ended> ended =
+        ended(run)
+            .or(
+                () ->
+                    exclusions
+                        .generatorLimit()
+                        .flatMap(why -> ceiling.generatorLimited(proposal.perSec(), why)));
     boolean counts = excluded.isEmpty() && ended.isEmpty();
     Optional<Duration> recovery = Optional.empty();
     if (trial.overloaded() && ended.isEmpty()) {
@@ -215,13 +171,6 @@ public final class RateTrials {
       search.skipped(took);
     }
     return ended;
-  }
-
-  private Optional<Ended> generatorLimit(double perSec, Search search) {
-    return exclusions
-        .generatorLimit()
-        .map(why -> String.format(Locale.ROOT, "at %,.0f requests/s, %s", perSec, why))
-        .flatMap(why -> stayBelow(perSec, new Ended(End.GENERATOR, why), search));
   }
 
   private static Ended notRecovered(Proposal proposal) {

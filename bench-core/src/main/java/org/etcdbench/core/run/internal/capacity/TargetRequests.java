@@ -31,6 +31,7 @@ record TargetRequests(Slo target, ScenarioResult test, List<ScenarioResult> part
     List<ScenarioResult> parts =
         target.only().stream()
             .flatMap(operation -> OperationRows.of(scenario, operation).stream())
+            .filter(part -> all.indexOf(part) < measured.parts().size())
             .map(part -> row(part, measured.parts().get(all.indexOf(part))))
             .toList();
     return new TargetRequests(target, row(scenario, measured.run()), parts);

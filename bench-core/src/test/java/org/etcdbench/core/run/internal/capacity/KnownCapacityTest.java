@@ -5,7 +5,6 @@ import static org.etcdbench.core.load.KnownServer.queue;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.etcdbench.core.capacity.Bounds;
@@ -17,11 +16,6 @@ import org.etcdbench.core.capacity.RateCheck;
 import org.etcdbench.core.capacity.RateSearch;
 import org.etcdbench.core.capacity.Search;
 import org.etcdbench.core.capacity.Trial;
-import org.etcdbench.core.load.SimulatedLoad;
-import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.run.internal.scenario.MeasuredRun;
-import org.etcdbench.core.scenario.Arrival;
-import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
@@ -41,21 +35,8 @@ class KnownCapacityTest {
   }
 
   private static Search run(Search search, List<Criterion> criteria, int seed) {
-    SplittableRandom random = new SplittableRandom(seed);
-    for (Optional<Proposal> next = search.next(); next.isPresent(); next = search.next()) {
-      TrialWatch watch = new TrialWatch(next.get(), criteria);
-      Scenario load =
-          SimulatedLoad.open(
-              next.get().perSec(), Arrival.POISSON, (double) next.get().longest().toMillis());
-      RunResult run =
-          new SimulatedLoad(load, queue(CAPACITY_PER_SEC, 5), random.nextInt(), watch)
-              .measure()
-              .runs()
-              .get(0);
-      search.ended(
-          watch.trial(new MeasuredRun(run, List.of()).fellBehind()),
-          Duration.ofNanos(run.measured().get(0).windowNs()).plusSeconds(2));
-    }
+    SimulatedSearch.run(
+        search, criteria, random -> queue(CAPACITY_PER_SEC, 5), new SplittableRandom(seed));
     return search;
   }
 
@@ -92,6 +73,19 @@ class KnownCapacityTest {
 
     assertThat(bounds.lower().isPresent()).isEqualTo(holds);
     assertThat(bounds.upper().isEmpty()).isEqualTo(holds);
+  }
+
+  @Test
+  void shortenedTrialsOfACheckAddUpToTheUsualLength() {
+    RateCheck check = new RateCheck(Effort.STANDARD, target("p99<2s"), 300, false);
+    Trial minute = new Trial(300, false, List.of(new Lateness(60, 18_000, 0, 0, 0)));
+
+    check.ended(minute, Duration.ofSeconds(63));
+    assertThat(check.next().map(Proposal::atLeast)).contains(Duration.ofSeconds(90));
+    check.ended(minute, Duration.ofSeconds(63));
+    check.ended(minute, Duration.ofSeconds(63));
+
+    assertThat(check.next()).isEmpty();
   }
 
   @Test

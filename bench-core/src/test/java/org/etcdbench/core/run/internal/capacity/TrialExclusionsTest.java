@@ -5,23 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.HdrHistogram.Histogram;
 import org.etcdbench.core.capacity.Criterion;
 import org.etcdbench.core.capacity.Lateness;
 import org.etcdbench.core.capacity.Trial;
+import org.etcdbench.core.load.SimulatedLoad;
+import org.etcdbench.core.result.CapacityTrial;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
+import org.etcdbench.core.result.OverheadSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.TrialExclusion;
+import org.etcdbench.core.result.TrialReason;
+import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
+import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Slo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Trials of 10,000 requests with the target p99 &lt; 100 ms, of which 500 take 150 ms. */
 class TrialExclusionsTest {
@@ -36,13 +45,24 @@ class TrialExclusionsTest {
   private static final Finding ELECTION =
       new Finding(Finding.Code.LEADER_CHANGED, "m2 became the leader");
 
-  private final TrialExclusions exclusions =
-      new TrialExclusions(List.of(Criterion.of(Slo.parse("p99<100ms"))));
+  private final TrialExclusions exclusions = new TrialExclusions();
   private double busiestThreadPct = 20;
   private long waitedForSlot;
   private long unsent;
   private long endedLate;
   private boolean fellBehind;
+
+  private Optional<TrialExclusion> of(Trial trial, MeasuredRun measured, boolean aborted) {
+    return exclusions.of(ended(trial, measured), aborted);
+  }
+
+  private static TrialRun ended(Trial trial, MeasuredRun measured) {
+    return new TrialRun(
+        trial,
+        List.of(Criterion.of(Slo.parse("p99<100ms"))),
+        SimulatedLoad.open(1000, Arrival.POISSON, 10_000),
+        measured);
+  }
 
   private static Latency latency(long usualMs, long slowMs) {
     Histogram histogram = Latency.newHistogram();
@@ -87,39 +107,75 @@ class TrialExclusionsTest {
 
   @Test
   void aStartDelayThatCannotChangeTheVerdictIsIgnored() {
-    assertThat(exclusions.of(MISSED, run(30), false)).isEmpty();
+    assertThat(of(MISSED, run(30), false)).isEmpty();
     assertThat(exclusions.generatorLimit()).isEmpty();
   }
 
   @Test
-  void aMissCausedByStartDelayIsRepeatedAndEndsTheSearchTheThirdTimeInARow() {
-    assertThat(exclusions.of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
-    assertThat(exclusions.of(MET, run(140), false)).isEmpty();
-    assertThat(exclusions.of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
-    assertThat(exclusions.of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
+  void aMissCausedByStartDelayIsRepeatedAndLimitsTheRateTheThirdTimeInARow() {
+    assertThat(of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
+    assertThat(of(MET, run(140), false)).isEmpty();
+    assertThat(of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
+    assertThat(of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
     assertThat(exclusions.generatorLimit()).isEmpty();
 
-    assertThat(exclusions.of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
-    assertThat(exclusions.generatorLimit())
-        .get()
-        .asString()
-        .contains("1,000 requests/s, 3 trials in a row");
+    assertThat(of(MISSED, run(140), false)).contains(TrialExclusion.GENERATOR);
+    assertThat(exclusions.generatorLimit()).get().asString().contains("3 trials in a row");
+  }
+
+  @Test
+  void aNarrowMissCausedByStartDelayDoesNotCountEither() {
+    Trial narrow = new Trial(1000, false, List.of(new Lateness(10, 10_000, 1, 0.13, 0.0169)));
+
+    assertThat(of(narrow, run(140), false)).contains(TrialExclusion.GENERATOR);
+    assertThat(of(narrow, run(30), false)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"140, true", "1, false"})
+  void aRowIsMarkedIfTheGeneratorRaisedItsP99(long startDelayMs, boolean marked) {
+    CapacityTrial shown =
+        ended(MISSED, run(startDelayMs))
+            .shown(
+                TrialReason.FIRST,
+                TrialVerdict.FAILS,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+
+    assertThat(shown.p99RaisedByGenerator()).isEqualTo(marked);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "120, 100, true, true",
+    "120, 50, true, false",
+    "200, 60, false, false",
+    "120, 5, false, false"
+  })
+  void theDriversOwnWorkDoesNotCountAgainstTheCluster(
+      double latencyMs, double driverMs, boolean excluded, boolean limitsTheRate) {
+    Trial allLate = new Trial(3, true, List.of(new Lateness(100, 300, 1, 100, 10_000)));
+    MeasuredRun run = new MeasuredRun(OverheadSamples.run(300, latencyMs, driverMs), List.of());
+
+    assertThat(of(allLate, run, true).isPresent()).isEqualTo(excluded);
+    assertThat(exclusions.generatorLimit().isPresent()).isEqualTo(limitsTheRate);
   }
 
   @Test
   void aWaitForAFreeSlotCountsAgainstTheCluster() {
     waitedForSlot = 500;
 
-    assertThat(exclusions.of(MISSED, run(140), false)).isEmpty();
+    assertThat(of(MISSED, run(140), false)).isEmpty();
   }
 
   @Test
-  void aSaturatedGeneratorEndsTheSearchOnlyIfTheTrialMissed() {
+  void aSaturatedGeneratorLimitsTheRateOnlyIfTheTrialMissed() {
     busiestThreadPct = 95;
 
-    assertThat(exclusions.of(MET, run(1), false)).isEmpty();
+    assertThat(of(MET, run(1), false)).isEmpty();
     assertThat(exclusions.generatorLimit()).isEmpty();
-    assertThat(exclusions.of(MISSED, run(1), false)).contains(TrialExclusion.GENERATOR);
+    assertThat(of(MISSED, run(1), false)).contains(TrialExclusion.GENERATOR);
     assertThat(exclusions.generatorLimit()).get().asString().contains("95% of a CPU");
   }
 
@@ -127,8 +183,8 @@ class TrialExclusionsTest {
   void anElectionIsExcusedOnceAtEachRate() {
     MeasuredRun run = run(1, ELECTION);
 
-    assertThat(exclusions.of(MISSED, run, false)).contains(TrialExclusion.LEADER_CHANGED);
-    assertThat(exclusions.of(MISSED, run, false)).isEmpty();
+    assertThat(of(MISSED, run, false)).contains(TrialExclusion.LEADER_CHANGED);
+    assertThat(of(MISSED, run, false)).isEmpty();
   }
 
   @Test
@@ -136,7 +192,7 @@ class TrialExclusionsTest {
     fellBehind = true;
     endedLate = 500;
 
-    assertThat(exclusions.of(BEHIND, run(1), false)).isEmpty();
+    assertThat(of(BEHIND, run(1), false)).isEmpty();
   }
 
   @Test
@@ -147,7 +203,7 @@ class TrialExclusionsTest {
     MeasuredRun watched = new MeasuredRun(writes, List.of(run(1).run()));
 
     assertThat(watched.fellBehind()).isTrue();
-    assertThat(exclusions.of(BEHIND, watched, false)).isEmpty();
+    assertThat(of(BEHIND, watched, false)).isEmpty();
   }
 
   @Test
@@ -156,7 +212,7 @@ class TrialExclusionsTest {
     endedLate = 500;
     unsent = 490;
 
-    assertThat(exclusions.of(BEHIND, run(140), false)).contains(TrialExclusion.GENERATOR);
+    assertThat(of(BEHIND, run(140), false)).contains(TrialExclusion.GENERATOR);
   }
 
   @Test
@@ -164,8 +220,7 @@ class TrialExclusionsTest {
     fellBehind = true;
     endedLate = 500;
 
-    assertThat(exclusions.of(BEHIND, run(1, ELECTION), true)).isEmpty();
-    assertThat(exclusions.of(BEHIND, run(1, ELECTION), false))
-        .contains(TrialExclusion.LEADER_CHANGED);
+    assertThat(of(BEHIND, run(1, ELECTION), true)).isEmpty();
+    assertThat(of(BEHIND, run(1, ELECTION), false)).contains(TrialExclusion.LEADER_CHANGED);
   }
 }

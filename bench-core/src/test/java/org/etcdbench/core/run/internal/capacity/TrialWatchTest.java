@@ -1,6 +1,7 @@
 package org.etcdbench.core.run.internal.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.net.URI;
 import java.time.Duration;
@@ -11,9 +12,12 @@ import org.etcdbench.core.capacity.Proposal;
 import org.etcdbench.core.capacity.Trial;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.load.FakeDriver;
+import org.etcdbench.core.load.KnownServer;
 import org.etcdbench.core.load.Limits;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
+import org.etcdbench.core.load.SimulatedLoad;
+import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.TrialReason;
 import org.etcdbench.core.scenario.Arrival;
@@ -27,6 +31,8 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.SimulatedTime;
 import org.etcdbench.core.workload.Workload;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The load of a trial: 1,000 requests a second, each of which takes 5 ms on a connection. */
 class TrialWatchTest {
@@ -62,6 +68,28 @@ class TrialWatchTest {
     assertThat(trial.overloaded()).isFalse();
     assertThat(trial.lateness().get(0).episodes()).isZero();
     assertThat(result.unanswered()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {2000, 9700, 9900})
+  void theLateShareAgreesWithTheHistogramWhereverAStallFalls(double atMs) {
+    Duration length = Duration.ofSeconds(10);
+    TrialWatch whole =
+        new TrialWatch(
+            new Proposal(1000, length, length, TrialReason.FIRST),
+            List.of(Criterion.of(Slo.parse("p99<100ms"))));
+    Scenario load = SimulatedLoad.open(1000, Arrival.POISSON, 10_000);
+
+    Latency ok =
+        new SimulatedLoad(load, KnownServer.fixed(5).stalled(atMs, 300), 1, whole)
+            .measure()
+            .runs()
+            .get(0)
+            .ok();
+
+    double lateShare = (double) ok.countAbove(100_000_000) / ok.count();
+    assertThat(lateShare).isGreaterThan(0.005);
+    assertThat(whole.trial(false).lateness().get(0).share()).isCloseTo(lateShare, within(0.0002));
   }
 
   @Test

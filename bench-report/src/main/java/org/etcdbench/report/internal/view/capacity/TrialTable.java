@@ -82,6 +82,6 @@ final class TrialTable {
   }
 
   private static boolean delayed(List<CapacityTrial> trials) {
-    return trials.stream().anyMatch(CapacityTrial::generatorDelayed);
+    return trials.stream().anyMatch(CapacityTrial::p99RaisedByGenerator);
   }
 }
