@@ -121,7 +121,6 @@ public final class RateSearch implements Search {
 
   /** A new search like this one, whose confirmations last at most a minute each. */
   public RateSearch withoutLongTrials() {
-
     return new RateSearch(
         effort, criteria, firstPerSec, mostPerSec, cautious, confirmations.withoutLongTrials());
   }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *     not measured
  * @param operation the operation whose requests the lateness and the percentiles describe; null for
  *     all requests of the test
- * @param generatorDelayed whether delays of the load generator raised the p99 materially; null in older results
+ * @param generatorDelayed whether delays of the load generator raised the p99 materially; null in
+ *     older results
  */
 public record CapacityTrial(
     double perSec,
@@ -81,7 +82,8 @@ public record CapacityTrial(
         excluded,
         stealPct,
         referencePerSec,
-        null, null);
+        null,
+        null);
   }
 
   /** Creates a trial that is not excluded from the search. */
@@ -112,7 +114,8 @@ public record CapacityTrial(
         null,
         null,
         null,
-        null, null);
+        null,
+        null);
   }
 
   /** A trial without a reference load. */
@@ -145,7 +148,8 @@ public record CapacityTrial(
         excluded,
         stealPct,
         null,
-        null, null);
+        null,
+        null);
   }
 
   /** The operation whose requests the figures describe; empty for all requests of the test. */

@@ -30,6 +30,7 @@ class MissedOverloadsTest {
     NONE,
     GROUP_COMMIT,
     LATENCY,
+    SLOWLY_CHANGING_LATENCY,
     SERVICE_TIME;
 
     KnownServer at(double perSec, int seed) {
@@ -39,9 +40,16 @@ class MissedOverloadsTest {
         case GROUP_COMMIT -> queue(perSec, 5).then(groupCommit(random.nextDouble(50, 260), seed));
         case LATENCY ->
             queue(perSec, 5).then((connection, nowMs) -> nowMs + random.nextDouble(500));
+        case SLOWLY_CHANGING_LATENCY -> queue(perSec, 5).then(wave(random.nextDouble()));
         case SERVICE_TIME -> queue(atMs -> perSec / random.nextExponential());
       };
     }
+  }
+
+  /** A latency that rises from 0 to 500 ms and falls again, once in two windows. */
+  private static KnownServer wave(double phase) {
+    return (connection, nowMs) ->
+        nowMs + 250 * (1 + Math.sin(2 * Math.PI * (phase + nowMs / (2 * WINDOW_MS))));
   }
 
   /** The windows that are called overloaded if their actual arrivals are this share of capacity. */
@@ -62,11 +70,12 @@ class MissedOverloadsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "NONE, 100, 50, 25",
-    "NONE, 500, 10, 10",
+    "NONE, 100, 40, 10",
+    "NONE, 500, 5, 5",
     "GROUP_COMMIT, 1000, 10, 5",
-    "LATENCY, 1000, 70, 5",
-    "SERVICE_TIME, 1000, 35, 10",
+    "LATENCY, 1000, 15, 5",
+    "SLOWLY_CHANGING_LATENCY, 1000, 35, 65",
+    "SERVICE_TIME, 1000, 25, 5",
     "SERVICE_TIME, 5000, 15, 5"
   })
   void errorsStayWithinTheKnownLimits(

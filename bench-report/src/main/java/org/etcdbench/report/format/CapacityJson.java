@@ -72,7 +72,7 @@ public final class CapacityJson {
     node.put("p50_ms", trial.p50().orElse(null));
     node.put("p99_ms", trial.p99().orElse(null));
     node.put("operation", trial.only().map(Operation::label).orElse(null));
-    node.put("generator_delayed", trial.p99RaisedByGenerator());
+    node.put("generator_delayed", trial.generatorDelayed());
     node.put("recovery_seconds", trial.recovery().orElse(null));
     node.put("steal_pct", trial.steal().orElse(null));
     node.put("reference_per_sec", trial.reference().orElse(null));

@@ -261,7 +261,6 @@ public final class CapacityView {
   }
 
   private Section allTrials(boolean open) {
-
     List<Figure> charts = new ArrayList<>();
     List<Block> blocks = new ArrayList<>();
     for (CapacityAnswer answer : answers) {
