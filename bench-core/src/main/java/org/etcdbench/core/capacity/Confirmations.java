@@ -15,6 +15,9 @@ final class Confirmations {
   /** A confirmation that misses is repeated at a rate that is lower by at least this factor. */
   private static final double STEP = 1.15;
 
+  /** A plan is 20% below the interval, so a rate that is further below does not confirm it. */
+  private static final double MAX_SHORTFALL = 1.25;
+
   private final List<Criterion> criteria;
   private final Duration each;
   private final Duration total;
@@ -42,13 +45,13 @@ final class Confirmations {
   }
 
   /**
-   * The length of the next confirmation; less than {@link RateSearch#SHORTEST} if enough have
-   * passed. A trial that was shortened, as for a database's quota, counts for its length.
+   * The length of the next confirmation of a rate; less than {@link RateSearch#SHORTEST} if enough
+   * have passed. A trial that was shortened, as for a database's quota, counts for its length.
    */
-  Duration nextLength() {
+  Duration nextLength(double perSec) {
     long passedSeconds =
         trials.stream()
-            .filter(trial -> !trial.missed(criteria))
+            .filter(trial -> trial.perSec() >= perSec && !trial.missed(criteria))
             .mapToLong(trial -> Math.max(RateSearch.SHORTEST.toSeconds(), seconds(trial)))
             .sum();
     return Comparators.min(each, total.minusSeconds(passedSeconds));
@@ -58,13 +61,22 @@ final class Confirmations {
     return Math.round(trial.lateness().stream().mapToDouble(Lateness::seconds).max().orElse(0));
   }
 
-  /** Prefers a rate that has passed to the given one, so that its confirmations add up. */
+  /**
+   * Prefers a rate that has passed to the given one, so that its confirmations add up. However, a
+   * long pass can rule out stalls and so raise the interval, and the rate must then follow.
+   */
   double nextPerSec(double perSec) {
     if (trials.isEmpty()) {
       return perSec;
     }
     Trial last = trials.get(trials.size() - 1);
-    return last.missed(criteria) ? Math.min(perSec, last.perSec() / STEP) : last.perSec();
+    double belowMissesPerSec =
+        trials.stream()
+            .filter(trial -> trial.missed(criteria))
+            .mapToDouble(trial -> trial.perSec() / STEP)
+            .reduce(perSec, Math::min);
+    boolean keeps = !last.missed(criteria) && belowMissesPerSec <= last.perSec() * MAX_SHORTFALL;
+    return keeps ? last.perSec() : belowMissesPerSec;
   }
 
   /** Many short trials can outweigh a failed confirmation, but its rate must not look safe. */

@@ -354,7 +354,7 @@ public final class RateSearch implements Search {
 
   private Optional<Proposal> confirm(double perSec) {
     confirming = true;
-    return trial(perSec, confirmations.nextLength(), TrialReason.CONFIRM);
+    return trial(perSec, confirmations.nextLength(perSec), TrialReason.CONFIRM);
   }
 
   private Optional<Proposal> shortTrial(double perSec, TrialReason reason) {

@@ -139,6 +139,7 @@ class MeasuringJsonTest {
         .requireMetBy(
             saved(stored("e668f1c/capacity"), "capacities", folder),
             saved(CapacitySamples.result(CapacitySamples.fitted()), "capacities", folder),
+            saved(CapacitySamples.result(CapacitySamples.watched()), "capacities", folder),
             saved(
                 CapacitySamples.result(CapacitySamples.drifting(900.0, 1000.0)),
                 "capacities",
