@@ -25,7 +25,7 @@ class MissedOverloadsTest {
 
   private static final double WINDOW_MS = 5000;
 
-  /** What varies by chance, besides the Poisson arrivals. */
+  /** The source of variation in addition to the Poisson arrivals. */
   enum Noise {
     NONE,
     GROUP_COMMIT,
