@@ -10,6 +10,12 @@ import org.etcdbench.core.scenario.Scenario;
 public final class BetweenTrials {
   private static final Duration REFERENCE = Duration.ofSeconds(1);
 
+  /**
+   * A member reports freed pages up to three commits late, because its readers still hold them.
+   * Each request for a compaction forces one commit, even if nothing is left to remove.
+   */
+  private static final int COMPACT_REQUESTS = 4;
+
   private final Cluster cluster;
   private final Scenario test;
   private final RecoveryProbe probe;
@@ -39,7 +45,9 @@ public final class BetweenTrials {
     if (!needsHistory() || usedHalfOfTheRoom()) {
       long revision = cluster.control().revision();
       if (revision > compactedRevision) {
-        cluster.control().compact(revision);
+        for (int i = 0; i < COMPACT_REQUESTS; i++) {
+          cluster.control().compact(revision);
+        }
         compactedRevision = revision;
       }
     }
