@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.etcdbench.report.internal.benchmark.Subcommand;
 import org.jspecify.annotations.Nullable;
 
 /** Pairs each output of etcd's {@code benchmark} with the command that printed it. */
@@ -29,6 +30,8 @@ final class BenchmarkCommands {
   /** The command of the last output, which also applies to outputs that follow without one. */
   private @Nullable Command last;
 
+  private @Nullable ImportException firstSkipped;
+
   BenchmarkCommands(String file, Notes notes, OutputTitles titles) {
     this.titles = titles;
     this.file = file;
@@ -49,8 +52,11 @@ final class BenchmarkCommands {
     }
   }
 
-  /** Applies the settings of the nearest command that is consistent with the output. */
-  void pair(BenchmarkOutput output) throws ImportException {
+  /**
+   * Applies the settings of the nearest command that is consistent with the output. Returns false
+   * if the output is skipped, because that command does not measure requests.
+   */
+  boolean pair(BenchmarkOutput output) throws ImportException {
     RowDraft first = output.parts().get(0).row();
     if (ambiguous) {
       throw new ImportException(
@@ -67,11 +73,11 @@ final class BenchmarkCommands {
               + ", line "
               + earlier.line()
               + ": this command also applies to the later summaries that have none");
-      apply(output, earlier);
-      return;
+      return apply(output, earlier);
     }
     List<Command> fitting =
         pending.stream().filter(one -> contradiction(output, one).isEmpty()).toList();
+    boolean imported = true;
     if (fitting.isEmpty()) {
       last = null;
       output.applyWithoutCommand();
@@ -88,10 +94,42 @@ final class BenchmarkCommands {
         warnOfFlagsWithoutCommand(first);
       }
     } else {
-      apply(output, fitting.get(0));
+      imported = apply(output, fitting.get(0));
     }
     ambiguous = fitting.stream().map(Command::call).distinct().count() > 1;
     pending.clear();
+    return imported;
+  }
+
+  /** Skips a summary of {@code watch}, which its heading identifies even without a command. */
+  void skipWatch(int line) {
+    pending.stream()
+        .filter(one -> one.call().subcommand() == Subcommand.WATCH)
+        .findFirst()
+        .ifPresent(own -> last = own);
+    boolean commanded = last != null && last.call().subcommand() == Subcommand.WATCH;
+    last = commanded ? last : null;
+    skip(Subcommand.WATCH, last == null ? line : last.line());
+    pending.clear();
+  }
+
+  private void skip(Subcommand subcommand, int line) {
+    String place = file + ", line " + line;
+    String reason =
+        "benchmark "
+            + subcommand.label()
+            + " cannot be imported; the supported subcommands are "
+            + BenchmarkFlags.supported();
+    notes.warn(place + ": skipped this output, because " + reason);
+    if (firstSkipped == null) {
+      firstSkipped = new ImportException(place, reason);
+    }
+    titles.endOutput();
+  }
+
+  /** The error for a file whose outputs were all skipped. */
+  Optional<ImportException> firstSkipped() {
+    return Optional.ofNullable(firstSkipped);
   }
 
   private void warnOfFlagsWithoutCommand(RowDraft row) {
@@ -119,13 +157,17 @@ final class BenchmarkCommands {
                         title -> "the title on line " + title.line() + " names another operation"));
   }
 
-  private void apply(BenchmarkOutput output, Command command) throws ImportException {
+  private boolean apply(BenchmarkOutput output, Command command) throws ImportException {
+    last = command;
+    if (!BenchmarkFlags.isSupported(command.call().subcommand())) {
+      skip(command.call().subcommand(), command.line());
+      return false;
+    }
     String place = file + ", line " + command.line();
     Optional<String> refusal = BenchmarkFlags.refusal(command.call());
     if (refusal.isPresent()) {
       throw new ImportException(place, refusal.get());
     }
-    last = command;
     Map<String, String> settings = BenchmarkFlags.withoutKey(command.call());
     List<MentionedFlags.Mention> doubtful = mentioned.missingFrom(command.call());
     for (MentionedFlags.Mention one : doubtful) {
@@ -141,5 +183,6 @@ final class BenchmarkCommands {
     } catch (IllegalArgumentException e) {
       throw new ImportException(place, String.valueOf(e.getMessage()));
     }
+    return true;
   }
 }

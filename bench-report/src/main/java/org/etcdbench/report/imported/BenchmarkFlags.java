@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.internal.benchmark.Flag;
 import org.etcdbench.report.internal.benchmark.Subcommand;
@@ -80,14 +82,21 @@ final class BenchmarkFlags {
         && Flag.labelled(flag).filter(known -> known.isSwitch(subcommand)).isEmpty();
   }
 
-  /** Why the command cannot be imported; empty if it can. */
+  static boolean isSupported(Subcommand subcommand) {
+    return !UNSUPPORTED.contains(subcommand);
+  }
+
+  /** The names of the subcommands that can be imported. */
+  static String supported() {
+    return Words.list(
+        Stream.of(Subcommand.values())
+            .filter(BenchmarkFlags::isSupported)
+            .map(Subcommand::label)
+            .toList());
+  }
+
+  /** Why the command's flags cannot be imported; empty if they can. */
   static Optional<String> refusal(BenchmarkCall call) {
-    if (UNSUPPORTED.contains(call.subcommand())) {
-      return Optional.of(
-          "benchmark "
-              + call.subcommand().label()
-              + " cannot be imported; the supported subcommands are put, range, txn-put, txn-mixed and lease-keepalive");
-    }
     return call.flags().keySet().stream()
         .filter(flag -> !isAdded(flag))
         .filter(

@@ -52,6 +52,8 @@ final class BenchmarkText {
 
   private static final Set<String> PARTS_OF_REQUESTS =
       Set.of("", "Read", "Write", "Put", "Get during watch");
+  private static final Set<String> PARTS_OF_WATCH =
+      Set.of("Watch creation", "Watch events received");
 
   private final String file;
   private final Notes notes;
@@ -109,7 +111,10 @@ final class BenchmarkText {
     text.close();
     text.endOutput();
     if (text.rows.isEmpty()) {
-      throw new ImportException(file, "contains no summary from etcd's benchmark tool");
+      throw text.commands
+          .firstSkipped()
+          .orElseGet(
+              () -> new ImportException(file, "contains no summary from etcd's benchmark tool"));
     }
     return text.rows;
   }
@@ -238,12 +243,17 @@ final class BenchmarkText {
       part = "";
       return;
     }
+    if (PARTS_OF_WATCH.contains(part)) {
+      endOutput();
+      commands.skipWatch(openedAt);
+      part = "";
+      return;
+    }
     RowDraft row = row(summary);
     if (!part.equals("Write")) {
       endOutput();
     }
     parts.add(new BenchmarkOutput.Part(part, summary, row));
-    rows.add(row);
     // the writes of txn-mixed follow its reads
     if (!part.equals("Read")) {
       endOutput();
@@ -260,7 +270,9 @@ final class BenchmarkText {
     if (!PARTS_OF_REQUESTS.contains(part)) {
       throw new ImportException(
           place(openedAt),
-          "'" + part + " summary' does not measure requests; only put and range can be imported");
+          "'"
+              + part
+              + " summary' is not known to measure requests; remove that heading if it does");
     }
     RowDraft row = new RowDraft(place(openedAt));
     try {
@@ -289,7 +301,9 @@ final class BenchmarkText {
 
   private void endOutput() throws ImportException {
     if (!parts.isEmpty()) {
-      commands.pair(new BenchmarkOutput(consistency, parts));
+      if (commands.pair(new BenchmarkOutput(consistency, parts))) {
+        parts.forEach(one -> rows.add(one.row()));
+      }
       parts.clear();
       consistency = null;
     }

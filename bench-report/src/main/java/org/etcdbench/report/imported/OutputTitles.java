@@ -143,6 +143,11 @@ final class OutputTitles {
   void describe(RowDraft row, Map<String, String> settings, boolean repeatable) {
     row.origin(new Origin(settings, byLevel, repeatable));
     sizes.current().ifPresent(row::titledSize);
+    endOutput();
+  }
+
+  /** Records that the titles so far have had their output. */
+  void endOutput() {
     firstNewLine = nextLine;
   }
 

@@ -223,4 +223,29 @@ class BenchmarkCommandsTest {
         .containsExactly("put");
     assertThat(file.warnings()).anyMatch(warning -> warning.contains("skipped the watch events"));
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"watch", "stm", "mvcc put"})
+  void anOutputWithoutRequestsIsSkippedWithOneWarning(String command) throws ImportException {
+    String skipped =
+        command.equals("watch")
+            ? "Watch creation summary:\n" + SUMMARY + "Watch events received summary:\n" + SUMMARY
+            : SUMMARY;
+    ImportedFile file =
+        read(
+            String.join(
+                "\n",
+                "$ benchmark put --clients=10\n" + SUMMARY,
+                "$ benchmark " + command + "\n" + skipped,
+                "$ benchmark range a --clients=20\n" + SUMMARY));
+
+    assertThat(file.rows())
+        .extracting(row -> keys(row, ScenarioKey.OPERATION, ScenarioKey.CLIENTS))
+        .containsExactly("put 10", "range 20");
+    assertThat(file.warnings())
+        .filteredOn(warning -> warning.contains("skipped"))
+        .singleElement()
+        .asString()
+        .contains("benchmark " + command.replace(" put", ""));
+  }
 }

@@ -268,10 +268,9 @@ class BenchmarkImportTest {
   }
 
   @Test
-  void rejectsUnsupportedSubcommands() {
+  void refusesAFileThatHasOnlyAnUnsupportedSubcommand() {
     assertThatThrownBy(() -> Fixtures.fixture("stm.txt", "members=1"))
-        .hasMessageEndingWith(
-            "benchmark stm cannot be imported; the supported subcommands are put, range, txn-put, txn-mixed and lease-keepalive");
+        .hasMessageContainingAll("benchmark stm", "txn-mixed", "watch-latency");
   }
 
   @Test

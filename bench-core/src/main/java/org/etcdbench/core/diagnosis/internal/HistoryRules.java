@@ -51,6 +51,7 @@ public final class HistoryRules {
     new HistorySpace(history, found).check();
     rules.membership();
     Stream.of(LatencyMetric.values()).forEach(rules::latency);
+    HistoryStalls.check(history, found);
     rules.outages(Signal.UP, Fault.MEMBER_DOWN, "could not be scraped");
     rules.outages(Signal.HAS_LEADER, Fault.NO_LEADER, "had no leader");
     rules.quorum();

@@ -166,6 +166,7 @@ public final class MetricRules {
     if (last.sum("etcd_server_is_learner").orElse(0) == 0) {
       periods.forEach(period -> failedRequests(period, !period.counts().equals(last)));
     }
+    periods.forEach(period -> stalls(period, ordered));
     periods.forEach(this::failedProposals);
     periods.forEach(this::slowApplies);
     periods.forEach(this::slowLogins);
@@ -210,6 +211,31 @@ public final class MetricRules {
               ? "Repeat when each member has counted " + LatencyMetric.MIN_SAMPLES + " of them."
               : HOW);
     }
+  }
+
+  private void stalls(Period period, List<MetricsDump> ordered) {
+    MetricsDump last = ordered.get(ordered.size() - 1);
+    MetricsDump counts = period.counts();
+    boolean total = counts.equals(last);
+    // the increase of the time of the last garbage collection is within 2 minutes of the interval
+    Optional<Duration> length =
+        total
+            ? period.length()
+            : period
+                .length()
+                .or(() -> last.uptime().flatMap(now -> ordered.get(0).uptime().map(now::minus)))
+                .or(() -> Optional.of(Duration.ZERO));
+    String since = length.map(time -> "in the " + Units.period(time) + " ").orElse("");
+    String words = (total ? since : "") + period.words();
+    Stalls stalls = new Stalls(Source.METRICS, member, length.orElse(null), words);
+    stalls
+        .longSyncs(
+            (long) counts.above(LatencyMetric.WAL_SYNC.metric(), Stalls.LONG_SYNC_SEC).orElse(0))
+        .ifPresent(found::add);
+    long followers = last.activePeers().values().stream().filter(active -> active).count();
+    stalls
+        .lateHeartbeats((long) counts.increase(Stalls.LATE_HEARTBEATS), followers)
+        .ifPresent(found::add);
   }
 
   private static boolean isLogin(Map<String, String> labels) {

@@ -98,7 +98,7 @@ public final class Ranking {
     List<Problem> others = diagnosis.problems();
     boolean listed = Optional.ofNullable(diagnosis.quorum()).filter(Quorum::complete).isPresent();
     boolean slowDisk =
-        others.stream()
+        Stream.concat(others.stream(), logged.stream())
             .anyMatch(one -> one.fault() == Fault.SLOW_DISK && one.severity() != Severity.NOTE);
     List<Problem> all = new ArrayList<>();
     for (Problem problem : logged) {

@@ -19,6 +19,8 @@ public enum Signal {
   SLOW_APPLY_SHARE,
   /** The applies that waited for a lagging watcher; see {@link WatcherDelays}. */
   BLOCKED_APPLIES_PER_SEC,
+  LONG_SYNCS_PER_SEC,
+  LATE_HEARTBEATS_PER_SEC,
   /** The messages that the other members failed to send to a member. */
   PEER_FAILURES_PER_SEC,
   WRITES_PER_SEC,
@@ -44,6 +46,11 @@ public enum Signal {
   FAILED_PROPOSALS,
   UNAPPLIED_ENTRIES,
   BLOCKED_APPLIES,
+  /** The WAL syncs that took over 1 s. */
+  LONG_SYNCS,
+  LATE_HEARTBEATS,
+  /** The usual time of a compaction. */
+  COMPACTION_MS,
   QUOTA_SHARE,
   HISTORY_BYTES,
   GROWTH_BYTES_PER_DAY,

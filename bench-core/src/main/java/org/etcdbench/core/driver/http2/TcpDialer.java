@@ -19,6 +19,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.etcdbench.core.internal.SilentAbort;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to a host name or IP address, trying each resolved address in turn. */
@@ -151,6 +152,7 @@ public final class TcpDialer implements Dialer {
         if (secured != null) {
           channel
               .pipeline()
+              .addLast(new SilentAbort())
               .addLast(secured.context().newHandler(channel.alloc(), secured.name(), port));
         }
         channel.pipeline().addLast(new OnceConnected(handler));

@@ -104,6 +104,7 @@ final class AdditionLines {
       changed(MembershipChange.PROMOTED, place);
     } else if (LogMessage.MEMBER_REMOVED.begins(message)) {
       changed(MembershipChange.REMOVED, place);
+      tally.removed(member, FaultLines.peer(entry));
       settled(entry);
     } else if (PeerOutages.ends(entry) || PeerOutages.begins(entry)) {
       // only a peer that was active becomes inactive
@@ -175,6 +176,11 @@ final class AdditionLines {
           .values()
           .forEach(one -> one.leaderless |= !place.isBeyond(PeerOutages.LASTING, one.added));
     }
+  }
+
+  /** Whether this log has added the member, which has not connected since. */
+  boolean awaits(String id) {
+    return waiting.containsKey(id);
   }
 
   /** Reports the members that never connected, after the last entry. */

@@ -1,5 +1,7 @@
 package org.etcdbench.core.observe.logs;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +23,8 @@ import org.etcdbench.core.fault.internal.RefusedChange;
 import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.fault.internal.UnstartedMember;
 import org.etcdbench.core.observe.logs.LogClock.Place;
+import org.etcdbench.core.observe.logs.internal.HealthyCluster;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogFault;
 
 /** Collects the failed member additions of all logs. A success in one log counts for the others. */
@@ -50,6 +54,9 @@ final class AdditionTally {
 
   /** The members that connected to any other, or were removed. */
   private final Set<String> settled = new HashSet<>();
+
+  /** The members that logged the removal of each ID. */
+  private final SetMultimap<String, String> removals = HashMultimap.create();
 
   /** Whether any member's log has the level at which a success is logged. */
   private boolean hasInfo;
@@ -101,6 +108,18 @@ final class AdditionTally {
     }
   }
 
+  void removed(String member, String id) {
+    if (removals.size() < MAX_IDS) {
+      removals.put(id, member);
+    }
+  }
+
+  /** Whether another member logged the removal of this ID, or of any if the ID is empty. */
+  boolean wasRemoved(String member, String id) {
+    return (id.isEmpty() ? removals.values() : removals.get(id))
+        .stream().anyMatch(other -> !other.equals(member));
+  }
+
   void unstarted(Unstarted member) {
     unstarted.add(member);
   }
@@ -108,7 +127,15 @@ final class AdditionTally {
   /**
    * One fault for each unstarted member, and then for each kind of refusal, which it may explain.
    */
-  List<LogFault> finish() {
+  List<LogFault> finish(HealthyCluster healthy) {
+    if (healthy.followsLogs()) {
+      // the loss of the quorum remains a problem after it has ended
+      unstarted.removeIf(
+          one ->
+              one.kind() != UnstartedMember.QUORUM_LOST
+                  && healthy.isUp().or(healthy.hasLeft()).test(one.id()));
+      refusals.removeIf(one -> one.kind().needsLearner() && healthy.hasOnlyVoters());
+    }
     Map<String, List<Unstarted>> byId =
         unstarted.stream()
             .filter(one -> !settled.contains(one.id()))
@@ -128,11 +155,11 @@ final class AdditionTally {
     String place =
         worst.url().isEmpty()
             ? ""
-            : " at " + LogTexts.printable(LogTexts.withoutSecrets(worst.url()));
+            : " at " + LogQuotes.printable(LogQuotes.withoutSecrets(worst.url()));
     return new LogFault(
         Fault.MEMBERSHIP.code(),
         worst.kind().title() + " (" + worst.id() + place + ")",
-        LogTexts.excerpt(LogTexts.inFull(worst.entry())),
+        LogQuotes.excerpt(LogTexts.inFull(worst.entry())),
         false,
         lines.stream()
             .map(one -> new LogFault.Member(one.loggedBy(), 1, one.place().at(), one.place().at()))

@@ -1,6 +1,5 @@
 package org.etcdbench.core.observe.logs;
 
-import java.time.Duration;
 import org.etcdbench.core.result.log.LogCause;
 
 /** The evidence for one cause on one member. */
@@ -58,14 +57,8 @@ final class CauseTally {
     lateHeartbeats++;
   }
 
-  LogCause cause(String member) {
-    return new LogCause(
-        kind,
-        member,
-        Duration.ofNanos(held.totalNs()),
-        events,
-        Duration.ofNanos(longestNs),
-        waitingRequests,
-        lateHeartbeats);
+  /** Adds the evidence of this member to that of the cluster. */
+  void addTo(ClusterCause cluster, String member) {
+    cluster.add(member, held, events, longestNs, waitingRequests, lateHeartbeats);
   }
 }

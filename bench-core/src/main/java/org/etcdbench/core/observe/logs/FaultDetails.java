@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 
 /** Finds the figures, dates and IDs for the summary of a fault. */
 final class FaultDetails {
@@ -63,7 +64,7 @@ final class FaultDetails {
   static List<String> of(Fault fault, List<LogEntry> examples) {
     List<String> details = new ArrayList<>();
     if (QUOTED.contains(fault)) {
-      details.add('"' + LogTexts.excerpt(FaultLines.cause(examples.get(0))) + '"');
+      details.add('"' + LogQuotes.excerpt(FaultLines.cause(examples.get(0))) + '"');
     }
     List<String> peers =
         examples.stream()
@@ -78,7 +79,7 @@ final class FaultDetails {
     List<String> texts = examples.stream().map(LogTexts::inFull).toList();
     DETAILS.stream()
         .filter(detail -> detail.faults().contains(fault))
-        .forEach(detail -> detail(detail, texts).map(LogTexts::printable).ifPresent(details::add));
+        .forEach(detail -> detail(detail, texts).map(LogQuotes::printable).ifPresent(details::add));
     return details;
   }
 

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.KnownSymptoms;
 import org.etcdbench.core.fault.internal.Symptom;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 
 /** Tells which fault, if any, one log entry reports. */
 final class FaultLines {
@@ -52,7 +53,7 @@ final class FaultLines {
   /** The error of an entry, with its message unless that only wraps the error. */
   static String cause(LogEntry entry) {
     boolean wrapped = !entry.error().isEmpty() && LogMessage.WRAPS_ERROR.begins(entry.message());
-    return wrapped ? LogTexts.withoutSecrets(entry.error()) : LogTexts.withError(entry);
+    return wrapped ? LogQuotes.withoutSecrets(entry.error()) : LogTexts.withError(entry);
   }
 
   /** Messages that have the phrase of a fault without reporting one. */
@@ -83,7 +84,7 @@ final class FaultLines {
   static String peer(LogEntry entry) {
     for (String field : PEER_FIELDS) {
       if (!entry.text(field).isEmpty()) {
-        return LogTexts.printable(entry.text(field));
+        return LogQuotes.printable(entry.text(field));
       }
     }
     Matcher text = PEER.matcher(entry.message());

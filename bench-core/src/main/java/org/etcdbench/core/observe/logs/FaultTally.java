@@ -19,6 +19,7 @@ import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.logs.LogClock.Place;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 
@@ -196,7 +197,7 @@ final class FaultTally {
     return new LogFault(
         fault.code(),
         summary,
-        LogTexts.excerpt(LogTexts.inFull(lines.quoted)),
+        LogQuotes.excerpt(LogTexts.inFull(lines.quoted)),
         lines.ending != null,
         List.copyOf(lines.members.values()),
         lines.members.keySet().stream().allMatch(member -> isOver(fault, lines, member)),

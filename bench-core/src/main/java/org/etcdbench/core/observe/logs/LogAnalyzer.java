@@ -9,7 +9,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -19,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.observe.logs.internal.HealthyCluster;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
@@ -54,7 +55,8 @@ public final class LogAnalyzer {
           new FaultTally(),
           new WarningTally(),
           new SizeTally(),
-          new AdditionTally());
+          new AdditionTally(),
+          new CompactionTally());
   private final List<MemberTally> members = new ArrayList<>();
   private final Map<String, MemberTally> byName = new HashMap<>();
 
@@ -175,7 +177,7 @@ public final class LogAnalyzer {
     if (members.size() == MAX_FILES) {
       throw tooMany(source);
     }
-    MemberTally member = new MemberTally(LogTexts.printable(name), shared);
+    MemberTally member = new MemberTally(LogQuotes.printable(name), shared);
     members.add(member);
     open.add(member);
     open.forEach(one -> one.limit(MAX_OPEN_REQUESTS / open.size()));
@@ -195,8 +197,13 @@ public final class LogAnalyzer {
 
   /** Returns the analysis. Call once, after the last input. */
   public LogAnalysis finish() {
+    return finish(HealthyCluster.UNKNOWN);
+  }
+
+  /** Like {@link #finish()}, with other evidence about the members that joined or left. */
+  public LogAnalysis finish(HealthyCluster healthy) {
     Map<String, LoggedMember> logs = new LinkedHashMap<>();
-    members.forEach(member -> logs.merge(member.name(), member.finish(), LogAnalyzer::both));
+    members.forEach(member -> logs.merge(member.name(), member.finish(healthy), LogAnalyzer::both));
     members.forEach(member -> member.blameLeaders(members));
     logs.keySet().retainAll(names);
     clients.end();
@@ -210,14 +217,14 @@ public final class LogAnalyzer {
         shared.timeline().timeline(),
         shared.warnings().finish(),
         assumedUtc,
-        faults(),
+        faults(healthy),
         notChecked());
   }
 
-  private List<LogFault> faults() {
+  private List<LogFault> faults(HealthyCluster healthy) {
     return Streams.concat(
             shared.faults().finish().stream(),
-            shared.additions().finish().stream(),
+            shared.additions().finish(healthy).stream(),
             shared.sizes().fault().stream())
         .sorted(Comparator.comparing(fault -> Fault.withCode(fault.code()).orElseThrow()))
         .toList();
@@ -236,26 +243,16 @@ public final class LogAnalyzer {
 
   /** Joins the causes of all members, and ranks those that matter. */
   private List<LogCause> causes() {
+    Map<Kind, ClusterCause> joined = new EnumMap<>(Kind.class);
+    members.forEach(member -> member.addCauses(joined));
     Map<Kind, LogCause> all = new EnumMap<>(Kind.class);
-    members.forEach(
-        member ->
-            member.causes().forEach(cause -> all.merge(cause.kind(), cause, LogAnalyzer::both)));
+    joined.forEach(
+        (kind, cause) -> all.put(kind, cause.cause(shared.terms(), shared.compactions())));
     if (shared.terms().losses() == 0) {
       // only the old and the new leader log a transfer, so other members took it for a loss
       all.computeIfPresent(
           Kind.ELECTIONS, (kind, cause) -> cause.waitingRequests() > 0 ? cause : null);
     }
-    all.computeIfPresent(
-        Kind.ELECTIONS,
-        (kind, cause) ->
-            new LogCause(
-                kind,
-                cause.member(),
-                cause.held(),
-                shared.terms().losses(),
-                cause.longest(),
-                cause.waitingRequests(),
-                cause.lateHeartbeats()));
     all.values().removeIf(cause -> !matters(cause));
     if (all.values().stream().filter(cause -> !isIdleMaintenance(cause)).count() > 1) {
       // ReadIndex delays are a symptom of every other cause
@@ -286,26 +283,11 @@ public final class LogAnalyzer {
     return new LoggedMember(one.name(), counts);
   }
 
-  private static LogCause both(LogCause one, LogCause other) {
-    LogCause worse =
-        Comparator.comparing(LogCause::held).thenComparingLong(LogCause::events).compare(one, other)
-                >= 0
-            ? one
-            : other;
-    return new LogCause(
-        one.kind(),
-        worse.member(),
-        worse.held(),
-        one.events() + other.events(),
-        Collections.max(List.of(one.longest(), other.longest())),
-        one.waitingRequests() + other.waitingRequests(),
-        one.lateHeartbeats() + other.lateHeartbeats());
-  }
-
-  /** Maintenance is routine unless something waited for it, or a compaction took very long. */
+  /** Maintenance is routine unless something waited for it, or a compaction was very slow. */
   private static boolean matters(LogCause cause) {
     if (isIdleMaintenance(cause)) {
-      return cause.kind() == Kind.COMPACTION && cause.longest().compareTo(LONG_COMPACTION) >= 0;
+      return !cause.slowCompactions().isEmpty()
+          || (cause.kind() == Kind.COMPACTION && cause.longest().compareTo(LONG_COMPACTION) >= 0);
     }
     return cause.waitingRequests() + cause.lateHeartbeats() + cause.events() > 0
         || cause.kind() == Kind.ELECTIONS;

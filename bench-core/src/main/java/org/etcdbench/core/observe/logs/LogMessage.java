@@ -85,6 +85,7 @@ enum LogMessage {
       ALL.print("timed out waiting for read index response"),
       FROM_3_4.print("waiting for ReadIndex response took too long")),
   COMPACTION_BEGINS(FROM_3_4.print("compact tree index"), UNTIL_3_4.print("store.index: compact")),
+  COMPACTION_RESUMED(ALL.print("resume scheduled compaction")),
   COMPACTED(ALL.print("finished scheduled compaction"));
 
   @SuppressWarnings("ImmutableEnumChecker") // it never changes its arrays

@@ -20,6 +20,7 @@ import java.util.zip.ZipException;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.BoundedLines;
 import org.etcdbench.core.internal.TextStream;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogSource;
 import org.jspecify.annotations.Nullable;
 
@@ -170,7 +171,7 @@ final class LogReader {
   String withoutEtcd() {
     if (!clientError.isEmpty()) {
       return "is the log of an etcd client, whose first error is '"
-          + LogTexts.printable(LogTexts.withoutSecrets(clientError))
+          + LogQuotes.printable(LogQuotes.withoutSecrets(clientError))
           + "'"
           + Fault.reportedBy(clientError).map(fault -> " (" + fault.title() + ")").orElse("")
           + "; pass the logs of the members";

@@ -5,25 +5,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Turns text from a log into the short, printable names of an analysis. */
 final class LogTexts {
-  static final int MAX_CHARS = 200;
-  private static final int MAX_EXCERPT_CHARS = 400;
-
   /** A long field, such as a request, must not displace the IDs and figures after it. */
   private static final int MAX_FIELD_CHARS = 80;
-
-  /**
-   * etcd logs rejected tokens, and the values of unknown variables such as ETCD_ROOT_PASSWORD.
-   * Other programs log their options, and URLs with a password.
-   */
-  private static final Pattern SECRET =
-      Pattern.compile(
-          "(invalid (?:auth|jwt) token: |\\bETCD_\\w{1,100}=|(?i:token|password|secret(?:[-_]?key)?)=)(?:\"[^\"]*+\"|\\S+)"
-              + "|(://[^\\s/:@]{0,100}:)[^\\s/]{1,200}(?=@)");
 
   /** The roots of Kubernetes and OpenShift. */
   private static final List<String> KUBERNETES =
@@ -49,40 +38,9 @@ final class LogTexts {
 
   private LogTexts() {}
 
-  /** Truncates to {@link #MAX_CHARS} and replaces control characters with {@code ?}. */
-  static String printable(String text) {
-    return printable(text, MAX_CHARS);
-  }
-
-  private static String printable(String text, int maxChars) {
-    char[] chars = text.substring(0, Math.min(text.length(), maxChars)).toCharArray();
-    for (int i = 0; i < chars.length; i++) {
-      int type = Character.getType(chars[i]);
-      if (type == Character.CONTROL
-          || type == Character.FORMAT
-          || type == Character.SURROGATE
-          || type == Character.LINE_SEPARATOR
-          || type == Character.PARAGRAPH_SEPARATOR) {
-        chars[i] = '?';
-      }
-    }
-    return new String(chars);
-  }
-
-  /** Like {@link #printable(String)}, but has room for the fields of a line, and marks a cut. */
-  static String excerpt(String text) {
-    return printable(text, MAX_EXCERPT_CHARS) + (text.length() > MAX_EXCERPT_CHARS ? "..." : "");
-  }
-
   static String withError(LogEntry entry) {
     String error = entry.error();
-    return withoutSecrets(entry.message() + (error.isEmpty() ? "" : ": " + error));
-  }
-
-  static String withoutSecrets(String text) {
-    return text.contains("token: ") || text.contains("=") || text.contains("@")
-        ? SECRET.matcher(text).replaceAll("$1$2...")
-        : text;
+    return LogQuotes.withoutSecrets(entry.message() + (error.isEmpty() ? "" : ": " + error));
   }
 
   /** The message of an entry with its error and its other fields. */
@@ -95,7 +53,8 @@ final class LogTexts {
                 text.append(' ')
                     .append(name)
                     .append('=')
-                    .append(Ascii.truncate(withoutSecrets(value), MAX_FIELD_CHARS, "..."));
+                    .append(
+                        Ascii.truncate(LogQuotes.withoutSecrets(value), MAX_FIELD_CHARS, "..."));
               }
             });
     return text.toString();
@@ -103,7 +62,7 @@ final class LogTexts {
 
   /** A message with {@code N} for its numbers and member IDs, so that repetitions are equal. */
   static String generalized(String message) {
-    return NUMBER.matcher(printable(message)).replaceAll("N");
+    return NUMBER.matcher(LogQuotes.printable(message)).replaceAll("N");
   }
 
   /** The resource of a Kubernetes key; the first two directories of any other key. */
@@ -146,6 +105,6 @@ final class LogTexts {
   /** An address without its port. */
   static @Nullable String client(String remote) {
     int port = remote.lastIndexOf(':');
-    return port <= 0 ? null : printable(remote.substring(0, port));
+    return port <= 0 ? null : LogQuotes.printable(remote.substring(0, port));
   }
 }

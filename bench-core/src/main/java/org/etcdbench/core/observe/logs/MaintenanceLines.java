@@ -12,11 +12,19 @@ final class MaintenanceLines {
    */
   private static final long OPEN_COMPACTION_NS = Duration.ofSeconds(30).toNanos();
 
+  private final String member;
   private final CauseTally compactions;
+  private final CompactionTally times;
+
+  /** Whether the next compaction only finishes one that a restart or a snapshot interrupted. */
+  private boolean resumed;
+
   private @Nullable Long compactingSinceNs;
   private @Nullable Long defragmentingSinceNs;
 
-  MaintenanceLines(CauseTally compactions) {
+  MaintenanceLines(String member, CauseTally compactions, CompactionTally times) {
+    this.member = member;
+    this.times = times;
     this.compactions = compactions;
   }
 
@@ -33,6 +41,14 @@ final class MaintenanceLines {
       compactingSinceNs = nowNs;
     } else if (LogMessage.COMPACTED.begins(message)) {
       compactingSinceNs = null;
+      Long revision = entry.number("compact-revision", "");
+      Long tookNs = LogLine.tookNs(entry);
+      if (revision != null && tookNs != null && !resumed) {
+        times.add(member, revision, tookNs);
+      }
+      resumed = false;
+    } else if (LogMessage.COMPACTION_RESUMED.begins(message)) {
+      resumed = true;
     } else if (LogMessage.DEFRAGMENTED.begins(message)) {
       return OptionalLong.of(Objects.requireNonNullElse(LogLine.tookNs(entry), 0L));
     } else if (LogMessage.DEFRAGMENTATION_BEGINS.begins(message)) {

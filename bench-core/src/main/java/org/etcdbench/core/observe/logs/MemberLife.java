@@ -52,6 +52,7 @@ final class MemberLife {
 
   private final LogClock clock;
   private final RepeatedStops stops;
+  private final Removal removal;
 
   /** The lines with a {@link #TEMPORARY} fault that has not ended yet. */
   private final List<FaultLine> obstacles = new ArrayList<>();
@@ -77,6 +78,7 @@ final class MemberLife {
     this.faults = faults;
     this.clock = clock;
     this.stops = new RepeatedStops(line -> faults.add(member, line));
+    this.removal = new Removal(line -> faults.add(member, line));
   }
 
   /** Whether the member was told to stop. What it logs then is routine. */
@@ -113,7 +115,9 @@ final class MemberLife {
   }
 
   private void take(FaultLine line) {
-    if (!TEMPORARY.contains(line.fault())) {
+    if (Removal.isReportedBy(line)) {
+      removal.take(line, id, phase == Phase.STARTING);
+    } else if (!TEMPORARY.contains(line.fault())) {
       report(line);
     } else if (obstacles.size() < MAX_OBSTACLES) {
       obstacles.add(line);
@@ -164,6 +168,7 @@ final class MemberLife {
     if (LogMessage.READY.begins(message)) {
       phase = Phase.RUNNING;
       faults.served(member, clock.now());
+      removal.served(clock.now());
       passedStart();
     } else if (LogMessage.ALARM_DISARMED.begins(message)) {
       faults.disarmed(member, entry, clock.now());
@@ -263,8 +268,13 @@ final class MemberLife {
     faults.add(member, line);
   }
 
-  /** Reports what is still open, after the last entry. */
-  void end() {
+  /**
+   * Reports what is still open, after the last entry.
+   *
+   * @param hasLeft whether other evidence shows that the cluster went on without an ID
+   */
+  void end(Predicate<String> hasLeft) {
+    removal.end(hasLeft);
     endCrash();
     reportStartWithoutStop();
     obstacles.forEach(this::report);

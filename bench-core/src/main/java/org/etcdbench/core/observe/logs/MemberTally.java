@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.observe.logs.internal.HealthyCluster;
 import org.etcdbench.core.result.LogEvents;
-import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LoggedMember;
@@ -50,7 +50,8 @@ final class MemberTally implements LeaderLines.Receiver {
       FaultTally faults,
       WarningTally warnings,
       SizeTally sizes,
-      AdditionTally additions) {}
+      AdditionTally additions,
+      CompactionTally compactions) {}
 
   private record Delay(long fromNs, long toNs) {}
 
@@ -76,7 +77,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private final PeerOutages peers;
   private final AdditionLines additions;
   private final LoneTraces traces = new LoneTraces(this::takeTrace);
-  private final MaintenanceLines maintenance = new MaintenanceLines(cause(Kind.COMPACTION));
+  private final MaintenanceLines maintenance;
   private long slowRequests;
   private long slowLogins;
   private long nowNs;
@@ -90,8 +91,10 @@ final class MemberTally implements LeaderLines.Receiver {
     this.shared = shared;
     this.life = new MemberLife(name, shared.faults(), clock);
     this.warnings = new MemberWarnings(shared.warnings());
-    this.peers = new PeerOutages(name, shared.faults());
     this.additions = new AdditionLines(name, shared.additions());
+    this.peers =
+        new PeerOutages(name, shared.faults(), additions::awaits, warnings::membershipChanged);
+    this.maintenance = new MaintenanceLines(name, cause(Kind.COMPACTION), shared.compactions());
   }
 
   /**
@@ -399,19 +402,24 @@ final class MemberTally implements LeaderLines.Receiver {
   }
 
   /** Attributes the remaining delays, after the last entry. */
-  LoggedMember finish() {
+  LoggedMember finish(HealthyCluster healthy) {
     leader.end(leaderNs());
-    life.end();
+    // a removed ID never returns, so a list without it cannot be earlier
+    life.end(
+        id ->
+            shared.additions().wasRemoved(name, id)
+                || (healthy.hasLeft().test(id) && (!id.isEmpty() || healthy.followsLogs())));
     additions.end();
     traces.end();
     maintenance.end();
+    cause(Kind.PEERS).events(peers.end(healthy));
     warnings.end();
-    cause(Kind.PEERS).events(peers.end());
     settle(0, 0);
     return new LoggedMember(name, counts);
   }
 
-  List<LogCause> causes() {
-    return causes.values().stream().map(one -> one.cause(name)).toList();
+  void addCauses(Map<Kind, ClusterCause> cluster) {
+    causes.forEach(
+        (kind, own) -> own.addTo(cluster.computeIfAbsent(kind, ClusterCause::new), name));
   }
 }

@@ -138,6 +138,11 @@ final class MemberWarnings {
     }
   }
 
+  /** Forgets the lines about a peer that is away, because a change of membership explains them. */
+  void membershipChanged() {
+    episodes.remove(Routine.PEER_AWAY);
+  }
+
   /** Judges what is still open, after the last entry. */
   void end() {
     end(Routine.PEER_AWAY, Optional.empty());

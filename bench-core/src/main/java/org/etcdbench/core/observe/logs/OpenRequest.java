@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.OptionalLong;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.etcdbench.core.result.log.SlowRequest;
 import org.etcdbench.core.result.log.SlowRequest.Cost;
@@ -73,7 +74,7 @@ final class OpenRequest {
       keysInRange = returnedKeys;
     }
     responseBytes = responseBytes == null ? LogLine.responseBytes(entry) : responseBytes;
-    error = entry.text("error").isEmpty() ? null : LogTexts.printable(entry.text("error"));
+    error = entry.text("error").isEmpty() ? null : LogQuotes.printable(entry.text("error"));
   }
 
   /** Merges the "request stats" line, whose duration includes the wait for consensus. */

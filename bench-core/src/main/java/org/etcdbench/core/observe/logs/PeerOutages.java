@@ -7,8 +7,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.Symptom;
+import org.etcdbench.core.observe.logs.internal.HealthyCluster;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +43,15 @@ final class PeerOutages {
           Fault.VERSION_MISMATCH,
           Fault.OUT_OF_FILES);
 
+  private static final Symptom OF_CHANGE =
+      Symptom.of(Fault.RESOLVED).titled("a member was unreachable until it joined or was removed");
+
   private static final class Peer {
     private final Deque<Instant> returns = new ArrayDeque<>();
     private @Nullable Outage outage;
     private @Nullable Instant activeSince;
     private boolean explained;
+    private boolean removed;
   }
 
   private static final class Outage {
@@ -54,6 +60,9 @@ final class PeerOutages {
     private LogEntry example;
     private long warnings;
     private boolean refused;
+
+    /** Whether the peer had been added, and had not connected yet. */
+    private boolean joining;
 
     Outage(LogEntry first, Instant at) {
       example = first;
@@ -64,10 +73,20 @@ final class PeerOutages {
 
   private final String member;
   private final FaultTally faults;
+  private final Predicate<String> isJoining;
+  private final Runnable onChange;
   private final Map<String, Peer> peers = new HashMap<>();
   private long warnings;
 
-  PeerOutages(String member, FaultTally faults) {
+  /**
+   * Prepares to follow one member's peers.
+   *
+   * @param isJoining whether the log has added an ID that has not connected yet
+   * @param onChange runs when a finished change of membership explains an outage
+   */
+  PeerOutages(String member, FaultTally faults, Predicate<String> isJoining, Runnable onChange) {
+    this.isJoining = isJoining;
+    this.onChange = onChange;
     this.member = member;
     this.faults = faults;
   }
@@ -122,9 +141,14 @@ final class PeerOutages {
   void take(LogEntry entry, Instant at) {
     if (begins(entry)) {
       open(peer(entry), entry, at);
+    } else if (LogMessage.MEMBER_REMOVED.begins(entry.message())) {
+      peer(entry).removed = true;
     } else if (ends(entry)) {
       Peer peer = peer(entry);
-      if (peer.outage != null) {
+      Outage outage = peer.outage;
+      if (outage != null && (outage.joining || peer.removed) && isLasting(outage, true)) {
+        closeAfterChange(peer, outage);
+      } else if (outage != null) {
         peer.returns.add(at);
         peer.returns.removeIf(earlier -> !within(earlier, at, FLAPPING));
         close(peer, true);
@@ -141,6 +165,7 @@ final class PeerOutages {
     Outage outage = peer.outage == null ? new Outage(entry, at) : peer.outage;
     outage.last = at;
     outage.refused |= (entry.message() + entry.text("error")).contains("connection refused");
+    outage.joining |= isJoining.test(FaultLines.peer(entry));
     peer.outage = outage;
     return outage;
   }
@@ -159,21 +184,34 @@ final class PeerOutages {
     if (flapping) {
       peer.returns.removeFirst();
     }
-    if (flapping
-        || !within(outage.since, outage.last, over && outage.refused ? RESTART : LASTING)) {
-      boolean timed = outage.example.stamp() != null;
-      faults.add(
-          Symptom.of(Fault.PEERS),
-          outage.example,
-          new LogFault.Member(
-              member,
-              Math.max(1, outage.warnings),
-              timed ? outage.since : null,
-              timed ? outage.last : null));
+    if (flapping || isLasting(outage, over)) {
+      report(Symptom.of(Fault.PEERS), outage);
     } else if (over) {
       return;
     }
     warnings += outage.warnings;
+  }
+
+  private static boolean isLasting(Outage outage, boolean over) {
+    return !within(outage.since, outage.last, over && outage.refused ? RESTART : LASTING);
+  }
+
+  private void closeAfterChange(Peer peer, Outage outage) {
+    peer.outage = null;
+    report(OF_CHANGE, outage);
+    onChange.run();
+  }
+
+  private void report(Symptom symptom, Outage outage) {
+    boolean timed = outage.example.stamp() != null;
+    faults.add(
+        symptom,
+        outage.example,
+        new LogFault.Member(
+            member,
+            Math.max(1, outage.warnings),
+            timed ? outage.since : null,
+            timed ? outage.last : null));
   }
 
   /** Ends the outages when the member stops, as its peers do when a cluster is shut down. */
@@ -183,8 +221,23 @@ final class PeerOutages {
   }
 
   /** Returns the number of warnings that no restart or other fault explains. Call it last. */
-  long end() {
-    peers.values().forEach(peer -> close(peer, false));
+  long end(HealthyCluster healthy) {
+    peers.forEach(
+        (id, peer) -> {
+          Outage outage = peer.outage;
+          if (outage != null && showsChange(healthy, id, peer, outage)) {
+            closeAfterChange(peer, outage);
+          } else {
+            close(peer, false);
+          }
+        });
     return warnings;
+  }
+
+  private static boolean showsChange(HealthyCluster healthy, String id, Peer peer, Outage outage) {
+    boolean joining = outage.joining || (peer.activeSince == null && healthy.wasAdded().test(id));
+    return healthy.followsLogs()
+        && !id.isEmpty()
+        && (healthy.hasLeft().test(id) || (joining && healthy.isUp().test(id)));
   }
 }

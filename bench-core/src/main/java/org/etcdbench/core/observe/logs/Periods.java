@@ -12,6 +12,7 @@ final class Periods {
   private final NavigableMap<Long, Long> ends = new TreeMap<>();
 
   private long totalNs;
+  private long dropped;
 
   void add(long fromNs, long toNs) {
     // under load, most intervals only extend the newest one
@@ -37,6 +38,7 @@ final class Periods {
       // a log may run backwards, as with journalctl --reverse
       boolean forwards = start - ends.firstKey() > ends.lastKey() - start;
       ends.remove(forwards ? ends.firstKey() : ends.lastKey());
+      dropped++;
     }
   }
 
@@ -49,6 +51,17 @@ final class Periods {
       coveredNs += Math.min(toNs, one.getValue()) - Math.max(fromNs, one.getKey());
     }
     return coveredNs;
+  }
+
+  /** Adds the intervals of another union, and joins those that are at most this far apart. */
+  void addAll(Periods other, long gapNs) {
+    other.ends.forEach((fromNs, toNs) -> add(fromNs, toNs + gapNs));
+    dropped = Math.max(dropped, other.dropped);
+  }
+
+  /** The number of separate intervals. */
+  long count() {
+    return ends.size() + dropped;
   }
 
   long totalNs() {

@@ -2,6 +2,7 @@ package org.etcdbench.core.observe.logs;
 
 import java.util.Objects;
 import java.util.Set;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -45,12 +46,12 @@ final class RequestText {
   /** Both {@code LeaseGrant} and {@code lease_grant} become {@code lease grant}. */
   private static String name(String call) {
     StringBuilder name = new StringBuilder();
-    for (int i = 0; i < Math.min(call.length(), LogTexts.MAX_CHARS); i++) {
+    for (int i = 0; i < Math.min(call.length(), LogQuotes.MAX_CHARS); i++) {
       char c = call.charAt(i);
       name.append(i > 0 && Character.isUpperCase(c) ? " " : "")
           .append(c == '_' ? ' ' : Character.toLowerCase(c));
     }
-    return name.toString().equals("compact") ? "compaction" : LogTexts.printable(name.toString());
+    return name.toString().equals("compact") ? "compaction" : LogQuotes.printable(name.toString());
   }
 
   private void read() {
@@ -87,7 +88,7 @@ final class RequestText {
     switch (field) {
       case "key" -> {
         if (key == null && text.startsWith("\"", at)) {
-          key = LogTexts.printable(text.substring(at + 1, closingQuote()));
+          key = LogQuotes.printable(text.substring(at + 1, closingQuote()));
         }
       }
       case "range_end" -> ranged = true;

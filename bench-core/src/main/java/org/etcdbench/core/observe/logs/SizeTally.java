@@ -13,6 +13,7 @@ import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.QuotaUse;
 import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.observe.logs.LogClock.Place;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +86,7 @@ final class SizeTally {
         new LogFault(
             Fault.NEAR_QUOTA.code(),
             use.title() + " (" + use.text() + ")",
-            LogTexts.excerpt(example(size.entry())),
+            LogQuotes.excerpt(example(size.entry())),
             false,
             findings.stream()
                 .map(

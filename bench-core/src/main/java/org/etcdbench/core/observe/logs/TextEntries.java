@@ -49,8 +49,9 @@ final class TextEntries {
               "exceeded-duration",
               "to"),
           new Sentence(
-              "finished scheduled compaction at(?: \\d+ \\(took (\\S+)\\))?",
+              "finished scheduled compaction at(?: (\\d+) \\(took (\\S+)\\))?",
               "finished scheduled compaction",
+              "compact-revision",
               "took"));
 
   private TextEntries() {}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogAnalysis;
 
 /** Counts the warnings and errors that report no known fault, for all members. */
@@ -35,7 +36,7 @@ final class WarningTally {
 
     private Message(String text, LogEntry first) {
       this.text = text;
-      this.example = LogTexts.excerpt(LogTexts.inFull(first));
+      this.example = LogQuotes.excerpt(LogTexts.inFull(first));
       this.failure = !first.error().isEmpty() || FAILURE.matcher(text).find();
       this.foreign = first.foreign();
     }
@@ -87,7 +88,7 @@ final class WarningTally {
   }
 
   private String generalized(LogEntry entry) {
-    if (entry.message().length() + entry.error().length() > LogTexts.MAX_CHARS) {
+    if (entry.message().length() + entry.error().length() > LogQuotes.MAX_CHARS) {
       return LogTexts.generalized(LogTexts.withError(entry));
     }
     if (recent.size() == MAX_MESSAGES) {

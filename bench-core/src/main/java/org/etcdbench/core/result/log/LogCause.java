@@ -1,6 +1,7 @@
 package org.etcdbench.core.result.log;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -8,10 +9,14 @@ import java.util.Locale;
  *
  * @param member the member affected for the longest time
  * @param held how long that member was affected; overlapping events count once
- * @param events number of related events on all members, such as slow syncs
+ * @param events number of related events on all members, such as slow syncs; an election or a
+ *     compaction counts once
  * @param longest duration of the longest event; zero if events have no duration
  * @param waitingRequests slow requests delayed by this cause
  * @param lateHeartbeats late heartbeats that coincided with this cause
+ * @param episodes the separate periods in which it delayed any member
+ * @param members all members that it delayed
+ * @param slowCompactions for a compaction, the members that took much longer than others
  */
 public record LogCause(
     Kind kind,
@@ -20,7 +25,52 @@ public record LogCause(
     long events,
     Duration longest,
     long waitingRequests,
-    long lateHeartbeats) {
+    long lateHeartbeats,
+    long episodes,
+    List<Member> members,
+    List<SlowCompactions> slowCompactions) {
+
+  public LogCause {
+    members = List.copyOf(members);
+    slowCompactions = List.copyOf(slowCompactions);
+  }
+
+  /** Creates a cause that affected one member, and whose delays were all separate. */
+  public LogCause(
+      Kind kind,
+      String member,
+      Duration held,
+      long events,
+      Duration longest,
+      long waitingRequests,
+      long lateHeartbeats) {
+    this(
+        kind,
+        member,
+        held,
+        events,
+        longest,
+        waitingRequests,
+        lateHeartbeats,
+        events + waitingRequests + lateHeartbeats,
+        List.of(new Member(member, held)),
+        List.of());
+  }
+
+  /**
+   * A member that was delayed.
+   *
+   * @param held for how long; overlapping events count once
+   */
+  public record Member(String name, Duration held) {}
+
+  /**
+   * A member that took much longer than another for the same compactions.
+   *
+   * @param usual the median of its times
+   * @param fastest the median of the times of the fastest members
+   */
+  public record SlowCompactions(String member, Duration usual, Duration fastest) {}
 
   /** The causes in order of precedence. A delay is attributed to the first that matches. */
   public enum Kind {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.diagnosis.internal.status.Observation;
@@ -36,6 +37,7 @@ final class ClientErrors {
           "(?:transport: |(?=error reading server preface|connection closed|remote error: tls))([^\"]+)");
 
   private static final String TIMEOUT = "deadline exceeded";
+  private static final String AFTER_CONNECTING = "context " + TIMEOUT + " after connecting";
   private static final String FOR_LEARNER = "rpc not supported for learner";
 
   /** The reasons by host and port. */
@@ -48,7 +50,7 @@ final class ClientErrors {
    */
   private Optional<Logged> last = Optional.empty();
 
-  private record Logged(String target, String reason) {}
+  record Logged(String target, String reason) {}
 
   /** Reads a line of etcdctl's own log, and returns its time. */
   Optional<Instant> read(String line) {
@@ -82,8 +84,13 @@ final class ClientErrors {
     }
     // the peer is logged from 3.6.9, with an address only if there was a connection
     return error.contains(TIMEOUT) && entry.path("peer").asText().startsWith("Peer{Addr: '")
-        ? Optional.of("context " + TIMEOUT + " after connecting")
+        ? Optional.of(AFTER_CONNECTING)
         : Optional.empty();
+  }
+
+  /** Why the last request had no connection; empty if it had one, or the log does not say. */
+  Optional<Logged> unconnected() {
+    return last.filter(one -> !Set.of(AFTER_CONNECTING, FOR_LEARNER).contains(one.reason()));
   }
 
   /** The result of a health check. */
@@ -125,7 +132,8 @@ final class ClientErrors {
     last = Optional.empty();
   }
 
-  private static String address(String endpoint) {
+  /** The host and port of an endpoint or of a logged target. */
+  static String address(String endpoint) {
     return endpoint.substring(endpoint.lastIndexOf('/') + 1);
   }
 }

@@ -25,7 +25,7 @@ record CommandError(
 
   /** Reads a retry, or a final error whose cause later output can show; empty for other lines. */
   static Optional<CommandError> of(String raw, String line, int signs, Prompt prompt) {
-    boolean retry = line.startsWith("{") && (signs & Signs.CLIENT_ERROR) != 0;
+    boolean retry = isRetry(line, signs);
     if (!retry && !LogSigns.endsCommand(line)) {
       return Optional.empty();
     }
@@ -43,6 +43,11 @@ record CommandError(
                         && (error.fault().isPresent() || OF_STATE.occurIn(line))));
   }
 
+  /** Whether etcd's client logged the line for a request that failed. */
+  static boolean isRetry(String line, int signs) {
+    return line.startsWith("{") && (signs & Signs.CLIENT_ERROR) != 0;
+  }
+
   /** Whether the line ends a command as the lack of a quorum would. */
   static boolean isTimeout(String line) {
     return line.startsWith("Error: ")
@@ -52,6 +57,10 @@ record CommandError(
   /** Whether it reports a state that lasts although the members respond. */
   boolean isLasting() {
     return refusal.isPresent() || isAlarm();
+  }
+
+  boolean isQuota() {
+    return fault.equals(Optional.of(Fault.QUOTA));
   }
 
   private boolean isAlarm() {

@@ -32,6 +32,7 @@ import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotRules;
 import org.etcdbench.core.diagnosis.internal.status.StatusRules;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.observe.logs.internal.HealthyCluster;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -161,16 +162,18 @@ public final class Diagnoser {
   public ClusterDiagnosis finish(Optional<Duration> interval) {
     StatusRules status = new StatusRules(collected.outputs().all());
     boolean recovered = status.check(found);
+    HealthyCluster healthy = status.healthyCluster(found).orElse(HealthyCluster.UNKNOWN);
     if (history != null && !status.hasStatus() && found.quorum().isEmpty()) {
       HistoryRules.quorumAtEnd(history)
           .ifPresent(quorum -> quorum.report(Source.PROMETHEUS, found));
     }
+    collected.failures().forEach(failure -> found.add(failure.problem()));
     List<MetricsDump> dumps = collected.metrics().dumps();
     MetricRules.check(dumps, interval, status::isOutdated, found);
     collected.disks().check(found);
     SnapshotRules.check(files.snapshots(), hasLiveMetrics && status.hasStatus(), found);
     files.reportUnreadable();
-    LogAnalysis logs = collected.logs().finish();
+    LogAnalysis logs = collected.logs().finish(healthy);
     boolean hasStatus = status.hasStatus() || asked;
     reportNotLogged(logs, hasStatus || collected.outputs().hasAlarmList());
     reportMissing(

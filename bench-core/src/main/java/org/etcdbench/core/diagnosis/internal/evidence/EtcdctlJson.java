@@ -105,9 +105,10 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
         new MemberEntry(
             id(member.path("ID")),
             member.path("name").asText(),
-            List.of(),
+            texts(member.path("peerURLs")),
             texts(member.path("clientURLs")),
-            member.path("isLearner").asBoolean()));
+            member.path("isLearner").asBoolean()),
+        true);
   }
 
   private Hash hash(String endpoint, JsonNode hash) {

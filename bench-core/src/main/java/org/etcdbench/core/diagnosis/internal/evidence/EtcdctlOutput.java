@@ -307,13 +307,15 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
   }
 
   private static Observation member(UnaryOperator<String> cell) {
+    Splitter urls = Splitter.on(',').omitEmptyStrings();
     return new Observation.Listed(
         new MemberEntry(
             cell.apply("id"),
             cell.apply("name"),
-            List.of(),
-            Splitter.on(',').omitEmptyStrings().splitToList(cell.apply("client addrs")),
-            Boolean.parseBoolean(cell.apply("is learner"))));
+            urls.splitToList(cell.apply("peer addrs")),
+            urls.splitToList(cell.apply("client addrs")),
+            Boolean.parseBoolean(cell.apply("is learner"))),
+        !cell.apply("is learner").isEmpty());
   }
 
   private static MemberState state(UnaryOperator<String> cell, Set<String> columns) {

@@ -86,7 +86,7 @@ final class EvidenceFile {
   }
 
   private Transcript openTranscript(String name) {
-    return new Transcript(name, into.outputs(), this::dropErrors);
+    return new Transcript(name, into, this::dropErrors);
   }
 
   private void dropErrors(Predicate<CommandError> replaced) {
@@ -173,8 +173,18 @@ final class EvidenceFile {
       transcript.mark(new Timeout());
     }
     Optional<CommandError> error = CommandError.of(raw, line, signs, transcript.prompt());
+    boolean retry = CommandError.isRetry(line, signs);
+    boolean lasting = error.filter(CommandError::isLasting).isPresent();
+    if (retry || lasting) {
+      transcript.failures().other(retry);
+    } else if (transcript
+        .failures()
+        .read(line, named || transcript.hasRows(), errors.unconnected())) {
+      log.skipLastError(line);
+      return true;
+    }
     if (error.isPresent()) {
-      if (error.get().isLasting()) {
+      if (lasting) {
         markLog();
       }
       log.withhold(error.get(), LogSigns.endsCommand(line));
@@ -308,6 +318,9 @@ final class EvidenceFile {
     }
     boolean own;
     try {
+      for (String error : hasSign ? transcript.failures().leaveToLog() : List.<String>of()) {
+        log.input().read(error);
+      }
       own = log.read(raw, line, signs);
     } catch (LogException e) {
       if (!document) {
@@ -347,7 +360,7 @@ final class EvidenceFile {
   private void endTranscript() throws EvidenceException, LogException {
     endOutput();
     transcript.endOutput();
-    if (transcript.hasRows()) {
+    if (transcript.hasRows() || transcript.failures().hasFailure()) {
       formats.add(EvidenceFormat.ETCDCTL);
     }
     for (FileLog earlier : awaiting) {

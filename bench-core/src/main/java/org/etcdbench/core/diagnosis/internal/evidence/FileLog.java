@@ -38,6 +38,12 @@ final class FileLog {
     endedCommand |= last;
   }
 
+  /** Counts the last error of a command, which {@link FailedCommands} has judged. */
+  void skipLastError(String line) {
+    log.skip(line);
+    endedCommand = !withheld.isEmpty();
+  }
+
   /** Reads a line, and returns whether it is an entry of etcd's log. */
   boolean read(String raw, String line, int signs) throws LogException {
     if ((signs & (Signs.LOG | Signs.ABOUT_ETCD)) == 0 && !log.hasBegun() && lines >= HEAD_LINES) {

@@ -57,7 +57,9 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
     List<MemberStatus> unnamed = operator.statuses();
     List<MemberEntry> listed = memberList(unnamed, required, found);
     Context context = Context.live(time.now());
-    outputs.add(context, listed.stream().<Observation>map(Observation.Listed::new).toList());
+    outputs.add(
+        context,
+        listed.stream().<Observation>map(entry -> new Observation.Listed(entry, true)).toList());
     List<Observation> rows = new ArrayList<>();
     List<MemberStatus> statuses = new ArrayList<>();
     Map<String, MetricsUrl> pages = new LinkedHashMap<>();

@@ -16,10 +16,13 @@ import java.util.regex.Pattern;
  *     trace
  */
 record Prompt(String command, String shellHost, boolean prompted) {
+  /** Stands before the first command of a transcript. */
+  static final Prompt NONE = new Prompt("", "", false);
+
   private static final int MAX_CHARS = 4000;
 
   private static final String TOOLS =
-      "(?:sudo |ETCDCTL_API=3 |export |for )?(?:\\S{0,100}/)?(?:etcd[cu]tl|kubectl|oc|omc|talosctl|docker|podman|crictl|ssh|curl|journalctl|systemctl|fio|cat) ";
+      "(?:sudo |ETCDCTL_API=3 |export |for )?(?:\\S{0,100}/)?(?:etcd[cu]tl|kubectl|kubeadm|oc|omc|talosctl|docker|podman|crictl|ssh|curl|journalctl|systemctl|fio|cat) ";
 
   /**
    * As in {@code [root@node-1 ~]# }, {@code me@node-1:~$ }, {@code sh-5.1# } or {@code $ }. A
@@ -57,6 +60,8 @@ record Prompt(String command, String shellHost, boolean prompted) {
   private static final Pattern CAT = Pattern.compile("(?:sudo )?cat ([^\\s|*$<>]{1,300})");
   private static final Pattern REVISION = Pattern.compile("--rev[= ](\\d{1,18})\\b");
 
+  private static final Pattern LOAD = Pattern.compile("--load[= ][\"']?(\\w)");
+  private static final Pattern SERIALIZABLE = Pattern.compile("--consistency[= ][\"']?s");
   private static final Pattern CERTIFICATE =
       Pattern.compile("--(?:ca)?cert\\b|ETCDCTL_(?:CA)?CERT=");
   private static final Pattern ACTION =
@@ -139,6 +144,25 @@ record Prompt(String command, String shellHost, boolean prompted) {
     return command.contains(words);
   }
 
+  boolean hasWord(String word) {
+    return !word.contains(" ") && (command + " ").contains(" " + word + " ");
+  }
+
+  boolean isEtcdctl() {
+    return has("etcdctl");
+  }
+
+  /** Whether a read needs no other member. */
+  boolean isSerializable() {
+    return SERIALIZABLE.matcher(command).find();
+  }
+
+  /** The initial of the load of {@code check perf}, which is small by default. */
+  String load() {
+    Matcher load = LOAD.matcher(command);
+    return load.find() ? load.group(1) : "s";
+  }
+
   /** Whether the command may change the cluster, or lets time pass. */
   boolean isAction() {
     return ACTION.matcher(command).find();
@@ -160,6 +184,11 @@ record Prompt(String command, String shellHost, boolean prompted) {
 
   /** Whether it prints nothing only if there is no alarm. */
   boolean showsAlarms() {
-    return prompted && has("alarm list") && !has(">") && !has("|");
+    return has("alarm list") && showsOutput();
+  }
+
+  /** Whether the transcript has everything that the command printed. */
+  boolean showsOutput() {
+    return prompted && !has(">") && !has("|");
   }
 }

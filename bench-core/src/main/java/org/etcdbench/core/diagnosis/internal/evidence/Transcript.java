@@ -1,8 +1,10 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Strings;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -18,17 +20,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows the commands and dates of one file, and groups the rows between them into outputs. */
 final class Transcript {
-  private static final Prompt NONE = new Prompt("", "", false);
-
   /** Two addresses for each member of a large cluster. */
   private static final int MAX_ROWS = 18;
 
+  private static final int ID_CHARS = 16;
+
   private final Outputs outputs;
   private final Consumer<Predicate<CommandError>> replaced;
+  private final FailedCommands failures;
   private final String file;
   private final int number;
   private final List<Observation> rows = new ArrayList<>();
-  private Prompt prompt = NONE;
+  private Prompt prompt = Prompt.NONE;
   private String host = "";
   private int commands;
   private int actions;
@@ -46,15 +49,20 @@ final class Transcript {
   private boolean exportedCertificate;
 
   /** Creates a transcript that tells {@code replaced} which earlier errors each output replaces. */
-  Transcript(String file, Outputs outputs, Consumer<Predicate<CommandError>> replaced) {
+  Transcript(String file, Collected into, Consumer<Predicate<CommandError>> replaced) {
     this.replaced = replaced;
-    this.outputs = outputs;
+    this.outputs = into.outputs();
+    this.failures = new FailedCommands(file, into.failures(), replaced);
     this.file = file;
     this.number = outputs.nextTranscript();
   }
 
   String file() {
     return file;
+  }
+
+  FailedCommands failures() {
+    return failures;
   }
 
   /** The last command, which is empty if there is none. */
@@ -80,6 +88,7 @@ final class Transcript {
 
   void command(Prompt next) {
     endOutput();
+    failures.command(next);
     disarming = next.disarms();
     exportedCertificate |= next.has("export ") && next.namesCertificate();
     prompt = next;
@@ -133,6 +142,7 @@ final class Transcript {
   void add(Observation row) throws EvidenceException {
     outputs.count(context(), row);
     hasRows = true;
+    failures.row(row);
     replaced.accept(error -> error.isReplacedBy(row));
     disarming &= row instanceof Observation.Disarmed;
     if (!delimited && !rows.isEmpty() && !continues(row)) {
@@ -156,7 +166,23 @@ final class Transcript {
   private boolean continues(Observation row) {
     return kind(rows.get(0)).equals(kind(row))
         && (rows.stream().noneMatch(earlier -> subject(earlier).equals(subject(row)))
-            || isThroughService(row));
+            || isThroughService(row))
+        && !beginsListAfterReplacement(row);
+  }
+
+  /** etcd sorts a list by ID, so a lower ID with a peer URL of this list begins the next. */
+  private boolean beginsListAfterReplacement(Observation row) {
+    if (!(row instanceof Observation.Listed next)
+        || !(rows.get(rows.size() - 1) instanceof Observation.Listed last)) {
+      return false;
+    }
+    return Strings.padStart(next.entry().id(), ID_CHARS, '0')
+                .compareTo(Strings.padStart(last.entry().id(), ID_CHARS, '0'))
+            < 0
+        && !prompt.has("member list")
+        && rows.stream()
+            .map(one -> ((Observation.Listed) one).entry().peerUrls())
+            .anyMatch(urls -> !Collections.disjoint(urls, next.entry().peerUrls()));
   }
 
   /** With {@code --cluster}, a service that each member advertises is asked once for each. */

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
+import org.etcdbench.core.diagnosis.internal.Stalls;
 import org.etcdbench.core.internal.Words;
 
 /** Says which checks are impossible because the server does not keep their metrics. */
@@ -18,14 +19,24 @@ final class AbsentMetrics {
   private static final Map<String, String> CHECKS =
       new TreeMap<>(
           Map.of(
-              "up", "failed scrapes",
-              "process_start_time_seconds", "restarts",
-              "process_open_fds", "open files",
-              "etcd_server_version", "known bugs",
-              "etcd_server_slow_apply_total", "slow applies",
-              "etcd_server_proposals_failed_total", "failed proposals",
-              "grpc_server_handled_total", "failed requests",
-              "etcd_mvcc_db_total_size_in_use_in_bytes", "free space in the databases"));
+              "up",
+              "failed scrapes",
+              "process_start_time_seconds",
+              "restarts",
+              "process_open_fds",
+              "open files",
+              "etcd_server_version",
+              "known bugs",
+              "etcd_server_slow_apply_total",
+              "slow applies",
+              Stalls.LATE_HEARTBEATS,
+              "late heartbeats",
+              "etcd_server_proposals_failed_total",
+              "failed proposals",
+              "grpc_server_handled_total",
+              "failed requests",
+              "etcd_mvcc_db_total_size_in_use_in_bytes",
+              "free space in the databases"));
 
   private AbsentMetrics() {}
 

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.etcdbench.core.diagnosis.internal.LatencyMetric;
 import org.etcdbench.core.diagnosis.internal.MetricRules;
 import org.etcdbench.core.diagnosis.internal.Signal;
+import org.etcdbench.core.diagnosis.internal.Stalls;
 import org.etcdbench.core.diagnosis.internal.WatcherDelays;
 import org.etcdbench.core.diagnosis.internal.Windows;
 
@@ -47,6 +48,8 @@ record SignalQueries(LabelSelector cluster, String memberLabel, TimeGrid grid, W
                   MIN_SLOW_PER_SEC,
                   MetricRules.APPLIED.stream().map(this::rate).collect(Collectors.joining(" + ")));
       case BLOCKED_APPLIES_PER_SEC -> blockedByWatchers();
+      case LONG_SYNCS_PER_SEC -> above(LatencyMetric.WAL_SYNC.metric(), Stalls.LONG_SYNC_SEC);
+      case LATE_HEARTBEATS_PER_SEC -> rate(Stalls.LATE_HEARTBEATS);
       case PEER_FAILURES_PER_SEC ->
           "max by (" + PEER + ") (" + rates(cluster, "etcd_network_peer_sent_failures_total") + ")";
       // etcd 3.3 has only the older names

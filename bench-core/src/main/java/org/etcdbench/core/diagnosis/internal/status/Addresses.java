@@ -15,6 +15,8 @@ public final class Addresses {
   private static final Pattern REDACTED =
       Pattern.compile("xxx|x\\.x\\b|[*<]|redacted", Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern WHOLE_URL =
+      Pattern.compile("https?://(?:[\\w-]++(?:\\.[\\w-]++)*+|\\[[\\da-fA-F:]++\\]):\\d+");
   private static final Pattern HEX = Pattern.compile("[0-9a-f]{1,16}");
 
   private Addresses() {}
@@ -27,6 +29,11 @@ public final class Addresses {
   /** Whether the same text often stands for different members. */
   public static boolean isGeneric(String address) {
     return LOCAL.matcher(plain(address)).matches() || REDACTED.matcher(address).find();
+  }
+
+  /** Whether the text is a whole URL, without a placeholder or a part that was cut. */
+  static boolean isExact(String url) {
+    return WHOLE_URL.matcher(url).matches() && !REDACTED.matcher(url).find();
   }
 
   /** A key that is equal for an ID and for its copy from jq 1.6, which rounds to a double. */

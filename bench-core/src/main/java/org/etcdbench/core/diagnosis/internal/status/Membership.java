@@ -1,6 +1,9 @@
 package org.etcdbench.core.diagnosis.internal.status;
 
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Lists;
+import com.google.common.collect.SetMultimap;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +28,7 @@ final class Membership {
   private final Map<Member, MemberEntry> listed = new LinkedHashMap<>();
   private final Set<Member> left = new HashSet<>();
   private final Set<Set<Member>> versions = new LinkedHashSet<>();
+  private final SetMultimap<String, Member> sharedPeerUrls = LinkedHashMultimap.create();
 
   /** Takes members that have all their observations with an ID. */
   Membership(Timeline timeline, Members members) {
@@ -48,6 +52,35 @@ final class Membership {
       }
     }
     listed.keySet().removeAll(left);
+    latestLists.forEach(list -> findSharedPeerUrls(list, members));
+  }
+
+  private void findSharedPeerUrls(Moment list, Members members) {
+    SetMultimap<String, Member> holders = LinkedHashMultimap.create();
+    for (Listed row : list.output().rows(Listed.class).toList()) {
+      if (!left.contains(members.of(row))) {
+        row.entry().peerUrls().stream()
+            .filter(Addresses::isExact)
+            .forEach(url -> holders.put(url, members.of(row)));
+      }
+    }
+    holders.keySet().stream()
+        .filter(url -> holders.get(url).size() > 1)
+        .forEach(url -> sharedPeerUrls.putAll(url, holders.get(url)));
+  }
+
+  /** The peer URLs that several members have in one of the latest lists. */
+  SetMultimap<String, Member> sharedPeerUrls() {
+    return sharedPeerUrls;
+  }
+
+  /** Whether another member runs at this one's peer URL, so that this one cannot. */
+  boolean isStale(Member member) {
+    return member.all(Status.class).isEmpty()
+        && sharedPeerUrls.asMap().values().stream()
+            .filter(holders -> holders.contains(member))
+            .flatMap(Collection::stream)
+            .anyMatch(other -> !other.all(Status.class).isEmpty());
   }
 
   private static List<Moment> sightings(Member member) {
@@ -57,6 +90,10 @@ final class Membership {
   /** A removed ID never returns, so the order does not matter. */
   private static boolean isRemoved(Member member) {
     return hasChange(member, MembershipChange.REMOVED);
+  }
+
+  static boolean wasAdded(Member member) {
+    return hasChange(member, MembershipChange.ADDED);
   }
 
   private static boolean hasChange(Member member, MembershipChange kind) {

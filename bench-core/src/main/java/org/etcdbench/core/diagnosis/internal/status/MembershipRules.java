@@ -56,7 +56,8 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
     }
     String name = member.member().listedName().orElse(member.name());
     boolean asked = !member.failures().isEmpty() || !member.refusals().isEmpty();
-    if (member.statuses().isEmpty() && !asked && hasStatus() && !isLive(member)) {
+    boolean obtainable = !asked && !isLive(member) && !membership.isStale(member.member());
+    if (member.statuses().isEmpty() && obtainable && hasStatus()) {
       found.missing(
           "the status of " + name, "Add --cluster to etcdctl, or --cluster-members to diagnose.");
     }

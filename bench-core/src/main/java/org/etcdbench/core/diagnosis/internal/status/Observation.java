@@ -64,8 +64,12 @@ public sealed interface Observation {
    */
   record Revisions(@Nullable Long compacted, long last) {}
 
-  /** A row of {@code member list}. */
-  record Listed(MemberEntry entry) implements Observation {}
+  /**
+   * A row of {@code member list}.
+   *
+   * @param showsRole false for etcdctl 3.3, which shows a learner like a voter
+   */
+  record Listed(MemberEntry entry, boolean showsRole) implements Observation {}
 
   /**
    * The confirmation of {@code member add}, {@code promote} or {@code remove}.

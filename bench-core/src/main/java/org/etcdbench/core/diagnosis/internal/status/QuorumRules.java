@@ -113,7 +113,8 @@ final class QuorumRules {
   }
 
   private State state(MemberCondition member) {
-    if (!member.failures().isEmpty() && !member.isLeaderless()) {
+    if ((!member.failures().isEmpty() && !member.isLeaderless())
+        || membership.isStale(member.member())) {
       return State.DOWN;
     }
     if (member.isLeaderless()) {

@@ -9,8 +9,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
@@ -27,6 +30,7 @@ import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Words;
+import org.etcdbench.core.observe.logs.internal.HealthyCluster;
 import org.etcdbench.core.result.MemberStatus;
 
 /**
@@ -99,6 +103,7 @@ public final class StatusRules {
     }
     new HealthRules(found).check(current);
     new AdditionRules(timeline, current, members.membership(), found).check();
+    new ListRules(current, members.membership(), found).check();
     departures(found);
     if (timeline.wentBack()) {
       found.missing(
@@ -108,7 +113,32 @@ public final class StatusRules {
     return !alarmed
         && alarms.known()
         && found.quorum().filter(Quorum::isWhole).isPresent()
-        && followsLogs();
+        && followsLogs(member -> member.status().stream().map(Seen::when));
+  }
+
+  /**
+   * What the outputs say about the members that logs name; empty unless all voters are healthy.
+   * Call it after {@link #check}.
+   */
+  public Optional<HealthyCluster> healthyCluster(Conclusions found) {
+    if (found.quorum().filter(Quorum::isWhole).isEmpty()) {
+      return Optional.empty();
+    }
+    Membership membership = members.membership();
+    return Optional.of(
+        new HealthyCluster(
+            id -> members.withId(id).map(membership::hasLeft).orElse(membership.hasList()),
+            id -> members.withId(id).filter(this::isUp).isPresent(),
+            id -> members.withId(id).filter(Membership::wasAdded).isPresent(),
+            membership.hasList()
+                && current.stream().noneMatch(one -> Membership.isLearner(one.member())),
+            followsLogs(MemberCondition::answers)));
+  }
+
+  private boolean isUp(Member member) {
+    return current.stream()
+        .filter(one -> one.member().equals(member))
+        .anyMatch(one -> one.failures().isEmpty() && one.answers().findAny().isPresent());
   }
 
   private HashRules check(List<MemberCondition> cluster, Conclusions found) {
@@ -205,14 +235,13 @@ public final class StatusRules {
     }
   }
 
-  private boolean followsLogs() {
+  private boolean followsLogs(Function<MemberCondition, Stream<Moment>> answers) {
     List<Moment> logs = timeline.with(LogLines.class);
     return current.stream()
         .allMatch(
             member ->
-                member
-                    .status()
-                    .filter(status -> logs.stream().allMatch(log -> log.isBefore(status.when())))
-                    .isPresent());
+                answers
+                    .apply(member)
+                    .anyMatch(answer -> logs.stream().allMatch(log -> log.isBefore(answer))));
   }
 }

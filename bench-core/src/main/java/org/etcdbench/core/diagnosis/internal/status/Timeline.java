@@ -46,6 +46,13 @@ final class Timeline {
           : round.isBefore(other.round);
     }
 
+    /** Like {@link #isBefore}, but a place counts only with a command or a date in between. */
+    boolean isProvablyBefore(Moment other) {
+      return isBefore(other)
+          && (context().transcript() != other.context().transcript()
+              || context().command() < other.context().command());
+    }
+
     /** Whether this came so much earlier that the two do not describe one state. */
     boolean isRoundsBefore(Moment other) {
       return !round.equals(other.round) && round.isBefore(other.round);

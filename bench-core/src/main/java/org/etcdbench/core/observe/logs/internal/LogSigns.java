@@ -108,11 +108,21 @@ public final class LogSigns {
 
   private LogSigns() {}
 
-  /** Whether the line is the error with which etcdctl or kubeadm exits. */
+  /** Whether etcdctl or kubeadm exits with this line, or kubectl does because of etcd. */
   public static boolean endsCommand(String line) {
+    // kubectl apply prints the patch first, and then the file with the error
+    boolean ofKubectl =
+        line.startsWith("Error from server")
+            || line.startsWith("error: ")
+            || line.startsWith("for: \"");
     return line.startsWith("Error: ")
-        || line.startsWith(KUBEADM_ERROR)
-        || line.startsWith("error: " + KUBEADM_ERROR);
+        || endsKubeadm(line)
+        || (ofKubectl && (line.contains("etcdserver: ") || line.contains("[-]etcd")));
+  }
+
+  /** Whether the line is the error with which kubeadm exits. */
+  public static boolean endsKubeadm(String line) {
+    return line.startsWith(KUBEADM_ERROR) || line.startsWith("error: " + KUBEADM_ERROR);
   }
 
   /** Texts of which the first line of a server's log has at least one. */

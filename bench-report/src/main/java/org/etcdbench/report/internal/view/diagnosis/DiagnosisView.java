@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
+import org.etcdbench.core.diagnosis.internal.Evidence;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Ranking;
 import org.etcdbench.core.diagnosis.internal.Snapshot;
@@ -169,11 +171,7 @@ public final class DiagnosisView {
       Problem problem = problems.get(i);
       boolean headline = i == 0 && problem.severity() != Severity.NOTE;
       boolean advised = full || (i < detailed && problem.severity() != Severity.NOTE);
-      String evidence =
-          String.join(
-              " ",
-              shortened(
-                  problem.sentences(), full ? Integer.MAX_VALUE : i < detailed ? MAX_FACTS : 1));
+      String evidence = evidence(problem, full ? Integer.MAX_VALUE : i < detailed ? MAX_FACTS : 1);
       String word =
           headline
               ? "Evidence"
@@ -210,6 +208,23 @@ public final class DiagnosisView {
       notes.add(note(Tone.NEUTRAL, "Skipped", listed(files, full) + "."));
     }
     return List.of(new Block.Notes(notes));
+  }
+
+  /** The first sentences. If they leave out an affected member, all members are named first. */
+  private static String evidence(Problem problem, int most) {
+    List<String> shown = shortened(problem.sentences(), most);
+    boolean namesAll =
+        problem.evidence().stream()
+            .filter(one -> shown.contains(one.sentence()))
+            .map(Evidence::member)
+            .collect(Collectors.toSet())
+            .containsAll(problem.members());
+    return namesAll
+        ? String.join(" ", shown)
+        : "This affects "
+            + Words.list(problem.members().stream().sorted().toList())
+            + ". "
+            + String.join(" ", shortened(problem.sentences(), Math.max(1, most - 1)));
   }
 
   /** A support bundle has thousands of files, so only JSON lists them all. */

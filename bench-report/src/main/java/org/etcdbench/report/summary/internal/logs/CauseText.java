@@ -1,9 +1,14 @@
 package org.etcdbench.report.summary.internal.logs;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
 import org.etcdbench.core.result.log.LogCause.Kind;
@@ -30,7 +35,38 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
   }
 
   private static String title(LogCause cause) {
-    return Fault.of(cause.kind()).title();
+    List<String> slow =
+        cause.slowCompactions().stream().map(LogCause.SlowCompactions::member).toList();
+    return slow.isEmpty()
+        ? Fault.of(cause.kind()).title()
+        : "slow compactions on %s, probably from %s"
+            .formatted(Words.list(slow), slow.size() == 1 ? "a slow disk" : "slow disks");
+  }
+
+  /** Names every member that was delayed. */
+  private static String affected(LogCause cause) {
+    List<String> all = cause.members().stream().map(LogCause.Member::name).toList();
+    String time = LogTimes.time(cause.held());
+    return all.size() < 2
+        ? " %s was affected for %s.".formatted(cause.member(), time)
+        : " This affected %s. %s was affected longest, for %s."
+            .formatted(Words.list(all), cause.member(), time);
+  }
+
+  private static String comparison(List<LogCause.SlowCompactions> slow) {
+    if (slow.isEmpty()) {
+      return "";
+    }
+    List<Duration> usual = slow.stream().map(LogCause.SlowCompactions::usual).sorted().toList();
+    return "The same compaction took %s on %s, and %s on the fastest. "
+        .formatted(
+            Stream.of(usual.get(0), usual.get(usual.size() - 1))
+                .map(LogTimes::time)
+                .distinct()
+                .collect(Collectors.joining(" to ")),
+            slow.size() == 1 ? "this member" : "these members",
+            LogTimes.time(
+                Collections.max(slow.stream().map(LogCause.SlowCompactions::fastest).toList())));
   }
 
   private static String evidence(LogCause cause, LogAnalysis logs) {
@@ -38,10 +74,7 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
         cause.longest().isZero()
             ? ""
             : (cause.events() == 1 ? " took " : " took up to ") + LogTimes.time(cause.longest());
-    String held =
-        cause.held().isZero()
-            ? ""
-            : " " + cause.member() + " was affected for " + LogTimes.time(cause.held()) + ".";
+    String held = cause.held().isZero() ? "" : affected(cause);
     return switch (cause.kind()) {
       case QUOTA ->
           count(cause.events(), "line")
@@ -54,7 +87,11 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
               + "; a healthy disk needs under 10 ms."
               + held;
       case DEFRAGMENTATION, COMPACTION ->
-          count(cause.events(), title(cause)) + (longest.isEmpty() ? " ran" : longest) + "." + held;
+          comparison(cause.slowCompactions())
+              + count(cause.events(), Fault.of(cause.kind()).title())
+              + (longest.isEmpty() ? " ran" : longest)
+              + "."
+              + held;
       case AUTHENTICATION -> count(cause.events(), "login") + longest + "." + held;
       case LEASE_REVOCATIONS -> count(cause.events(), "revocation") + longest + "." + held;
       case MEMBER_STALLED ->
@@ -172,6 +209,10 @@ public record CauseText(LogCause cause, String title, String evidence, String ad
   }
 
   private static String advice(LogCause cause, LogAnalysis logs) {
+    if (!cause.slowCompactions().isEmpty()) {
+      return "All members delete the same revisions, so check the disks of the slow ones, and then their CPU limits."
+          + METRICS;
+    }
     String advice = Fault.of(cause.kind()).advice(List.of(cause.member()));
     return switch (cause.kind()) {
       case LARGE_LISTS -> worst(cause, logs).map(CauseText::listAdvice).orElse(advice);

@@ -1,6 +1,5 @@
 package org.etcdbench.report.summary.internal.logs;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -17,20 +16,14 @@ import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
-import org.etcdbench.core.result.log.LogCount;
 import org.etcdbench.core.result.log.LogFault;
 import org.etcdbench.core.result.log.LogTimeline;
-import org.etcdbench.core.result.log.SlowRequest.Cost;
-import org.etcdbench.core.result.log.SlowRequests;
 
 /** Turns the faults and the causes of slowness in logs into problems. */
 public final class LogProblems {
   /** The advice for an answer that is {@link #unexplained}. */
   public static final String UNEXPLAINED_ADVICE =
       "Its cause is unknown, and the cluster may be unhealthy. Read the lines before it, and check the members: etcd-bench diagnose --endpoints URLS";
-
-  /** The default of {@code --warning-unary-request-duration}. */
-  private static final Duration BRIEF = Duration.ofMillis(300);
 
   private LogProblems() {}
 
@@ -98,6 +91,9 @@ public final class LogProblems {
         problem.advising(
             (endUnknown ? "Check with etcdctl alarm list that the alarm is still active. " : "")
                 + Objects.requireNonNullElse(logged.advice(), problem.advice()));
+    if (new BriefEvents(logs).includes(logged)) {
+      return problem.as(Severity.NOTE);
+    }
     if (fault == Fault.RESTARTS) {
       // a log reports only repeated ones, which cause elections and unreachable peers
       return problem.as(Severity.WARNING).rankedAs(Fault.KILLED);
@@ -164,51 +160,36 @@ public final class LogProblems {
 
   private static Problem of(CauseText text, LogAnalysis logs) {
     LogCause cause = text.cause();
-    Evidence held =
-        Source.LOG.on(
-            cause.member(), Signal.AFFECTED_MS, (double) cause.held().toMillis(), text.evidence());
     LogTimeline timeline = logs.timeline();
-
-    Fault fault = Fault.of(cause.kind());
+    Fault fault = cause.slowCompactions().isEmpty() ? Fault.of(cause.kind()) : Fault.SLOW_DISK;
     return Problem.of(
-            fault, timeline == null ? held : held.during(timeline.first(), timeline.last()))
+            fault,
+            evidence(cause, text.evidence())
+                .map(one -> timeline == null ? one : one.during(timeline.first(), timeline.last()))
+                .toList())
+        .titled(text.title())
         .advising(text.advice())
-        .as(isOrdinary(cause, logs) ? Severity.NOTE : fault.severity());
+        .as(new BriefEvents(logs).includes(cause) ? Severity.NOTE : fault.severity());
   }
 
-  /**
-   * Whether healthy clusters log as much. An expensive request always counts, because it recurs.
-   */
-  private static boolean isOrdinary(LogCause cause, LogAnalysis logs) {
-    return switch (cause.kind()) {
-      case ELECTIONS -> isHarmlessElection(cause, logs);
-      case COMPACTION, DEFRAGMENTATION ->
-          cause.lateHeartbeats() == 0 && (cause.waitingRequests() == 0 || hasOnlyRareDelays(logs));
-      case MEMBER_STALLED -> hasOnlyRareDelays(logs);
-      case UNEXPLAINED -> cause.events() == 0 && hasOnlyRareDelays(logs);
-      default -> false;
-    };
-  }
-
-  /** Whether at most one request in each hour waited, on average, and each of them only briefly. */
-  private static boolean hasOnlyRareDelays(LogAnalysis logs) {
-    LogTimeline timeline = logs.timeline();
-    long hours =
-        timeline == null ? 0 : Duration.between(timeline.first(), timeline.last()).toHours();
-    SlowRequests requests = logs.requests();
-    return requests.count() - requests.count(Cost.EXPENSIVE) <= Math.max(1, hours)
-        && requests.worst().stream()
-            .filter(one -> one.cost() != Cost.EXPENSIVE)
-            .allMatch(
-                one ->
-                    one.took() != null && one.took().compareTo(BRIEF) < 0 && one.error() == null);
-  }
-
-  /** One election that delayed no request, and after which no member stayed away. */
-  private static boolean isHarmlessElection(LogCause cause, LogAnalysis logs) {
-    return logs.lostLeaders() == 1
-        && cause.waitingRequests() + cause.lateHeartbeats() == 0
-        && logs.count(LogCount.SLOW_READ_INDEXES) == 0
-        && logs.causes().stream().noneMatch(other -> other.kind() == LogCause.Kind.PEERS);
+  /** One observation for each affected member, beginning with the worst. */
+  private static Stream<Evidence> evidence(LogCause cause, String sentence) {
+    if (!cause.slowCompactions().isEmpty()) {
+      return cause.slowCompactions().stream()
+          .map(
+              one ->
+                  Source.LOG.on(
+                      one.member(),
+                      Signal.COMPACTION_MS,
+                      (double) one.usual().toMillis(),
+                      sentence));
+    }
+    return Stream.concat(
+            Stream.of(new LogCause.Member(cause.member(), cause.held())), cause.members().stream())
+        .distinct()
+        .map(
+            one ->
+                Source.LOG.on(
+                    one.name(), Signal.AFFECTED_MS, (double) one.held().toMillis(), sentence));
   }
 }

@@ -1,0 +1,65 @@
+package org.etcdbench.core.diagnosis.internal;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.Severity;
+import org.etcdbench.core.internal.Units;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the stalls that a member counted, which are too few to move a p99. A few in a long period
+ * are a note.
+ *
+ * @param length null if the metrics do not show it
+ * @param period completes a sentence, as in {@code since its start}
+ */
+public record Stalls(Source source, String member, @Nullable Duration length, String period) {
+  /** A leader counts one for each follower to which it sent a heartbeat late. */
+  public static final String LATE_HEARTBEATS = "etcd_server_heartbeat_send_failures_total";
+
+  /** The bucket bound that is nearest to the 1 s from which etcd logs a sync. */
+  public static final double LONG_SYNC_SEC = 1.024;
+
+  /** Makes a single stall a note, and those that recur a warning. */
+  private static final Duration ASSUMED_LENGTH = Duration.ofDays(1);
+
+  /** How often the members of a healthy cluster may stall briefly in this time, also in a log. */
+  public static long tolerated(Duration time) {
+    return Math.max(2, time.toHours());
+  }
+
+  /** A sync this long can cost an election, so one in a day is a warning. */
+  Optional<Problem> longSyncs(long count) {
+    return problem(
+        Fault.SLOW_DISK,
+        Signal.LONG_SYNCS,
+        count,
+        lengthOrAssumed().toDays(),
+        Units.groupedCount(count, "WAL sync") + " took over 1 s");
+  }
+
+  Optional<Problem> lateHeartbeats(long count, long followers) {
+    return problem(
+        Fault.LATE_HEARTBEATS,
+        Signal.LATE_HEARTBEATS,
+        count,
+        // an excerpt of the metrics may lack the peers, and most clusters have three members
+        tolerated(lengthOrAssumed()) * (followers == 0 ? 2 : followers),
+        Units.groupedCount(count, "heartbeat") + (count == 1 ? " was" : " were") + " sent late");
+  }
+
+  private Duration lengthOrAssumed() {
+    return Objects.requireNonNullElse(length, ASSUMED_LENGTH);
+  }
+
+  private Optional<Problem> problem(
+      Fault fault, Signal signal, long count, long tolerated, String what) {
+    String sentence = "On %s, %s %s.".formatted(member, what, period);
+    return Optional.of(
+            Problem.of(fault, source.on(member, signal, (double) count, sentence))
+                .as(count > tolerated ? Severity.WARNING : Severity.NOTE))
+        .filter(any -> count > 0);
+  }
+}

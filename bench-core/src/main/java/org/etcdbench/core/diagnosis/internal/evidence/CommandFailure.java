@@ -1,0 +1,66 @@
+package org.etcdbench.core.diagnosis.internal.evidence;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.etcdbench.core.diagnosis.internal.Problem;
+import org.etcdbench.core.diagnosis.internal.Signal;
+import org.etcdbench.core.diagnosis.internal.Source;
+import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.internal.Units;
+
+/** The failures of one kind of command in a transcript, until a success ends them. */
+final class CommandFailure {
+  /** A performance check has three limits. */
+  private static final int MAX_ERRORS = 3;
+
+  /** A longer error is quoted only in the evidence. */
+  private static final int MAX_TITLE_CHARS = 50;
+
+  private final String file;
+  private final CommandKind kind;
+  private final Set<String> errors = new LinkedHashSet<>();
+  private long count;
+  private boolean over;
+
+  CommandFailure(String file, CommandKind kind) {
+    this.file = file;
+    this.kind = kind;
+  }
+
+  /** Adds an error, which must be printable and free of secrets. */
+  void add(String error) {
+    count++;
+    if (errors.size() < MAX_ERRORS) {
+      errors.add(error);
+    }
+  }
+
+  /** Records that a later command has succeeded. */
+  void end() {
+    over = true;
+  }
+
+  Problem problem() {
+    // a check prints a line for each limit that it missed
+    long times = kind == CommandKind.CHECK ? 1 : count;
+    String sentence =
+        "In %s, %s failed%s with %s. %s"
+            .formatted(
+                file,
+                kind.noun(),
+                times == 1 ? "" : times == 2 ? " twice" : " " + Units.count(times, "time"),
+                errors.stream().collect(Collectors.joining("\", \"", "\"", "\"")),
+                over
+                    ? "A later command of that kind succeeded."
+                    : "No later command of that kind succeeded.");
+    Problem problem =
+        Problem.of(
+            over ? Fault.RESOLVED : kind.fault(),
+            Source.STATUS.onCluster(Signal.ERRORS, (double) times, sentence));
+    String first = errors.iterator().next();
+    String title =
+        kind.noun() + " failed" + (first.length() > MAX_TITLE_CHARS ? "" : " (\"" + first + "\")");
+    return over ? problem : problem.titled(title).advising(kind.advice());
+  }
+}
