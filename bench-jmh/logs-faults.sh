@@ -146,6 +146,28 @@ fault_none.replaced-member() {
   member 2 --initial-cluster-state existing
   await 60 m2 healthy 2 && load 6
 }
+# Removes a running follower, which then stops by itself, and prints its index.
+remove_follower() {
+  local index
+  index=$(follower)
+  post "$(leader)" cluster/member/remove "{\"ID\":$(post "$index" maintenance/status '{}' | jq .header.member_id)}" >/dev/null
+  await 60 'the removal' logged 'must be removed'
+  sleep 2
+  echo "$index"
+}
+fault_none.planned-replacement() {
+  local index
+  members && sleep 6
+  index=$(remove_follower)
+  post $(((index + 1) % 3)) cluster/member/add "{\"peerURLs\":[\"$(peer "$index")\"]}" >/dev/null
+  emptied "$index" --initial-cluster-state existing && load 2
+}
+fault_membership-rejected.removed() {
+  local index
+  members && sleep 6
+  index=$(remove_follower)
+  for _ in 1 2 3; do member "$index" && sleep 3; done
+}
 # clients: watches, expiring leases and health checks on every member, as Kubernetes causes them
 clients() {
   local i wait_s=1

@@ -133,7 +133,6 @@ class DiagnoseAdditionsTest {
         "add-learner behind promote",
         "add-learner behind remove",
         "add-learner list with-voter with-unstarted-learner promote",
-        "add timeout status",
         "add timeout remove",
         "timeout add",
         "retry-add announced retry-promote waiting"

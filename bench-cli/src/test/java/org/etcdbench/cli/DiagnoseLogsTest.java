@@ -63,6 +63,12 @@ class DiagnoseLogsTest {
           incidents/quota-error-dropped.txt | critical | quota             | alarm disarm
           incidents/compaction-begun.log    | warning  | compaction        | 1.9 s
           incidents/trace-alone.log         | warning  | large-lists       | 100,000
+          incidents/write-timed-out.txt     | warning  | failed-requests   | deadline exceeded
+          incidents/check-perf-failed.txt   | warning  | slow-requests     | 2.412345s
+          incidents/defrag-failed.txt       | warning  | maintenance-failed | 192.0.2.11
+          incidents/kubectl-failed.txt      | warning  | failed-requests   | request timed out
+          incidents/join-failed.txt         | warning  | failed-requests   | check-etcd
+          incidents/voter-becomes-learner.txt | warning | membership       | 2b3c4d5e6f708192
           recorded/3.6.14/killed.log        | warning  | killed            | 22:52:09
           recorded/3.7.1/killed.log         | warning  | killed            | 22:41:21
           recorded/3.7.1/quota-disarmed.log | critical | quota             | alarm list
@@ -152,7 +158,8 @@ class DiagnoseLogsTest {
     assertThat(DiagnoseCommandTest.json(file(full + text(STATUS))).path("problems")).isEmpty();
     assertThat(DiagnoseCommandTest.json(file(text(STATUS) + full)).path("status").asText())
         .isEqualTo("critical");
-    assertThat(DiagnoseCommandTest.json(file(slow + text(STATUS))).path("unrecognized")).hasSize(1);
+    assertThat(DiagnoseCommandTest.json(file(slow + text(STATUS))).findValuesAsText("code"))
+        .containsExactly("failed-requests");
   }
 
   @Test

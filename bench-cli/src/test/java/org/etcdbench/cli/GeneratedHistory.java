@@ -72,6 +72,16 @@ final class GeneratedHistory {
               sec -> 4.0 * sec - (slowCommits ? passes.applyAsDouble(sec) : 0));
     }
 
+    /** In the second hour, a sync takes over 1 s each minute, and delays two heartbeats. */
+    Member stalls(boolean stalling) {
+      IntToDoubleFunction stalls =
+          sec -> stalling ? Math.floorDiv(Math.max(0, Math.min(3600, sec - 3600)), 60) : 0;
+      String syncs = "etcd_disk_wal_fsync_duration_seconds";
+      return with(syncs + "_count", sec -> 10.0 * sec + stalls.applyAsDouble(sec))
+          .with(syncs + "_bucket,le=\"1.024\"", sec -> 10.0 * sec)
+          .with("etcd_server_heartbeat_send_failures_total", sec -> 2 * stalls.applyAsDouble(sec));
+    }
+
     Member downInSecondHour(boolean down) {
       metrics.replaceAll(
           (metric, values) ->
@@ -125,6 +135,7 @@ final class GeneratedHistory {
             sec -> number == (inSecondHour(sec) ? (sec / 120 + 1) % 3 : 0) ? 1 : 0)
         .add("minimal", instance, 30);
     new Member(number).slowWatcher(number > 0, number == 2).add("watcher", instance, 30);
+    new Member(number).stalls(number == 0).add("stalls", instance, 30);
     new Member(number).slowSyncs(number == 1).add("120", instance, 120);
     new Member(number).slowSyncs(number == 1).add("300", instance, 300);
   }

@@ -136,10 +136,17 @@ class HistoryServersIT {
       assertThat(findings(json("watcher", since, end)))
           .filteredOn(finding -> finding.contains("watcher"))
           .containsExactly("warning lagging-watcher m1");
+      checkStalls(json("stalls", since, end));
       checkElections(json("minimal", since, end));
     }
     checkSlowHour(120);
     checkSlowHour(300);
+  }
+
+  private static void checkStalls(JsonNode json) {
+    assertThat(findings(json))
+        .containsExactly("warning slow-disk m0", "warning late-heartbeats m0");
+    assertThat(json.at("/problems/0/observations/0/value").asInt()).isBetween(55, 65);
   }
 
   private static void checkElections(JsonNode json) throws IOException {

@@ -225,7 +225,7 @@ class BenchmarkCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"watch", "stm", "mvcc put"})
+  @ValueSource(strings = {"watch", "stm", "mvcc put --total=10000"})
   void anOutputWithoutRequestsIsSkippedWithOneWarning(String command) throws ImportException {
     String skipped =
         command.equals("watch")
@@ -246,6 +246,6 @@ class BenchmarkCommandsTest {
         .filteredOn(warning -> warning.contains("skipped"))
         .singleElement()
         .asString()
-        .contains("benchmark " + command.replace(" put", ""));
+        .contains("benchmark " + command.replaceFirst(" .*", ""));
   }
 }

@@ -73,6 +73,22 @@ class HistoryRulesTest {
         .hasSize(judged ? 0 : 1);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "LONG_SYNCS_PER_SEC, 1, slow-disk, NOTE",
+    "LONG_SYNCS_PER_SEC, 2, slow-disk, WARNING",
+    "LATE_HEARTBEATS_PER_SEC, 48, late-heartbeats, NOTE",
+    "LATE_HEARTBEATS_PER_SEC, 49, late-heartbeats, WARNING"
+  })
+  void stallsAreCountedAndWeighedByThePeriod(
+      Signal signal, int count, String code, Severity severity) {
+    set(signal, i -> i == 120 ? count / 300.0 : 1e-15);
+
+    assertThat(check().problems())
+        .extracting(Problem::code, Problem::severity, one -> one.evidence().get(0).value())
+        .containsExactly(tuple(code, severity, (double) count));
+  }
+
   @Test
   void withoutTheCounterOfLeaderChangesElectionsAreCountedOrMissing() {
     assertThat(check().gaps()).anyMatch(gap -> gap.what().contains("leader changes"));

@@ -23,6 +23,7 @@ final class FailedCommands {
   private static final int MAX_STANDING = 200;
 
   private static final int MAX_UNATTRIBUTED = 1000;
+  private static final String ANY_ADDRESS = "*";
 
   /**
    * What a success must match.
@@ -104,12 +105,19 @@ final class FailedCommands {
                 || (!key.unreached().isEmpty() && showsConnection(row, key.unreached())));
   }
 
-  /** etcdctl's default address fails if the user forgets --endpoints, so any answer ends that. */
+  /** A forgotten --endpoints or a mistyped name is no member's fault, so any answer ends that. */
+  private static String unreached(ClientErrors.Logged connection) {
+    String address = ClientErrors.address(connection.target());
+    return Addresses.isGeneric(address) || connection.reason().contains("no such host")
+        ? ANY_ADDRESS
+        : address;
+  }
+
   private static boolean showsConnection(Observation row, String address) {
     if (row instanceof Observation.Failure) {
       return false;
     }
-    return Addresses.isGeneric(address)
+    return address.equals(ANY_ADDRESS)
         || (row instanceof Observation.AtAddress asked
             && ClientErrors.address(asked.address()).equals(address));
   }
@@ -164,7 +172,7 @@ final class FailedCommands {
         new Key(
             failed,
             subject(failed, line),
-            connection.map(one -> ClientErrors.address(one.target())).orElse(""),
+            connection.map(FailedCommands::unreached).orElse(""),
             known.isEmpty() && line.startsWith("Error: ") ? Integer.valueOf(commands) : null);
     hasFailure = true;
     if (standing.size() == MAX_STANDING && !standing.containsKey(key)) {
@@ -210,6 +218,7 @@ final class FailedCommands {
     for (Key key : standing.keySet().stream().filter(ended).toList()) {
       CommandFailure failure = Objects.requireNonNull(standing.remove(key));
       failure.end();
+      replaced.accept(error -> !error.isLasting());
       if (key.kind() == CommandKind.QUERY) {
         all.remove(failure);
       }

@@ -10,10 +10,7 @@ import org.etcdbench.core.observe.logs.internal.LogSigns;
 final class FailureLines {
   private static final String OF_SERVER = "etcdserver: ";
 
-  /**
-   * The errors of {@code rpctypes/error.go} with which a healthy cluster refuses a wrong request,
-   * and those of a user who cancels one.
-   */
+  /** The errors of {@code rpctypes/error.go} with which a healthy cluster refuses a request. */
   private static final Phrases MISTAKES =
       Phrases.external(
           " not found",
@@ -34,9 +31,11 @@ final class FailureLines {
           "not leader",
           "bad leader transferee",
           "not supported for learner",
-          "downgrade",
-          "message larger than max",
-          "context canceled");
+          "downgrade");
+
+  /** The client refused the request, or the user pressed Ctrl-C. */
+  private static final Phrases UNSENT =
+      Phrases.external("message larger than max", "context canceled");
 
   /** The errors of etcd's Go client, which other Go programs have too. */
   private static final Phrases OF_CLIENT =
@@ -86,7 +85,8 @@ final class FailureLines {
 
   /** Whether the request itself was wrong, and not the cluster. */
   static boolean isMistake(String line) {
-    return MISTAKES.occurIn(error(line));
+    int start = line.lastIndexOf(OF_SERVER);
+    return start < 0 ? UNSENT.occurIn(line) : MISTAKES.occurIn(line.substring(start));
   }
 
   /** The part that says what went wrong. kubectl may quote a whole object before it. */

@@ -118,9 +118,9 @@ class DiagnoserTest {
     "3.5-learner-json, ''",
     "3.5-down-table, member-down",
     "3.5-nospace-table, quota",
-    "3.5-quorum-json, quorum-lost no-leader member-down",
+    "3.5-quorum-json, quorum-lost no-leader member-down failed-requests",
     "3.3-nospace-json, quota data-bug",
-    "3.3-quorum-simple, quorum-lost member-down data-bug"
+    "3.3-quorum-simple, quorum-lost member-down data-bug failed-requests"
   })
   void judgesTheOutputOfARealEtcdctl(String name, String codes) throws Exception {
     ClusterDiagnosis diagnosis = diagnose(resource("etcd-" + name + ".txt"));

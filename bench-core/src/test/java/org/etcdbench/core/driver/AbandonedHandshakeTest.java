@@ -1,0 +1,82 @@
+package org.etcdbench.core.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.ManagedChannel;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import org.etcdbench.core.Await;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.access.TlsMaterial;
+import org.etcdbench.core.observe.metrics.internal.PageClient;
+import org.etcdbench.core.scenario.DriverKind;
+import org.etcdbench.core.time.Time;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A client that gives up on a silent member sends no alert, which etcd would log as a TLS error.
+ */
+class AbandonedHandshakeTest {
+  private static final int HANDSHAKE = 22;
+
+  private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+  private final Endpoint member =
+      new Endpoint("silent", URI.create("https://localhost:" + server.getLocalPort()));
+
+  AbandonedHandshakeTest() throws IOException {
+    server.setSoTimeout((int) Await.LIMIT.toMillis());
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    server.close();
+  }
+
+  private void assertOnlyHello(Runnable giveUp) throws IOException {
+    try (Socket client = server.accept()) {
+      client.setSoTimeout((int) Await.LIMIT.toMillis());
+      DataInputStream in = new DataInputStream(client.getInputStream());
+      assertThat(in.read()).isEqualTo(HANDSHAKE);
+      in.skipNBytes(Short.BYTES);
+      in.skipNBytes(in.readUnsignedShort());
+      giveUp.run();
+      assertThat(in.readAllBytes()).isEmpty();
+    }
+  }
+
+  @Test
+  void aScrapeThatTimesOutSendsNoAlert() throws IOException {
+    var page =
+        new PageClient(Time.SYSTEM, Duration.ofMillis(500), TlsMaterial.DEFAULT.sslContext())
+            .fetch(member.uri());
+
+    assertOnlyHello(() -> assertThat(page).failsWithin(Await.LIMIT));
+  }
+
+  @Test
+  void aStatusChannelThatIsClosedSendsNoAlert() throws IOException {
+    try (GrpcLoop loop = new GrpcLoop(new GrpcChannels(TlsMaterial.DEFAULT, Tokens.NONE))) {
+      ManagedChannel channel = loop.open(member);
+      channel.getState(true);
+
+      assertOnlyHello(channel::shutdownNow);
+    }
+  }
+
+  @Test
+  void aConnectionOfTheLoadThatIsClosedSendsNoAlert() throws IOException {
+    for (DriverSettings settings : TlsProviders.settings(Await.LIMIT, Access.OPEN, Tokens.NONE)) {
+      try (Driver driver = Drivers.open(DriverKind.LEAN, settings)) {
+        Connection connection = driver.connect(member);
+
+        assertOnlyHello(connection::close);
+      }
+    }
+  }
+}
