@@ -103,6 +103,7 @@ class DiagnoseFailedCommandsTest {
     "refused-b! status, failed-requests",
     "get! status get-local, failed-requests",
     "pasted! list status, failed-requests",
+    "status pasted! status, failed-requests",
     "status list!, failed-requests",
     "defrag-a! defrag-b status health put, maintenance-failed",
     "check! status health put, slow-requests",

@@ -9,7 +9,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.internal.SilentAbort;
+import org.etcdbench.core.driver.internal.tls.SilentAbort;
 
 /**
  * A closeable event loop for gRPC channels. gRPC's shared threads stay in native code for a second

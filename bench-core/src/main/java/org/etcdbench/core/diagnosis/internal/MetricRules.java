@@ -145,8 +145,7 @@ public final class MetricRules {
           "current rates, because one dump gives totals since the start",
           "Add a second dump of each member, and give the time between them with --interval.");
     } else {
-      String words =
-          interval.map(time -> "within " + time.toSeconds() + " s").orElse("between the dumps");
+      String words = MetricsDump.between(interval);
       last.since(ordered.get(0))
           .ifPresentOrElse(
               increase -> periods.add(0, new Period(increase, words, interval)),
@@ -166,7 +165,7 @@ public final class MetricRules {
     if (last.sum("etcd_server_is_learner").orElse(0) == 0) {
       periods.forEach(period -> failedRequests(period, !period.counts().equals(last)));
     }
-    periods.forEach(period -> stalls(period, ordered));
+    Stalls.check(member, ordered, interval).forEach(found::add);
     periods.forEach(this::failedProposals);
     periods.forEach(this::slowApplies);
     periods.forEach(this::slowLogins);
@@ -211,31 +210,6 @@ public final class MetricRules {
               ? "Repeat when each member has counted " + LatencyMetric.MIN_SAMPLES + " of them."
               : HOW);
     }
-  }
-
-  private void stalls(Period period, List<MetricsDump> ordered) {
-    MetricsDump last = ordered.get(ordered.size() - 1);
-    MetricsDump counts = period.counts();
-    boolean total = counts.equals(last);
-    // the increase of the time of the last garbage collection is within 2 minutes of the interval
-    Optional<Duration> length =
-        total
-            ? period.length()
-            : period
-                .length()
-                .or(() -> last.uptime().flatMap(now -> ordered.get(0).uptime().map(now::minus)))
-                .or(() -> Optional.of(Duration.ZERO));
-    String since = length.map(time -> "in the " + Units.period(time) + " ").orElse("");
-    String words = (total ? since : "") + period.words();
-    Stalls stalls = new Stalls(Source.METRICS, member, length.orElse(null), words);
-    stalls
-        .longSyncs(
-            (long) counts.above(LatencyMetric.WAL_SYNC.metric(), Stalls.LONG_SYNC_SEC).orElse(0))
-        .ifPresent(found::add);
-    long followers = last.activePeers().values().stream().filter(active -> active).count();
-    stalls
-        .lateHeartbeats((long) counts.increase(Stalls.LATE_HEARTBEATS), followers)
-        .ifPresent(found::add);
   }
 
   private static boolean isLogin(Map<String, String> labels) {

@@ -113,6 +113,11 @@ public record MetricsDump(String source, Map<Series, Double> values)
     return Optional.of(new MetricsDump(source, increases));
   }
 
+  /** Names the period between two dumps, to complete a sentence. */
+  static String between(Optional<Duration> interval) {
+    return interval.map(time -> "within " + time.toSeconds() + " s").orElse("between the dumps");
+  }
+
   /** The p99 of the slowest series of a histogram; empty if none has enough observations. */
   Optional<LatencyMetric.Range> p99(LatencyMetric metric) {
     return p99(metric, labels -> metric != LatencyMetric.REQUEST || ofClients(labels));

@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.fault.internal.MembershipChange;
 import org.etcdbench.core.fault.internal.RefusedChange;
 import org.etcdbench.core.fault.internal.Symptom;
 import org.etcdbench.core.fault.internal.UnstartedMember;
 import org.etcdbench.core.observe.logs.LogClock.Place;
-import org.etcdbench.core.observe.logs.internal.HealthyCluster;
 import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogFault;
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.etcdbench.core.fault.internal.Fault;
-import org.etcdbench.core.observe.logs.internal.HealthyCluster;
+import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;

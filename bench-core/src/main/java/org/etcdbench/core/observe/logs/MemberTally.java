@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.etcdbench.core.fault.internal.Fault;
-import org.etcdbench.core.observe.logs.internal.HealthyCluster;
+import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LogCount;

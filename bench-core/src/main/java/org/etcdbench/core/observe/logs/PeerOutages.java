@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.fault.internal.Symptom;
-import org.etcdbench.core.observe.logs.internal.HealthyCluster;
 import org.etcdbench.core.result.log.LogFault;
 import org.jspecify.annotations.Nullable;
 

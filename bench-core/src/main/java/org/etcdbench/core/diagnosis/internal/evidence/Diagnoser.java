@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,7 @@ import org.etcdbench.core.diagnosis.internal.History;
 import org.etcdbench.core.diagnosis.internal.HistoryRules;
 import org.etcdbench.core.diagnosis.internal.MetricRules;
 import org.etcdbench.core.diagnosis.internal.MetricsDump;
+import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.diagnosis.internal.prometheus.HistoryQueries;
@@ -31,8 +33,8 @@ import org.etcdbench.core.diagnosis.internal.prometheus.Prometheus;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotRules;
 import org.etcdbench.core.diagnosis.internal.status.StatusRules;
+import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.observe.logs.internal.HealthyCluster;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects any mix of evidence about one cluster, and judges it. Not thread-safe. */
 public final class Diagnoser {
   private static final int MAX_WARNINGS = 5;
+  private static final int MAX_FAILURES = 100;
 
   private static final int MAX_HEAD_BYTES = 1 << 20;
 
@@ -167,7 +170,11 @@ public final class Diagnoser {
       HistoryRules.quorumAtEnd(history)
           .ifPresent(quorum -> quorum.report(Source.PROMETHEUS, found));
     }
-    collected.failures().forEach(failure -> found.add(failure.problem()));
+    collected.failures().stream()
+        .map(CommandFailure::problem)
+        .sorted(Comparator.comparing(Problem::severity))
+        .limit(MAX_FAILURES)
+        .forEach(found::add);
     List<MetricsDump> dumps = collected.metrics().dumps();
     MetricRules.check(dumps, interval, status::isOutdated, found);
     collected.disks().check(found);

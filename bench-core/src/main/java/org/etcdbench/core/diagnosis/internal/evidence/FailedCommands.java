@@ -95,6 +95,10 @@ final class FailedCommands {
     hasFailedRow |=
         row instanceof Observation.Failure failure
             && failure.request() != Observation.Request.STATUS;
+    if (kind == CommandKind.QUERY && !(row instanceof Observation.Failure) && !prompt.isLoop()) {
+      // it has succeeded, so a further error is that of a command that the transcript omits
+      kind = CommandKind.OTHER;
+    }
     if (standing.isEmpty()) {
       return;
     }

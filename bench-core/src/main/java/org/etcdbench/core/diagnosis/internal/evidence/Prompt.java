@@ -148,6 +148,10 @@ record Prompt(String command, String shellHost, boolean prompted) {
     return !word.contains(" ") && (command + " ").contains(" " + word + " ");
   }
 
+  boolean isLoop() {
+    return has("; do ") || command.startsWith("watch ");
+  }
+
   boolean isEtcdctl() {
     return has("etcdctl");
   }

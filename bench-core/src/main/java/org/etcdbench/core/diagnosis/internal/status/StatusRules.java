@@ -28,9 +28,9 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Status;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Moment;
 import org.etcdbench.core.diagnosis.internal.status.Timeline.Seen;
 import org.etcdbench.core.fault.internal.Fault;
+import org.etcdbench.core.fault.internal.HealthyCluster;
 import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Words;
-import org.etcdbench.core.observe.logs.internal.HealthyCluster;
 import org.etcdbench.core.result.MemberStatus;
 
 /**

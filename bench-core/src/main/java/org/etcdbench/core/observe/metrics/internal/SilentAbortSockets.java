@@ -10,8 +10,8 @@ import java.net.SocketTimeoutException;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Does for {@code HttpsURLConnection} what {@link org.etcdbench.core.internal.SilentAbort} does for
- * Netty. That class connects the socket of {@link #createSocket()}, and then layers TLS over it.
+ * Does for {@code HttpsURLConnection} what {@code SilentAbort} does for Netty. That class connects
+ * the socket of {@link #createSocket()}, and then layers TLS over it.
  */
 final class SilentAbortSockets extends SSLSocketFactory {
   private final SSLSocketFactory tls;

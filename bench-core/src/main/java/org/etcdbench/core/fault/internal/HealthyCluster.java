@@ -1,4 +1,4 @@
-package org.etcdbench.core.observe.logs.internal;
+package org.etcdbench.core.fault.internal;
 
 import java.util.function.Predicate;
 

@@ -1,4 +1,4 @@
-package org.etcdbench.core.internal;
+package org.etcdbench.core.driver.internal.tls;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
