@@ -194,6 +194,18 @@ class DiagnoseFailedCommandsTest {
   }
 
   @Test
+  void theLoggedRefusalOfAMistypedMemberIdIsHarmless() throws IOException {
+    String log =
+        Diagnoses.line(
+            0,
+            "error",
+            "Validation on configuration change failed",
+            "'error':'membership: ID not found'");
+
+    assertThat(Diagnoses.json(directory, log).path("unrecognized")).isEmpty();
+  }
+
+  @Test
   void aTimeoutInAnUnrelatedFileOfABundleDoesNotCount() throws IOException {
     Files.writeString(directory.resolve("app.log"), TIMEOUT);
     Files.writeString(directory.resolve("status.txt"), PARTS.get("status"));

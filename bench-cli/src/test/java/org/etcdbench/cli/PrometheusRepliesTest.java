@@ -112,7 +112,7 @@ class PrometheusRepliesTest {
         file("headers", "# Mimir\r\nX-Scope-OrgID:  team-a \r\n\r\n"));
 
     assertThat(requests)
-        .hasSize(27)
+        .hasSize(29)
         .extracting(one -> one.getFirst("Authorization"), one -> one.getFirst("X-Scope-OrgID"))
         .containsOnly(tuple("Bearer abc", "team-a"));
   }

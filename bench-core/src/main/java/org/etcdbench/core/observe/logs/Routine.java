@@ -66,6 +66,7 @@ enum Routine {
           "to gRPC stream",
           "lease not found",
           "lease already exists",
+          "membership: ID not found",
           "name already exists",
           "required revision has been compacted",
           "etcdserver: leader changed"),
