@@ -36,7 +36,7 @@ record BriefEvents(LogAnalysis logs) {
   /** From this difference, a slower compaction is no passing disturbance of one member. */
   private static final Duration MUCH_SLOWER = Duration.ofMillis(500);
 
-  /** What happens more often comes from a client that will send it again. */
+  /** More expensive requests or failed handshakes than this show a client that repeats them. */
   private static final int MAX_OF_CLIENT = 2;
 
   boolean includes(LogFault fault) {
