@@ -52,7 +52,7 @@ final class CommandFailure {
                 times == 1 ? "" : times == 2 ? " twice" : " " + Units.count(times, "time"),
                 errors.stream().collect(Collectors.joining("\", \"", "\"", "\"")),
                 over
-                    ? "A later command of that kind succeeded."
+                    ? "Later output shows that this has ended."
                     : "No later command of that kind succeeded.");
     Problem problem =
         Problem.of(

@@ -1,5 +1,7 @@
 package org.etcdbench.core.diagnosis.internal.evidence;
 
+import com.google.common.base.Splitter;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -65,7 +67,8 @@ enum CommandKind {
           Pattern.compile(
               "This node has joined the cluster.*|Your Kubernetes control-plane has initialized.*|\\[upgrade\\S*\\] SUCCESS!.*"));
 
-  private static final Pattern WRITTEN = Pattern.compile("OK|SUCCESS|FAILURE|\\d+");
+  private static final Pattern WRITTEN = Pattern.compile("OK|SUCCESS|FAILURE");
+  private static final Pattern DELETED = Pattern.compile("\\d+");
   private static final Pattern LISTED =
       Pattern.compile("(?:NAME|NAMESPACE|Name:|apiVersion:) .*|No resources found.*|ok|/\\S*");
 
@@ -83,8 +86,15 @@ enum CommandKind {
   static Optional<CommandKind> of(Prompt prompt) {
     String command = prompt.command();
     if (prompt.isEtcdctl()) {
-      Matcher word = OF_ETCDCTL.matcher(command);
-      return Optional.of(word.find(command.indexOf("etcdctl")) ? named(word) : OTHER);
+      // any command of a chain may have failed, so the one that needs most decides
+      return Splitter.on("etcdctl")
+          .splitToStream(command)
+          .skip(1)
+          .map(CommandKind::ofArguments)
+          .filter(kind -> kind != OTHER)
+          .min(
+              Comparator.comparing((CommandKind kind) -> kind == QUERY).thenComparing(kind -> kind))
+          .or(() -> Optional.of(OTHER));
     }
     if (prompt.has("kubeadm ")) {
       return Optional.of(KUBEADM);
@@ -95,9 +105,9 @@ enum CommandKind {
         : Optional.empty();
   }
 
-  /** The kind of a command that may be an alias of etcdctl. */
-  static CommandKind ofAlias(Prompt prompt) {
-    Matcher word = OF_ETCDCTL.matcher(prompt.command());
+  /** The kind that the arguments of etcdctl, or of an alias of it, show. */
+  static CommandKind ofArguments(String arguments) {
+    Matcher word = OF_ETCDCTL.matcher(arguments);
     return word.find() ? named(word) : OTHER;
   }
 
@@ -112,7 +122,9 @@ enum CommandKind {
   Optional<CommandKind> successIn(String line, Prompt prompt) {
     boolean json = line.startsWith("{\"header\":");
     boolean unprompted = prompt.command().isEmpty();
-    if ((this == WRITE && (json || WRITTEN.matcher(line).matches()))
+    // the number may also be an exit code
+    boolean deleted = prompt.hasWord("del") && !prompt.has("$?") && DELETED.matcher(line).matches();
+    if ((this == WRITE && (json || deleted || WRITTEN.matcher(line).matches()))
         || (unprompted && line.equals("OK"))) {
       return Optional.of(WRITE);
     }

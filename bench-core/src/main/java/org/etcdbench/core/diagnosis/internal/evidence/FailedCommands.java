@@ -82,7 +82,7 @@ final class FailedCommands {
     commands++;
     prompt = next;
     known = CommandKind.of(next);
-    kind = known.orElseGet(() -> CommandKind.ofAlias(next));
+    kind = known.orElseGet(() -> CommandKind.ofArguments(next.command()));
     silent = next.isEtcdctl();
     afterRetry = false;
     hasFailedRow = false;
