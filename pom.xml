@@ -70,26 +70,27 @@
 
     <prometheus.version>1.10.0</prometheus.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <grpc.version>1.84.0</grpc.version>
+    <grpc.version>1.84.3</grpc.version>
     <netty.version>4.2.21.Final</netty.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <vertx.version>5.1.10</vertx.version>
+    <guava.version>33.8.0-jre</guava.version>
     <protobuf.version>3.25.9</protobuf.version>
     <errorprone-annotations.version>2.50.0</errorprone-annotations.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-math3.version>3.6.1</commons-math3.version>
-    <jte.version>3.2.4</jte.version>
+    <jte.version>3.2.5</jte.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.22.4</jackson.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <axe.version>4.11.1</axe.version>
     <archunit.version>1.5.0</archunit.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -146,6 +147,18 @@
         <groupId>org.etcdbench</groupId>
         <artifactId>bench-cli</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <!-- a later patch release than jetcd declares; without Jackson 3, as for jetcd -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- resolves version conflicts between dependencies -->
       <dependency>
