@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Sourced by the benchmark scripts: selects the Java runtime, and rebuilds outdated benchmarks.
 home=$(cd -- "$(dirname -- "$0")/.." && pwd)
 jar=$home/bench-jmh/target/bench-jmh.jar

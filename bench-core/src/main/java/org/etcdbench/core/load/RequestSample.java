@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.SplitMix64;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,10 +49,10 @@ final class RequestSample {
     if (index < size) {
       first.set(index, new Entry(dueNs, responseNs, timedOut, kind, member));
     }
-    long hash = hash(dueNs);
+    long hash = SplitMix64.mix(dueNs);
     int bucket = Math.floorMod(hash, size);
     Entry kept = buckets.get(bucket);
-    while (kept == null || hash < hash(kept.dueNs())) {
+    while (kept == null || hash < SplitMix64.mix(kept.dueNs())) {
       buckets.compareAndSet(bucket, kept, new Entry(dueNs, responseNs, timedOut, kind, member));
       kept = buckets.get(bucket);
     }
@@ -64,12 +65,5 @@ final class RequestSample {
         .filter(Objects::nonNull)
         .sorted(Comparator.comparingLong(Entry::dueNs))
         .toList();
-  }
-
-  /** The finalizer of SplitMix64 (Steele, Lea and Flood 2014). */
-  private static long hash(long value) {
-    long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
-    mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
-    return mixed ^ (mixed >>> 31);
   }
 }

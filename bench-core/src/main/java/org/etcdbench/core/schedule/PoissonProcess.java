@@ -36,7 +36,7 @@ final class PoissonProcess {
 
   PoissonProcess(long seed) {
     this.seed = seed;
-    SplitMix random = new SplitMix();
+    Variates random = new Variates();
     doublings[0] = random.at(seed, DOUBLING, 0).gamma(BLOCK);
     for (int k = 0; k < LEVELS; k++) {
       double added = random.at(seed, DOUBLING, k + 1).gamma(arrivals(k));
@@ -62,12 +62,12 @@ final class PoissonProcess {
   /** Returns the time of the arrival with this 0-based index. The first also follows a gap. */
   double arrival(long index) {
     double[] times = new double[BLOCK];
-    fill(block(index), times, new SplitMix());
+    fill(block(index), times, new Variates());
     return times[inBlock(index)];
   }
 
   /** Fills {@code times} with a block's arrivals, using {@code random} as scratch state. */
-  void fill(long block, double[] times, SplitMix random) {
+  void fill(long block, double[] times, Variates random) {
     double begin = begin(block, random);
     double end = begin(block + 1, random);
     random.at(seed, GAPS, block);
@@ -83,7 +83,7 @@ final class PoissonProcess {
   }
 
   /** The time at which a block begins, that is, of the last arrival before it. */
-  private double begin(long block, SplitMix random) {
+  private double begin(long block, Variates random) {
     if (block == 0) {
       return 0;
     }
@@ -105,7 +105,7 @@ final class PoissonProcess {
   }
 
   /** Returns the time at which half of the 2ˡᵉᵛᵉˡ blocks starting at {@code first} have ended. */
-  private double middle(double low, double high, long first, int level, SplitMix random) {
+  private double middle(double low, double high, long first, int level, Variates random) {
     return between(low, high, random.at(seed, level, first).beta(arrivals(level - 1)));
   }
 
@@ -126,7 +126,7 @@ final class PoissonProcess {
     if (level > LEVELS) {
       return Schedule.MAX_REQUESTS;
     }
-    SplitMix random = new SplitMix();
+    Variates random = new Variates();
     long block = level == 0 ? 0 : lastBegun(level - 1, early, random);
     double[] times = new double[BLOCK];
     fill(block, times, random);
@@ -134,7 +134,7 @@ final class PoissonProcess {
   }
 
   /** Finds the last block in [2^top, 2^(top+1)) whose start time satisfies {@code early}. */
-  private long lastBegun(int top, DoublePredicate early, SplitMix random) {
+  private long lastBegun(int top, DoublePredicate early, Variates random) {
     long first = 1L << top;
     double low = doublings[top];
     double high = doublings[top + 1];

@@ -39,7 +39,7 @@ final class PoissonTimes implements DueTimes {
 
   /** Generates arrivals one block at a time. */
   private final class BlockCursor extends IndexCursor {
-    private final SplitMix random = new SplitMix();
+    private final Variates random = new Variates();
     private final double[] times = new double[PoissonProcess.BLOCK];
     private long block = -1;
 

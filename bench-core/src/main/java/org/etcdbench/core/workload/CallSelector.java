@@ -3,6 +3,7 @@ package org.etcdbench.core.workload;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.etcdbench.core.internal.SplitMix64;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Mix;
@@ -45,7 +46,7 @@ final class CallSelector {
   /** Returns the index of the mix call to use for a request. */
   int kindAt(long index, int phase) {
     double[] ends = upTo[phase];
-    long bits = random ? Randoms.at(~seed, index) : seed + index * GOLDEN;
+    long bits = random ? SplitMix64.at(~seed, index) : seed + index * GOLDEN;
     double at = (bits >>> (Long.SIZE - FRACTION_BITS)) / (double) (1L << FRACTION_BITS);
     int kind = 0;
     while (at >= ends[kind]) {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
 import org.etcdbench.core.internal.RangeEnd;
+import org.etcdbench.core.internal.SplitMix64;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.core.scenario.KeyOrder;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,7 @@ public final class Keys {
   public long numberFor(long requestIndex) {
     return switch (data.keyOrder()) {
       case SEQUENTIAL -> requestIndex % data.keySpace();
-      case UNIFORM -> Randoms.below(data.keySpace(), data.seed(), requestIndex);
+      case UNIFORM -> SplitMix64.below(data.keySpace(), data.seed(), requestIndex);
       case LATEST ->
           Math.floorMod(
               requestIndex - Objects.requireNonNull(zipf).rank(data.seed(), requestIndex),
@@ -81,8 +82,8 @@ public final class Keys {
   private long hot(long requestIndex) {
     long count = Math.max(1, data.keySpace() / HOT_PART);
     boolean cold =
-        Randoms.below(HOT_PART, data.seed(), requestIndex) == 0 && count < data.keySpace();
-    long at = Randoms.at(~data.seed(), requestIndex) >>> 1;
+        SplitMix64.below(HOT_PART, data.seed(), requestIndex) == 0 && count < data.keySpace();
+    long at = SplitMix64.at(~data.seed(), requestIndex) >>> 1;
     return cold ? count + at % (data.keySpace() - count) : at % count;
   }
 
@@ -125,7 +126,7 @@ public final class Keys {
     long[] chosen = new long[buffer.length / lengthBytes()];
     for (int count = 0; count < chosen.length; count++) {
       long highest = data.keySpace() - chosen.length + count;
-      long drawn = Randoms.below(highest + 1, data.seed(), requestIndex * chosen.length + count);
+      long drawn = SplitMix64.below(highest + 1, data.seed(), requestIndex * chosen.length + count);
       int found = 0;
       while (found < count && chosen[found] != drawn) {
         found++;

@@ -2,6 +2,7 @@ package org.etcdbench.core.workload;
 
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.SplitMix64;
 import org.etcdbench.core.scenario.Data;
 
 /**
@@ -49,7 +50,7 @@ public final class Values {
 
   /** Returns the index into {@code lengths} for a request. */
   int lengthAt(long requestIndex) {
-    return lengths.length == 1 ? 0 : (int) Randoms.below(lengths.length, seed + 1, requestIndex);
+    return lengths.length == 1 ? 0 : (int) SplitMix64.below(lengths.length, seed + 1, requestIndex);
   }
 
   /** A buffer for the value of the request with this index. */
@@ -59,7 +60,7 @@ public final class Values {
 
   /** Fills the buffer with the value of the request with this index. */
   public void write(long requestIndex, byte[] value) {
-    int offset = (int) Randoms.below(OFFSETS, seed, requestIndex);
+    int offset = (int) SplitMix64.below(OFFSETS, seed, requestIndex);
     System.arraycopy(pool, offset, value, 0, value.length);
   }
 }

@@ -1,5 +1,7 @@
 package org.etcdbench.core.workload;
 
+import org.etcdbench.core.internal.SplitMix64;
+
 /**
  * Generates Zipf-distributed numbers from a seed and an index. Uses rejection-inversion, which
  * needs no table and rarely retries (W. Hörmann, G. Derflinger, "Rejection-inversion to generate
@@ -33,10 +35,10 @@ final class Zipf {
 
   /** Returns a rank in 1..count, where 1 is the most frequent. */
   long rank(long seed, long index) {
-    long draws = Randoms.at(seed, index);
+    long draws = SplitMix64.at(seed, index);
     for (long attempt = 0; ; attempt++) {
       double fraction =
-          (Randoms.at(draws, attempt) >>> (Long.SIZE - FRACTION_BITS))
+          (SplitMix64.at(draws, attempt) >>> (Long.SIZE - FRACTION_BITS))
               / (double) (1L << FRACTION_BITS);
       double area = last + fraction * (first - last);
       double x = inverse(area);

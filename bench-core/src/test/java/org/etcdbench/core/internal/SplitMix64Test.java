@@ -1,18 +1,18 @@
-package org.etcdbench.core.workload;
+package org.etcdbench.core.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class RandomsTest {
+class SplitMix64Test {
 
   @Test
   void matchesTheJdkSplitMix64() {
     SplittableRandom library = new SplittableRandom(-42);
 
     for (int i = 0; i < 1000; i++) {
-      assertThat(Randoms.at(-42, i)).isEqualTo(library.nextLong());
+      assertThat(SplitMix64.at(-42, i)).isEqualTo(library.nextLong());
     }
   }
 }

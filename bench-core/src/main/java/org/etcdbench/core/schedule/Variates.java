@@ -1,33 +1,28 @@
 package org.etcdbench.core.schedule;
 
+import org.etcdbench.core.internal.SplitMix64;
+
 /**
- * A random number generator that can be reseeded without allocating: SplitMix64 (Steele, Lea,
- * Flood, "Fast splittable pseudorandom number generators", OOPSLA 2014).
+ * Draws random variates from a stream that can be reseeded without allocating.
  *
  * <p>Uses {@link StrictMath}, so that results are identical on all machines. Not thread-safe.
  */
-final class SplitMix {
-  private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
+final class Variates {
   private static final double UNIT = 0x1.0p-53;
 
-  private long state;
+  private long stream;
+  private long drawn;
 
   /** Selects the stream identified by a seed, a kind of draw and a position. */
-  SplitMix at(long seed, int kind, long position) {
-    state = mix(mix(seed + (kind + 1) * GOLDEN_GAMMA) + (position + 1) * GOLDEN_GAMMA);
+  Variates at(long seed, int kind, long position) {
+    stream = SplitMix64.at(SplitMix64.at(seed, kind), position);
+    drawn = 0;
     return this;
-  }
-
-  private static long mix(long value) {
-    long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-    z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-    return z ^ (z >>> 31);
   }
 
   /** Uniform in the open interval (0, 1). */
   double uniform() {
-    state += GOLDEN_GAMMA;
-    return ((mix(state) >>> 11) + 0.5) * UNIT;
+    return ((SplitMix64.at(stream, drawn++) >>> 11) + 0.5) * UNIT;
   }
 
   /** Exponential with mean 1, above 0. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SplitMixTest {
+class VariatesTest {
   private static final int DRAWS = 50_000;
   private static final double KOLMOGOROV_BOUND = 1.95;
 
@@ -19,7 +19,7 @@ class SplitMixTest {
 
   @Test
   void drawsUniformly() {
-    SplitMix random = new SplitMix().at(1, 2, 3);
+    Variates random = new Variates().at(1, 2, 3);
 
     assertThat(Statistics.kolmogorov(draws(random::uniform), x -> x)).isLessThan(KOLMOGOROV_BOUND);
   }
@@ -28,7 +28,7 @@ class SplitMixTest {
   void drawsUniformlyOverPlacesToo() {
     double[] firsts = new double[DRAWS];
     for (int i = 0; i < DRAWS; i++) {
-      firsts[i] = new SplitMix().at(7, 1, i).uniform();
+      firsts[i] = new Variates().at(7, 1, i).uniform();
     }
 
     assertThat(Statistics.kolmogorov(firsts, x -> x)).isLessThan(KOLMOGOROV_BOUND);
@@ -37,7 +37,7 @@ class SplitMixTest {
 
   @Test
   void drawsGammaOfShapeOneAsExponential() {
-    SplitMix random = new SplitMix().at(1, 2, 3);
+    Variates random = new Variates().at(1, 2, 3);
 
     assertThat(Statistics.kolmogorov(draws(() -> random.gamma(1)), Statistics::exponential))
         .isLessThan(KOLMOGOROV_BOUND);
@@ -45,7 +45,7 @@ class SplitMixTest {
 
   @Test
   void drawsGammaOfShapeThree() {
-    SplitMix random = new SplitMix().at(1, 2, 4);
+    Variates random = new Variates().at(1, 2, 4);
 
     // The third arrival is later than x if fewer than three arrivals occur by x.
     assertThat(
@@ -56,7 +56,7 @@ class SplitMixTest {
 
   @Test
   void drawsBetaOfShapeOneUniformly() {
-    SplitMix random = new SplitMix().at(1, 2, 3);
+    Variates random = new Variates().at(1, 2, 3);
 
     assertThat(Statistics.kolmogorov(draws(() -> random.beta(1)), x -> x))
         .isLessThan(KOLMOGOROV_BOUND);
@@ -65,7 +65,7 @@ class SplitMixTest {
   @ParameterizedTest
   @ValueSource(doubles = {256, 1 << 20, 1L << 49})
   void drawsGammaAndBetaOfLargeShapes(double shape) {
-    SplitMix random = new SplitMix().at(5, 2, 3);
+    Variates random = new Variates().at(5, 2, 3);
     double[] gamma = draws(() -> (random.gamma(shape) - shape) / Math.sqrt(shape));
     double[] beta = draws(() -> (random.beta(shape) - 0.5) * Math.sqrt(8 * shape + 4));
 
