@@ -45,11 +45,14 @@ record ProgramHints(List<String> userTexts) {
           Map.entry("--ssh-config", "sshConfig(file)"),
           Map.entry("--stop-if", "set(\"stop-if\", limit)"));
 
-  /** The groups are a key and its values, or else an option and any number or limit after it. */
+  /**
+   * The groups are a key and its values, or else an option and any number, version or limit after
+   * it.
+   */
   private static final Pattern OPTION =
       Pattern.compile(
           "(?<![\\w-])(?:-p\\s+([\\w.-]*\\w)=(\\S*[^\\s.,:;])"
-              + "|(--[a-z-]+)(?:\\s+(\\d+(?![\\w%]|\\.\\d)|never\\b|'[^']*'))?)");
+              + "|(--[a-z-]+)(?:\\s+(\\d+\\.\\d+\\.\\d+|\\d+(?![\\w%]|\\.\\d)|never\\b|'[^']*'))?)");
 
   /** The placeholder for the last argument of a method. */
   private static final Pattern ARGUMENT = Pattern.compile("\\w+(?=\\)$)");

@@ -17,6 +17,9 @@ public final class DatabaseChecks {
   /** Introduced in 3.5.16, and fixed in 3.5.19 (etcd's CHANGELOG-3.5.md). */
   private static final Pattern WITHOUT_PAUSE = Pattern.compile("3\\.5\\.1[678]");
 
+  /** The version that other compacting tests use by default, so it is often in the cache. */
+  private static final String WITH_PAUSE = "3.5.30";
+
   /** Fixed in 3.5.22 and 3.6.0. */
   private static final Pattern OMITS_BATCHES =
       Pattern.compile("3\\.4\\.\\d+|3\\.5\\.(1?\\d|2[01])");
@@ -58,6 +61,15 @@ public final class DatabaseChecks {
 
   /** The known faults of these members' versions, for a run in which they compacted. */
   public static List<Finding> compaction(ClusterSnapshot cluster) {
+    return compaction(cluster, false);
+  }
+
+  /**
+   * Like {@link #compaction(ClusterSnapshot)}.
+   *
+   * @param managed whether the run started the members, so that an option selects their version
+   */
+  public static List<Finding> compaction(ClusterSnapshot cluster, boolean managed) {
     List<Finding> findings = new ArrayList<>();
     for (String version :
         cluster.answered().stream().map(MemberStatus::version).distinct().toList()) {
@@ -67,7 +79,8 @@ public final class DatabaseChecks {
                 Finding.Code.COMPACTION_BUG,
                 "etcd "
                     + version
-                    + " compacted during the measurement, and has a bug that can delay requests then (etcd#19406, fixed in 3.5.19)"));
+                    + " compacted during the measurement, and has a bug that can delay requests then (etcd#19406, fixed in 3.5.19)"
+                    + (managed ? "; to avoid it, use --etcd-version " + WITH_PAUSE : "")));
       }
       if (OMITS_BATCHES.matcher(version).matches()) {
         findings.add(

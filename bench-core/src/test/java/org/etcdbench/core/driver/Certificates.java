@@ -14,12 +14,13 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.access.Tls;
 import org.etcdbench.core.access.TlsMaterial;
 
 /** A certificate of a server on this machine, made by the JDK's keytool. */
-final class Certificates {
+public final class Certificates {
   private static final String PASSWORD = "for-a-test-only";
 
   private static Certificates shared;
@@ -27,7 +28,7 @@ final class Certificates {
   private final KeyStore store;
 
   /** Creates the certificate once, on first use, because keytool takes a second. */
-  static synchronized Certificates shared() throws Exception {
+  public static synchronized Certificates shared() throws Exception {
     if (shared == null) {
       Path dir = Files.createTempDirectory("certificates");
       try {
@@ -71,12 +72,23 @@ final class Certificates {
 
   /** A server context that presents the certificate. */
   SslContext server(ApplicationProtocolConfig protocols) throws Exception {
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-    keys.init(store, PASSWORD.toCharArray());
-    return SslContextBuilder.forServer(keys)
+    return SslContextBuilder.forServer(keys())
         .sslProvider(SslProvider.JDK)
         .applicationProtocolConfig(protocols)
         .build();
+  }
+
+  /** A context that presents the certificate, for the JDK's own servers. */
+  public SSLContext jdkServer() throws Exception {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys().getKeyManagers(), null, null);
+    return context;
+  }
+
+  private KeyManagerFactory keys() throws Exception {
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(store, PASSWORD.toCharArray());
+    return keys;
   }
 
   /** Client TLS material that trusts the certificate. */

@@ -3,9 +3,11 @@ package org.etcdbench.core.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,5 +39,13 @@ class DatabaseChecksTest {
 
     assertThat(codes.contains(Finding.Code.COMPACTION_BUG)).isEqualTo(delaysRequests);
     assertThat(codes.contains(Finding.Code.COMPACTION_PAUSES_INCOMPLETE)).isEqualTo(omitsPauses);
+  }
+
+  @Test
+  void offersTheVersionForCompactingTestsOnlyForManagedMembers() {
+    assertThat(DatabaseChecks.compaction(cluster("3.5.16"), true).get(0).message())
+        .contains("--etcd-version " + EtcdBinaries.COMPACTING_VERSION);
+    assertThat(DatabaseChecks.compaction(cluster("3.5.16"), false).get(0).message())
+        .doesNotContain("--etcd-version");
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.google.common.base.Throwables;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,6 +14,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -67,7 +69,8 @@ final class Downloads {
         }
       } catch (ExecutionException e) {
         if (last || e.getCause() instanceof HttpTimeoutException) {
-          throw new UnavailableException(source + " cannot be fetched: " + e.getCause(), e);
+          throw new UnavailableException(
+              source + " cannot be fetched: " + e.getCause() + trustAdvice(e), e);
         }
       } catch (TimeoutException e) {
         throw new UnavailableException(
@@ -76,6 +79,15 @@ final class Downloads {
         answer.cancel(true);
       }
     }
+  }
+
+  /** Java ignores SSL_CERT_FILE and the other variables that give curl a private CA. */
+  private static String trustAdvice(ExecutionException failure) {
+    return Throwables.getCausalChain(failure).stream()
+            .anyMatch(CertificateException.class::isInstance)
+        ? "; if your network uses a private CA, add it to Java's trust store, as"
+            + " docs/guides/install.md describes"
+        : "";
   }
 
   private static <T> T body(HttpResponse<T> response, String source) throws UnavailableException {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.etcdbench.core.driver.Certificates;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,8 +98,23 @@ class DownloadsTest {
 
       assertThatThrownBy(
               () -> fetch(secure, Map.of("HTTPS_PROXY", "127.0.0.1:" + tunnel.getLocalPort())))
-          .hasMessageContainingAll("(HTTPS_PROXY)", "403");
+          .hasMessageContainingAll("(HTTPS_PROXY)", "403")
+          .hasMessageNotContaining("trust store");
       assertThat(request.get()).isEqualTo("CONNECT " + address(server) + " HTTP/1.1");
+    }
+  }
+
+  @Test
+  void namesTheTrustStoreIfTheServerHasAPrivateCa() throws Exception {
+    HttpsServer secure = HttpsServer.create(ANY_PORT, 0);
+    secure.setHttpsConfigurator(new HttpsConfigurator(Certificates.shared().jdkServer()));
+    secure.start();
+    try {
+      assertThatThrownBy(() -> fetch(URI.create("https://" + address(secure) + "/file"), Map.of()))
+          .isInstanceOf(UnavailableException.class)
+          .hasMessageContaining("trust store");
+    } finally {
+      secure.stop(0);
     }
   }
 

@@ -262,7 +262,7 @@ public final class DisturbedRun {
         StoragePhases phases = new StoragePhases(impacts, loads.logs());
         storage = changes.kind().storageRuns(() -> List.of(storageRun(before, phases, sampler)));
       }
-      findings.addAll(ofDatabase(before, impacts, sampler));
+      findings.addAll(ofDatabase(before, cluster.managed(), impacts, sampler));
       trouble.map(ClusterFindings::of).ifPresent(findings::add);
       findings.addAll(unobserved(timeline));
       rows =
@@ -319,7 +319,7 @@ public final class DisturbedRun {
   }
 
   private List<Finding> ofDatabase(
-      ClusterSnapshot before, StepImpacts impacts, MemberSampler sampler) {
+      ClusterSnapshot before, boolean managed, StepImpacts impacts, MemberSampler sampler) {
     boolean compacted =
         DatabaseChecks.compacted(sampler.metrics())
             || impacts.steps().stream()
@@ -327,7 +327,7 @@ public final class DisturbedRun {
                 .anyMatch(work -> work.kind() == StorageRun.Kind.COMPACTION);
     return Stream.concat(
             DatabaseChecks.size(plan.scenarios().get(0), before).stream(),
-            compacted ? DatabaseChecks.compaction(before).stream() : Stream.empty())
+            compacted ? DatabaseChecks.compaction(before, managed).stream() : Stream.empty())
         .toList();
   }
 

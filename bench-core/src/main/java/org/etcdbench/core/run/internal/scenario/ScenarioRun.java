@@ -200,7 +200,7 @@ final class ScenarioRun {
     }
     Observations observed = observation.observations().orElse(null);
     if (observed != null && DatabaseChecks.compacted(observed.members())) {
-      findings.addAll(DatabaseChecks.compaction(before));
+      findings.addAll(DatabaseChecks.compaction(before, cluster.managed()));
     }
     // another port would not remove the driver's own work
     if (observed != null && DriverOverhead.of(scenario, iterations).isEmpty()) {
