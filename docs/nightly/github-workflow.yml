@@ -1,13 +1,26 @@
-# The runner needs Maven 3.8 or newer, which setup-java does not install. It keeps the results in
-# ~/etcd-bench/results, so back that directory up.
+# Builds etcd from your repository, measures it, and compares the result with earlier nights.
 #
-# Copy this file to .github/workflows/, set runs-on, and create the branch for the charts:
+# 1. Install etcd-bench on the runner, and whatever your build needs. The job keeps the results in
+#    ~/etcd-bench/results, so back that directory up.
+# 2. Copy this file to .github/workflows/ in your repository, and set env and runs-on.
+# 3. Create the branch for the charts:
 #
-#   git switch --orphan gh-pages
-#   git commit --allow-empty -m "Create the charts branch"
-#   git push origin gh-pages
-#   git switch -
+#      git switch --orphan gh-pages
+#      git commit --allow-empty -m "Create the charts branch"
+#      git push origin gh-pages
+#      git switch -
 name: etcd-bench nightly
+
+env:
+  # The launcher on the runner.
+  BENCH: /opt/etcd-bench/etcd-bench
+  # The options that select the etcd under test: --etcd PATH, --etcd-version VERSION, or
+  # --endpoints URL,... with the profile writes.
+  UNDER_TEST: --etcd bin/etcd
+  # The command that creates that binary; "" if there is nothing to build.
+  BUILD: make build
+  PROFILE: cluster-size
+  RUN_OPTIONS: --runs 7
 
 on:
   schedule:
@@ -33,15 +46,22 @@ jobs:
           distribution: temurin
           java-version: "17"
 
-      - name: Measure
+      - name: Build
         run: |
           rm -rf tonight gate.xml action
-          ./etcd-bench run cluster-size --runs 7 --out tonight
+          sh -c "$BUILD"
+
+      - name: Measure
+        id: measure
+        run: |
+          # The options are unquoted so that they split into words.
+          # shellcheck disable=SC2086
+          "$BENCH" run "$PROFILE" $UNDER_TEST $RUN_OPTIONS --out tonight
 
       # Save invalid and interrupted results too, because their reports explain what happened.
       # The workspace is wiped and caches are evicted, so the history is kept outside both.
       - name: Save the result
-        if: always()
+        if: always() && steps.measure.outcome != 'skipped'
         run: |
           results=$HOME/etcd-bench/results
           result=$(readlink tonight/latest)
@@ -50,17 +70,18 @@ jobs:
           echo "RESULTS=$results" >>"$GITHUB_ENV"
           echo "RESULT=tonight/$result" >>"$GITHUB_ENV"
 
+      # A regression or an invalid result fails the job. A night without a decision gets a warning.
       - name: Decide
         run: |
-          # The first five results establish the baseline.
-          nights=$(find -H "$RESULTS" -mindepth 2 -maxdepth 2 -name run.json | wc -l)
-          if [ "$nights" -gt 5 ]; then
-            ./etcd-bench gate --baseline "$RESULTS" --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" --benchmark-action action "$RESULT"
-          else
-            message="Not checked: $RESULTS has $nights of 5 baseline results. If it had more, restore them."
-            echo "::warning::$message"
-            echo "$message" >>"$GITHUB_STEP_SUMMARY"
-          fi
+          code=0
+          "$BENCH" gate --baseline "$RESULTS" --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" --benchmark-action action "$RESULT" || code=$?
+          case $code in
+            11) message="Too little data for a decision (exit code 11). A baseline needs five results." ;;
+            12) message="No comparable baseline in $RESULTS (exit code 12)." ;;
+            *) exit "$code" ;;
+          esac
+          echo "::warning title=Not checked for a regression::$message"
+          printf '\n> [!WARNING]\n> Not checked for a regression. %s\n' "$message" >>"$GITHUB_STEP_SUMMARY"
 
       - uses: actions/upload-artifact@v7
         if: always() && env.RESULT != ''

@@ -2,21 +2,25 @@
 # Runs a profile, compares the result with the last ten, and reports the decision by mail and exit
 # code. The first five results only establish the baseline. Example crontab entry:
 #
-#   30 2 * * *  MAIL_TO=team@example.org /opt/etcd-bench/docs/nightly/nightly.sh
+#   30 2 * * *  UNDER_TEST='--etcd /opt/mine/etcd' MAIL_TO=team@example.org /opt/etcd-bench/docs/nightly/nightly.sh
 #
 # These variables change the defaults below:
 #
+#   BENCH                      the launcher
+#   UNDER_TEST                 the options that select the etcd under test: --etcd PATH,
+#                              --etcd-version VERSION, or --endpoints URL,... with the profile
+#                              writes. Without them, the job measures a stock release of etcd.
 #   PROFILE                    the profile to run
 #   RESULTS, REPORTS           the directories for the results and for the latest report
 #   RUN_OPTIONS, GATE_OPTIONS  additional options
 #   MAIL_TO                    the recipient of notifications, which need `mail`
-#   BENCH                      the launcher
 set -u
 
+BENCH=${BENCH:-$(dirname "$(readlink -f "$0")")/../../etcd-bench}
+UNDER_TEST=${UNDER_TEST:-}
+PROFILE=${PROFILE:-cluster-size}
 # Service managers may not set HOME.
 export HOME="${HOME:-$(getent passwd "$(id -u)" | cut -d : -f 6)}"
-BENCH=${BENCH:-$(dirname "$(readlink -f "$0")")/../../etcd-bench}
-PROFILE=${PROFILE:-cluster-size}
 RESULTS=${RESULTS:-$HOME/etcd-bench/results}
 REPORTS=${REPORTS:-$HOME/etcd-bench/reports}
 RUN_OPTIONS=${RUN_OPTIONS:---runs 7}
@@ -51,7 +55,7 @@ fi
 
 # The options are unquoted so that they split into words.
 # shellcheck disable=SC2086
-"$BENCH" run "$PROFILE" --out "$RESULTS" $RUN_OPTIONS >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
+"$BENCH" run "$PROFILE" $UNDER_TEST --out "$RESULTS" $RUN_OPTIONS >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
 code=$?
 case $code in
   0) ;;

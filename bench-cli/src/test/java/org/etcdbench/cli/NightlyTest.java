@@ -29,34 +29,99 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that the CI examples in docs/nightly/ use valid commands and shell syntax. */
 class NightlyTest {
   private static final Path NIGHTLY = Repo.root().resolve("docs").resolve("nightly");
   private static final int NIGHTS_BEFORE = 5;
   private static final Pattern SH = Pattern.compile("(?s)'''(.*?)'''|sh '([^'\n]*)'");
-  private static final Pattern OURS = Pattern.compile("\\./etcd-bench (?<args>.*)");
+  private static final Pattern OURS = Pattern.compile("\"\\$BENCH\" (?<args>[^|]*).*");
+  private static final Pattern VARIABLE = Pattern.compile("\\$(\\w+)");
+  private static final Pattern JENKINS_VARIABLE = Pattern.compile("(\\w+) = '(.*)'\n");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
   @TempDir private Path directory;
 
   @Test
   void theWorkflowRunsOurCommands() throws IOException {
-    JsonNode workflow = new YAMLMapper().readTree(NIGHTLY.resolve("github-workflow.yml").toFile());
-    List<String> scripts = workflow.findValuesAsText("run");
+    List<String> scripts = workflow().findValuesAsText("run");
+    Map<String, String> variables = new HashMap<>();
+    workflow().get("env").forEachEntry((name, value) -> variables.put(name, value.asText()));
 
-    assertThat(scripts).hasSize(3);
-    assertThat(commands(scripts)).hasSize(2).allSatisfy(NightlyTest::parses);
+    assertThat(scripts).hasSize(4);
+    assertMeasuresOwnBuild(commands(scripts, variables));
     assertThat(scripts).allSatisfy(script -> assertThat(shellAccepts(script)).isTrue());
   }
 
   @Test
   void theJenkinsfileRunsOurCommands() throws IOException {
     List<String> scripts = jenkinsScripts();
+    Map<String, String> variables = new HashMap<>();
+    JENKINS_VARIABLE
+        .matcher(Files.readString(NIGHTLY.resolve("Jenkinsfile")))
+        .results()
+        .forEach(found -> variables.put(found.group(1), found.group(2)));
 
-    assertThat(scripts).hasSize(3);
-    assertThat(commands(scripts)).hasSize(2).allSatisfy(NightlyTest::parses);
+    assertThat(scripts).hasSize(4);
+    assertMeasuresOwnBuild(commands(scripts, variables));
     assertThat(scripts).allSatisfy(script -> assertThat(shellAccepts(script)).isTrue());
+  }
+
+  private static void assertMeasuresOwnBuild(List<String> commands) {
+    assertThat(commands).hasSize(2).allSatisfy(NightlyTest::parses);
+    assertThat(commands.get(0)).startsWith("run ").contains("--etcd bin/etcd");
+  }
+
+  private static JsonNode workflow() throws IOException {
+    return new YAMLMapper().readTree(NIGHTLY.resolve("github-workflow.yml").toFile());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, false",
+    "2, 2, false",
+    "10, 10, false",
+    "11, 0, true",
+    "12, 0, true",
+    "13, 13, false"
+  })
+  void theWorkflowWarnsOnlyIfGateCannotDecide(int gateCode, int stepCode, boolean warns)
+      throws Exception {
+    String decide = workflow().findValuesAsText("run").get(3);
+    Map<String, String> variables =
+        Map.of("BENCH", launcher("exit " + gateCode), "GITHUB_STEP_SUMMARY", "summary.md");
+
+    assertThat(shell("exec >log; : >summary.md\n" + decide, variables)).isEqualTo(stepCode);
+    assertThat(Files.readString(directory.resolve("log")).startsWith("::warning "))
+        .isEqualTo(warns);
+    assertThat(Files.readString(directory.resolve("summary.md")).contains("[!WARNING]"))
+        .isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', run cluster-size --out results --runs 7",
+    "--etcd bin/etcd, run cluster-size --etcd bin/etcd --out results --runs 7"
+  })
+  @EnabledOnOs(OS.LINUX)
+  void theScriptMeasuresTheEtcdUnderTest(String underTest, String command) throws Exception {
+    Map<String, String> variables =
+        Map.of(
+            "SCRIPT",
+            NIGHTLY.resolve("nightly.sh").toString(),
+            "BENCH",
+            launcher("echo \"$@\""),
+            "UNDER_TEST",
+            underTest,
+            "RESULTS",
+            "results",
+            "REPORTS",
+            "reports");
+
+    assertThat(shell("unset PROFILE RUN_OPTIONS; sh \"$SCRIPT\"", variables)).isZero();
+    assertThat(directory.resolve("reports/last.txt")).hasContent(command);
   }
 
   private static List<String> jenkinsScripts() throws IOException {
@@ -70,13 +135,11 @@ class NightlyTest {
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
   @QuickSystemTest
   void theWorkflowKeepsItsHistoryOutsideTheWorkspaceAndWarnsUntilItCanDecide() throws Exception {
-    bench();
     Path history = directory.resolve("home/etcd-bench/results");
     tonight(1);
     workflowNight();
 
-    assertThat(directory.resolve("gate.xml")).doesNotExist();
-    assertThat(directory.resolve("summary.md")).content().contains("1 of 5");
+    assertThat(directory.resolve("summary.md")).content().contains("exit code 12");
 
     for (int night = 2; night <= NIGHTS_BEFORE; night++) {
       KeptResults.keep(history, night(night), result());
@@ -87,7 +150,8 @@ class NightlyTest {
     assertThat(Files.readString(directory.resolve("gate.xml")))
         .contains(last.getFileName().toString());
     assertThat(Files.readString(directory.resolve("summary.md")))
-        .contains("with 5 results since 20260101T020000Z-quick");
+        .contains("with 5 results since 20260101T020000Z-quick")
+        .doesNotContain("[!WARNING]");
     assertThat(directory.resolve("action/benchmark-action-bigger.json")).exists();
   }
 
@@ -103,15 +167,15 @@ class NightlyTest {
 
   /** Runs the workflow steps after the measurement, passing variables between them. */
   private void workflowNight() throws IOException, InterruptedException {
-    JsonNode workflow = new YAMLMapper().readTree(NIGHTLY.resolve("github-workflow.yml").toFile());
-    List<String> scripts = workflow.findValuesAsText("run");
-    Path environment = directory.resolve("environment");
-    Files.writeString(environment, "");
+    List<String> scripts = workflow().findValuesAsText("run");
+    Path environment = Files.writeString(directory.resolve("environment"), "");
+    Files.writeString(directory.resolve("summary.md"), "");
     Map<String, String> variables = new HashMap<>();
+    variables.put("BENCH", bench());
     variables.put("HOME", directory.resolve("home").toString());
     variables.put("GITHUB_ENV", environment.toString());
     variables.put("GITHUB_STEP_SUMMARY", directory.resolve("summary.md").toString());
-    for (String script : scripts.subList(1, scripts.size())) {
+    for (String script : scripts.subList(2, scripts.size())) {
       assertThat(shell(script, variables)).isZero();
       for (String line : Files.readAllLines(environment)) {
         variables.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
@@ -123,14 +187,12 @@ class NightlyTest {
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
   @QuickSystemTest
   void jenkinsJudgesTonightsResultAndPublishesNoOlderDecision() throws Exception {
-    bench();
     Path results = directory.resolve("results");
     Files.createDirectories(results.resolve("reference/20991231T000000Z-cluster-size"));
-    Map<String, String> variables = Map.of("RESULTS", results.toString());
+    Map<String, String> variables = Map.of("BENCH", bench(), "RESULTS", results.toString());
     List<String> scripts = jenkinsScripts();
     LatestLink.pointTo(KeptResults.keep(results, night(1), result()));
-    assertThat(shell(scripts.get(2), variables)).isZero();
-    assertThat(directory.resolve("gate.xml")).doesNotExist();
+    assertThat(shell(scripts.get(3), variables)).isEqualTo(ExitCode.NOT_COMPARABLE);
     Files.writeString(directory.resolve("gate.xml"), "last night's");
 
     for (int night = 2; night <= NIGHTS_BEFORE; night++) {
@@ -140,7 +202,7 @@ class NightlyTest {
     LatestLink.pointTo(last);
     assertThat(shell(scripts.get(0), variables)).isZero();
     assertThat(directory.resolve("gate.xml")).doesNotExist();
-    assertThat(shell(scripts.get(2), variables)).isZero();
+    assertThat(shell(scripts.get(3), variables)).isZero();
     assertThat(Files.readString(directory.resolve("gate.xml")))
         .contains(last.getFileName().toString());
     assertThat(directory.resolve("report/run.json")).exists();
@@ -225,24 +287,25 @@ class NightlyTest {
   }
 
   /** Returns a launcher script for this build. */
-  private Path bench() throws IOException {
-    Path bench = directory.resolve("etcd-bench");
-    if (Files.notExists(bench)) {
-      List<String> command = JavaProcess.command(Main.class);
-      command.add(1, "-Detcdbench.home=" + Repo.root());
-      Files.writeString(
-          bench, "#!/bin/sh\nexec '%s' \"$@\"\n".formatted(String.join("' '", command)));
-      assertThat(bench.toFile().setExecutable(true)).isTrue();
-    }
-    return bench;
+  private String bench() throws IOException {
+    List<String> command = JavaProcess.command(Main.class);
+    command.add(1, "-Detcdbench.home=" + Repo.root());
+    return launcher("exec '%s' \"$@\"".formatted(String.join("' '", command)));
+  }
+
+  /** Returns the path of an executable with this script, which is not where a checkout has it. */
+  private String launcher(String script) throws IOException {
+    Path launcher =
+        Files.writeString(directory.resolve("installed"), "#!/bin/sh\n" + script + "\n");
+    assertThat(launcher.toFile().setExecutable(true)).isTrue();
+    return launcher.toString();
   }
 
   /** Runs the nightly script without members, with a tolerance that absorbs machine noise. */
   private int night() throws IOException, InterruptedException {
-    Path bench = bench();
     Files.createDirectories(directory.resolve("results/reference"));
     ProcessBuilder script = new ProcessBuilder("sh", NIGHTLY.resolve("nightly.sh").toString());
-    script.environment().put("BENCH", bench.toString());
+    script.environment().put("BENCH", bench());
     script.environment().put("PROFILE", "quick");
     script.environment().put("RESULTS", directory.resolve("results").toString());
     script.environment().put("REPORTS", directory.resolve("reports").toString());
@@ -257,12 +320,17 @@ class NightlyTest {
     return ChildOutput.run(script);
   }
 
-  private static List<String> commands(List<String> scripts) {
+  private static List<String> commands(List<String> scripts, Map<String, String> variables) {
     return scripts.stream()
         .flatMap(script -> script.replace("\\\n", " ").lines())
         .map(line -> OURS.matcher(line.strip()))
         .filter(Matcher::matches)
         .map(line -> line.group("args"))
+        .map(
+            args ->
+                VARIABLE
+                    .matcher(args)
+                    .replaceAll(name -> variables.getOrDefault(name.group(1), "unset")))
         .toList();
   }
 
