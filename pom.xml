@@ -64,6 +64,9 @@
     <tests.jvm.agent></tests.jvm.agent>
     <!-- what a test prints goes to a file next to its report -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- the Javadoc spans the library's modules, so that its links work -->
+    <javadoc.sources>../bench-core/src/main/java:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.sources>
+    <javadoc.overview>../bench-api/src/main/javadoc/overview.html</javadoc.overview>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- a fixed stamp makes the jars reproducible -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -784,7 +787,54 @@
                   <goal>jar</goal>
                 </goals>
                 <configuration>
-                  <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+                  <sourcepath>${javadoc.sources}</sourcepath>
+                  <overview>${javadoc.overview}</overview>
+                  <!-- the packages whose description says "For users" -->
+                  <sourceFileIncludes>
+                    <include>org/etcdbench/api/*.java</include>
+                    <include>org/etcdbench/junit/*.java</include>
+                    <include>org/etcdbench/core/access/*.java</include>
+                    <include>org/etcdbench/core/result/*.java</include>
+                    <include>org/etcdbench/core/result/member/*.java</include>
+                    <include>org/etcdbench/core/result/store/*.java</include>
+                    <include>org/etcdbench/core/scenario/*.java</include>
+                  </sourceFileIncludes>
+                  <!-- what bench-junit imports; these are not resolved transitively -->
+                  <additionalDependencies>
+                    <additionalDependency>
+                      <groupId>org.junit.jupiter</groupId>
+                      <artifactId>junit-jupiter-api</artifactId>
+                      <version>${junit.version}</version>
+                    </additionalDependency>
+                    <additionalDependency>
+                      <groupId>org.junit.platform</groupId>
+                      <artifactId>junit-platform-commons</artifactId>
+                      <version>${junit.version}</version>
+                    </additionalDependency>
+                    <additionalDependency>
+                      <groupId>org.opentest4j</groupId>
+                      <artifactId>opentest4j</artifactId>
+                      <version>1.3.0</version>
+                    </additionalDependency>
+                    <additionalDependency>
+                      <groupId>org.apiguardian</groupId>
+                      <artifactId>apiguardian-api</artifactId>
+                      <version>1.1.2</version>
+                    </additionalDependency>
+                  </additionalDependencies>
+                  <groups>
+                    <group>
+                      <title>Library</title>
+                      <packages>org.etcdbench.api:org.etcdbench.junit</packages>
+                    </group>
+                    <group>
+                      <title>Settings and results</title>
+                      <packages>org.etcdbench.core*</packages>
+                    </group>
+                  </groups>
+                  <doctitle>etcd-bench ${project.version}</doctitle>
+                  <windowtitle>etcd-bench</windowtitle>
+                  <bottom>Licensed under the Apache License 2.0.</bottom>
                   <doclint>reference</doclint>
                   <quiet>true</quiet>
                 </configuration>

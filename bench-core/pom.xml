@@ -10,6 +10,12 @@
   <name>bench-core</name>
   <description>Profiles, clusters, load generation and results</description>
 
+  <properties>
+    <!-- bench-api is built later, so the Javadoc has only the packages of bench-core -->
+    <javadoc.sources>../bench-core/src/main/java</javadoc.sources>
+    <javadoc.overview>../bench-core/src/main/javadoc/overview.html</javadoc.overview>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.etcd</groupId>

@@ -15,6 +15,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <exec.skip>${packages.skip}</exec.skip>
     <assembly.skipAssembly>${packages.skip}</assembly.skipAssembly>
     <jdeb.skip>${packages.skip}</jdeb.skip>

@@ -25,7 +25,9 @@ import org.etcdbench.report.summary.internal.run.FaultTolerance;
  * @param remarks causes, risks, remedies and assumptions of all outcomes, as sentences
  * @param clients what the clients of all members would see, and which members would be slow; only
  *     for the lightest test, and empty if it has concurrent clients or the model does not support
- *     it
+ *     it. Its {@code writes()}, {@code slowestWrites()}, {@code reads()} and {@code slowestReads()}
+ *     each have a {@code currentMs()} and a {@code predictedMs()}, and {@code slowMembers()} has
+ *     the names.
  */
 public record Prediction(
     Row from,

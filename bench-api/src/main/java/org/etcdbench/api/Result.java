@@ -95,6 +95,11 @@ public final class Result {
    * operation. A change can be an estimate for separate machines, whereas {@link Row#against}
    * always compares what was measured.
    *
+   * <p>Each change has the name of its {@code test()}, its {@code ratio()} to the baseline, and
+   * that ratio's 95% {@code interval()}. Its {@code decision()} is, for example, {@code BETTER},
+   * {@code WORSE} or {@code UNCLEAR}, and its {@code basis()} is {@code MEASURED}, {@code
+   * ESTIMATED} or {@code PREDICTED}.
+   *
    * @return empty if the result compares nothing, or is a capacity search or a disturbance
    */
   public List<HeadlineChange> headline() {

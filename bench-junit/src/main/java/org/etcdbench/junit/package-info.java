@@ -1,7 +1,9 @@
 /**
- * For users: run benchmarks alongside unit tests with {@link org.etcdbench.junit.EtcdBench}. This
- * package depends only on {@code org.etcdbench.api} and JUnit Jupiter.
+ * Runs benchmarks in JUnit tests, with the annotation {@link org.etcdbench.junit.EtcdBench}.
+ *
+ * <p>For users, together with {@code org.etcdbench.api}.
  */
+// Depends only on org.etcdbench.api and JUnit Jupiter.
 @NullMarked
 package org.etcdbench.junit;
 

@@ -3,10 +3,9 @@
  * password. Drivers, the control plane, metrics scraping and managed members all use the same
  * values.
  *
- * <p>Must not depend on drivers, members or a network library.
- *
  * <p>For users, together with {@code org.etcdbench.api}.
  */
+// Must not depend on drivers, members or a network library.
 @NullMarked
 package org.etcdbench.core.access;
 

@@ -2,10 +2,9 @@
  * Immutable records for a benchmark result and its verdicts. The {@code store} subpackage saves
  * them to disk.
  *
- * <p>Must not depend on how results are measured: no cluster, driver, clock or threads.
- *
  * <p>For users, together with {@code org.etcdbench.api}.
  */
+// Must not depend on how results are measured: no cluster, driver, clock or threads.
 @NullMarked
 package org.etcdbench.core.result;
 

@@ -3,10 +3,9 @@
  * operation, consistency, target, load, sizes and duration. Also defines the possible outcomes of a
  * request.
  *
- * <p>Contains only value types. Must not depend on how requests are built, sent, timed or stored.
- *
  * <p>For users, together with {@code org.etcdbench.api}.
  */
+// Contains only value types. Must not depend on how requests are built, sent, timed or stored.
 @NullMarked
 package org.etcdbench.core.scenario;
 

@@ -2,10 +2,9 @@
  * Immutable records for the results of operator commands: member health, the member list, data
  * hashes, alarms and defragmentation results.
  *
- * <p>Must not depend on how the data is retrieved or displayed.
- *
  * <p>For users, together with {@code org.etcdbench.api}.
  */
+// Must not depend on how the data is retrieved or displayed.
 @NullMarked
 package org.etcdbench.core.result.member;
 
