@@ -5,6 +5,8 @@
       <outputDirectory/>
       <excludes>
         <exclude>etcd-bench</exclude>
+        <!-- each archive adds its own -->
+        <exclude>COPYRIGHT</exclude>
         <exclude>**/*.sh</exclude>
       </excludes>
       <fileMode>0644</fileMode>

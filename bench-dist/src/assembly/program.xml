@@ -7,4 +7,10 @@
   <componentDescriptors>
     <componentDescriptor>program-files.xml</componentDescriptor>
   </componentDescriptors>
+  <files>
+    <file>
+      <source>${project.build.directory}/program/COPYRIGHT</source>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
 </assembly>

@@ -6,6 +6,13 @@
   <componentDescriptors>
     <componentDescriptor>program-files.xml</componentDescriptor>
   </componentDescriptors>
+  <files>
+    <file>
+      <source>${project.build.directory}/COPYRIGHT-standalone</source>
+      <destName>COPYRIGHT</destName>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
   <fileSets>
     <fileSet>
       <directory>${project.build.directory}/runtime</directory>

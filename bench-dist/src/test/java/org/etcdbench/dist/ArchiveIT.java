@@ -89,6 +89,21 @@ class ArchiveIT {
   }
 
   @Test
+  void everyLinkInTheManualLeadsToAPackagedFile() throws Exception {
+    String broken =
+        sh(
+            """
+     cd "$home"
+     grep -roP --include='*.md' '\\]\\(\\K(?![a-z]+://)[^)#]+' . >../links
+     while IFS=: read -r page target; do
+       [ -e "${page%/*}/$target" ] || echo "$page: $target"
+     done <../links
+     """);
+
+    assertThat(broken).isEmpty();
+  }
+
+  @Test
   void saysWhereTheModuleForContainersIs() throws Exception {
     assertThat(sh("etcd-bench run quick --cluster docker || [ $? = 2 ]"))
         .contains("-containers.tar.gz");
