@@ -76,12 +76,12 @@ jobs:
           code=0
           "$BENCH" gate --baseline "$RESULTS" --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" --benchmark-action action "$RESULT" || code=$?
           case $code in
-            11) message="Too little data for a decision (exit code 11). A baseline needs five results." ;;
-            12) message="No comparable baseline in $RESULTS (exit code 12)." ;;
+            11) message="There are fewer than five earlier results, or a figure doubled but is too noisy to confirm (exit code 11)." ;;
+            12) message="There is no comparable baseline in $RESULTS (exit code 12)." ;;
             *) exit "$code" ;;
           esac
-          echo "::warning title=Not checked for a regression::$message"
-          printf '\n> [!WARNING]\n> Not checked for a regression. %s\n' "$message" >>"$GITHUB_STEP_SUMMARY"
+          echo "::warning title=A regression is not ruled out::$message"
+          printf '\n> [!WARNING]\n> A regression is not ruled out. %s\n' "$message" >>"$GITHUB_STEP_SUMMARY"
 
       - uses: actions/upload-artifact@v7
         if: always() && env.RESULT != ''
