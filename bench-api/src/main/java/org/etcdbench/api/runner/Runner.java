@@ -236,7 +236,7 @@ public final class Runner {
         Job job = planned.jobs().get(i);
         RunListener runs =
             RunListener.both(
-                RunListener.both(listener.runs(i), new PrefillNotice(listener::progress)),
+                RunListener.both(listener.runs(i), new PrefillNotice(listener::status)),
                 to.checkpointer(listener::warning));
         Session session = open(clusters, job, to, listener, closer);
         sessions.add(Sessions.reportingTo(session, runs).leading(crew));

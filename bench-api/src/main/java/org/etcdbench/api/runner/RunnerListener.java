@@ -10,6 +10,11 @@ public interface RunnerListener {
   /** Reports a setup step, such as finding an etcd binary. */
   void progress(String line);
 
+  /** Reports how far a long step has got, such as a prefill. The next report supersedes it. */
+  default void status(String line) {
+    progress(line);
+  }
+
   void warning(String line);
 
   /** From now on, killing this process may leave keys. The advice says how to delete them. */

@@ -1,11 +1,13 @@
 package org.etcdbench.core.capture;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.capture.ClientWatch.Watched;
 import org.etcdbench.core.cluster.ClusterException;
@@ -50,7 +52,18 @@ public final class Capture {
    * @throws ClusterException if no member responds or the user has no read permission
    */
   public Captured run(CaptureSettings settings) throws ClusterException, InterruptedException {
-    CapturedActivity activity = observe(settings);
+    return run(settings, new WatchLines(progress, settings.length()));
+  }
+
+  /**
+   * Like {@link #run(CaptureSettings)}, but without progress messages while it watches clients.
+   *
+   * @param watching receives the elapsed time and the bytes that clients have written, at least
+   *     once a second
+   */
+  public Captured run(CaptureSettings settings, ObjLongConsumer<Duration> watching)
+      throws ClusterException, InterruptedException {
+    CapturedActivity activity = observe(settings, watching);
     List<SetLoad> loads = LoadShares.of(activity);
     return new Captured(
         loads.isEmpty() ? null : ProfileText.of(activity, loads),
@@ -59,7 +72,8 @@ public final class Capture {
         activity.interrupted());
   }
 
-  CapturedActivity observe(CaptureSettings settings) throws ClusterException, InterruptedException {
+  CapturedActivity observe(CaptureSettings settings, ObjLongConsumer<Duration> watching)
+      throws ClusterException, InterruptedException {
     MemberSurvey survey;
     try (Operator operator = Operator.openAt(members, access, time)) {
       survey = MemberSurvey.ask(operator);
@@ -77,7 +91,8 @@ public final class Capture {
       KeyGroups<KeySet> sets = KeySet.groups();
       remarks.addAll(readKeys(data, sets));
       Watched watched =
-          new ClientWatch(scraper, time, progress, settings).run(data, sets, survey.size());
+          new ClientWatch(scraper, time, progress, watching, settings)
+              .run(data, sets, survey.size());
       remarks.addAll(watched.remarks());
       progress.accept("sampling value sizes");
       ValueReader.read(data, sets.all(), settings.maxBytes()).ifPresent(remarks::add);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.reading.DataWatch;
 import org.etcdbench.core.cluster.reading.MemberData;
@@ -22,21 +23,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientWatch {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final Duration REPORT = Duration.ofSeconds(10);
 
   private final Scraper scraper;
   private final Time time;
   private final Consumer<String> progress;
+  private final ObjLongConsumer<Duration> watching;
   private final Duration limit;
   private final long maxBytes;
   private final List<String> remarks = new ArrayList<>();
   private boolean interrupted;
-  private Duration reported = Duration.ZERO;
 
-  ClientWatch(Scraper scraper, Time time, Consumer<String> progress, CaptureSettings settings) {
+  ClientWatch(
+      Scraper scraper,
+      Time time,
+      Consumer<String> progress,
+      ObjLongConsumer<Duration> watching,
+      CaptureSettings settings) {
     this.scraper = scraper;
     this.time = time;
     this.progress = progress;
+    this.watching = watching;
     this.limit = settings.length();
     this.maxBytes = settings.maxBytes();
   }
@@ -115,23 +121,10 @@ final class ClientWatch {
     } else if (bytes >= maxBytes) {
       remarks.add("Reached the size limit" + after + ": clients had written " + Units.bytes(bytes));
     } else {
-      report(length, bytes);
+      watching.accept(length, bytes);
       return length.compareTo(limit) < 0;
     }
     return false;
-  }
-
-  private void report(Duration length, long bytes) {
-    if (length.minus(reported).compareTo(REPORT) >= 0 && length.compareTo(limit) < 0) {
-      reported = length;
-      progress.accept(
-          length.toSeconds()
-              + " of "
-              + limit.toSeconds()
-              + " s, "
-              + Units.bytes(bytes)
-              + " written");
-    }
   }
 
   private void pause(Duration left) {

@@ -431,11 +431,18 @@ public final class Benchmark {
         end = new End(result(startedAt, Status.FAILED), stopped + harm.get());
         return;
       }
-      if (next.filter(then -> then.run() == turn.run()).isEmpty()) {
-        listener.repetitionEnded(turn.run(), result(startedAt, Status.PARTIAL));
-      }
+      reportMilestone(turn, next);
       if (next.isEmpty()) {
         end = new End(result(startedAt, Status.COMPLETE), null);
+      }
+    }
+
+    private void reportMilestone(RunOrder.Turn turn, Optional<RunOrder.Turn> next) {
+      if (next.filter(then -> then.run() == turn.run()).isEmpty()) {
+        listener.repetitionEnded(turn.run(), result(startedAt, Status.PARTIAL));
+      } else if (turn.run() == 1 && turn.oneCpu() && !next.orElseThrow().oneCpu()) {
+        listener.firstOneCpuRunsEnded(
+            Sessions.result(session, plan, startedAt, Status.PARTIAL, rows.onlyOnOneCpu()));
       }
     }
   }

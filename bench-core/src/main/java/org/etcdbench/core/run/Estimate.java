@@ -190,8 +190,17 @@ public final class Estimate {
    * are available, so that cluster sizes can run simultaneously.
    */
   public static Duration ofRun(Plan plan, Scenario scenario) {
+    return ofRun(plan, scenario, plan.cpuDemand().asked() == CpuShare.Rule.EQUAL);
+  }
+
+  /** Like {@link #ofRun(Plan, Scenario)}, on a machine where cluster sizes must take turns. */
+  public static Duration ofRunWithoutQuota(Plan plan, Scenario scenario) {
+    return ofRun(plan, scenario, false);
+  }
+
+  private static Duration ofRun(Plan plan, Scenario scenario, boolean quota) {
     CpuDemand demand = plan.cpuDemand();
-    boolean split = demand.asked() == CpuShare.Rule.EQUAL && demand.saturates();
+    boolean split = quota && demand.saturates();
     Duration own = ofRun(scenario);
     if (plan.freshMembers() == FreshMembers.REPETITION) {
       long sharing =

@@ -47,6 +47,13 @@ public interface RunListener {
   default void prefilling(long doneBytes, long totalBytes) {}
 
   /**
+   * Called before runs that are measured at the same time. Only the first reports its events as
+   * they happen; those of the others follow when all have ended. If the runs belong to several
+   * benchmarks, only the listener of the first is called.
+   */
+  default void simultaneousRuns(List<Scenario> scenarios) {}
+
+  /**
    * Called when a run starts.
    *
    * @param position its position among all runs, starting at 1
@@ -60,6 +67,13 @@ public interface RunListener {
   default void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
     runStarted(scenario, run, position, total);
   }
+
+  /**
+   * Called once, when the first repetition has finished its extra runs on one CPU.
+   *
+   * @param extraRuns a result with only those runs, which the partial result does not have yet
+   */
+  default void firstOneCpuRunsEnded(BenchResult extraRuns) {}
 
   /** Called when a run has its cluster, before the prefill. */
   default void clusterReady(Cluster cluster) {}

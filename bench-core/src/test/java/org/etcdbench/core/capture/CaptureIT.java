@@ -82,7 +82,7 @@ class CaptureIT {
                     });
               }
             });
-    CapturedActivity activity = capture.observe(settings(LONG, 1 << 30));
+    CapturedActivity activity = capture.observe(settings(LONG, 1 << 30), (elapsed, bytes) -> {});
     done.join();
     return activity;
   }
@@ -201,7 +201,7 @@ class CaptureIT {
                 }
               });
 
-      CapturedActivity activity = capture.observe(settings(LONG, 900_000));
+      CapturedActivity activity = capture.observe(settings(LONG, 900_000), (elapsed, bytes) -> {});
 
       load.join();
       assertThat(activity.length()).isLessThan(LONG);
@@ -263,7 +263,7 @@ class CaptureIT {
           LearnerProcess.join(EtcdForTests.any(), workRoot, cluster.endpoints().get(0))) {
         CapturedActivity activity =
             capture(List.of(learner.endpoint()), Access.OPEN, what -> {})
-                .observe(settings(Duration.ofSeconds(1), 1 << 20));
+                .observe(settings(Duration.ofSeconds(1), 1 << 20), (elapsed, bytes) -> {});
 
         assertThat(set(activity, "/a/b").keys()).isEqualTo(1);
         assertThat(activity.writes()).isEmpty();

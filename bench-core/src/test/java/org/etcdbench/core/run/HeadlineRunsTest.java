@@ -142,6 +142,31 @@ class HeadlineRunsTest {
   }
 
   @Test
+  void reportsTheFirstExtraRunsOnceBeforeThePartialResultHasThem() {
+    List<BenchResult> partial = new ArrayList<>();
+    List<BenchResult> reported = new ArrayList<>();
+    RunListener listener =
+        new RunListener() {
+          @Override
+          public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
+            partial.add(soFar);
+          }
+
+          @Override
+          public void firstOneCpuRunsEnded(BenchResult extraRuns) {
+            assertThat(partial).hasSize(2).allMatch(soFar -> soFar.scenarios().isEmpty());
+            reported.add(extraRuns);
+          }
+        };
+
+    new Benchmark(PLAN, session(QUOTA, listener), null).run();
+
+    assertThat(reported).hasSize(1);
+    assertThat(runs(reported.get(0))).containsExactly(0, 0);
+    assertThat(oneCpuRuns(reported.get(0))).containsExactly(1, 1);
+  }
+
+  @Test
   void equalSharesNeedNoExtraRunsWithoutSizeRuns() {
     assertThat(runs(run(PLAN.withoutSizeRuns(), DEDICATED))).containsOnly(2);
     assertThat(runs(run(PLAN.withoutSizeRuns(), QUOTA))).containsOnly(2);

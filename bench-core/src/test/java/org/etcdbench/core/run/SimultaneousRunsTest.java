@@ -3,6 +3,8 @@ package org.etcdbench.core.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -90,6 +92,22 @@ class SimultaneousRunsTest {
             "ended MEASUREMENT 1",
             "intervals of run 1, MEASUREMENT 1",
             "run ended: m7 r1");
+  }
+
+  @Test
+  void announcesOnlyTheRunsThatAreSimultaneous() {
+    List<List<Scenario>> announced = new ArrayList<>();
+    RunListener listener =
+        new RunListener() {
+          @Override
+          public void simultaneousRuns(List<Scenario> scenarios) {
+            announced.add(scenarios);
+          }
+        };
+
+    run(Plans.of(1, test(3, 1), test(7, 1), test(3, 32), test(7, 32)), listener);
+
+    assertThat(announced).containsExactly(List.of(test(3, 32), test(7, 32)));
   }
 
   @Test

@@ -43,6 +43,11 @@ abstract class ForwardingListener implements RunListener {
   }
 
   @Override
+  public void simultaneousRuns(List<Scenario> scenarios) {
+    forward(to -> to.simultaneousRuns(scenarios));
+  }
+
+  @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {
     forward(to -> to.runStarted(scenario, run, position, total));
   }
@@ -50,6 +55,11 @@ abstract class ForwardingListener implements RunListener {
   @Override
   public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
     forward(to -> to.oneCpuRunStarted(scenario, run, position, total));
+  }
+
+  @Override
+  public void firstOneCpuRunsEnded(BenchResult extraRuns) {
+    forward(to -> to.firstOneCpuRunsEnded(extraRuns));
   }
 
   @Override

@@ -38,6 +38,10 @@ public final class SimultaneousRuns {
    */
   public void measure(boolean isolated) {
     Lockstep lockstep = tasks.size() == 1 ? Lockstep.alone() : new Lockstep(tasks.size());
+    Slot first = slots.get(0);
+    if (tasks.size() > 1) {
+      first.listener().simultaneousRuns(tasks.stream().map(one -> one.entry().scenario()).toList());
+    }
     List<Thread> threads = new ArrayList<>();
     for (int i = 1; i < slots.size(); i++) {
       Slot slot = slots.get(i);
@@ -50,7 +54,6 @@ public final class SimultaneousRuns {
       thread.start();
       threads.add(thread);
     }
-    Slot first = slots.get(0);
     first.task().measure(first.position(), first.total(), first.listener(), lockstep);
     if (tasks.get(0).endedEarly()) {
       threads.forEach(Thread::interrupt);

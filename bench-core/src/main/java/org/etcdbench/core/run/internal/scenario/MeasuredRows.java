@@ -118,7 +118,7 @@ public final class MeasuredRows {
     return rows.stream().map(this::withOneCpu).toList();
   }
 
-  /** The rows that have extra runs on one CPU, for a repetition that measures nothing else. */
+  /** The rows that have extra runs on one CPU, without any measured runs. */
   public List<ScenarioResult> onlyOnOneCpu() {
     return runs.keySet().stream()
         .map(
