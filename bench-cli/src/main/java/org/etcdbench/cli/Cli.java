@@ -184,6 +184,10 @@ final class Cli {
   private IExecutionExceptionHandler handler() {
     return (Exception e, CommandLine command, ParseResult result) -> {
       boolean refused = e instanceof UsageException || e instanceof RunRefusedException;
+      if (e instanceof PromptInterruptedException) {
+        // the cursor is still behind the question
+        err.println();
+      }
       // an interrupted read of an input file is reported as a file that cannot be read
       if (e instanceof InterruptedException
           || e instanceof PromptInterruptedException

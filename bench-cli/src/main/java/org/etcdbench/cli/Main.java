@@ -1,6 +1,7 @@
 package org.etcdbench.cli;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.etcdbench.cli.console.Confirmation;
@@ -36,8 +37,10 @@ public final class Main {
     Thread.setDefaultUncaughtExceptionHandler(Main::uncaught);
     Path home = Path.of(System.getProperty("etcdbench.home", "."));
     Leftovers leftovers = new Leftovers();
+    Screen screen = Screen.of(System.getenv(), streams);
     Interruption interruption =
-        Interruption.ofThisThread(leftovers, streams.err(), Interruption.LIMIT);
+        Interruption.ofThisThread(
+            leftovers, streams.err(), Optional.ofNullable(screen.display()), Interruption.LIMIT);
     int code = ExitCode.BUG;
     try {
       Surroundings surroundings =
@@ -48,7 +51,7 @@ public final class Main {
               PasswordPrompt::atTerminal,
               leftovers,
               Confirmation::atTerminal,
-              Screen.of(System.getenv(), streams));
+              screen);
       code = streams.end(new Cli(surroundings, streams).run(interruption::requireCleanup, args));
     } finally {
       // also after an Error, so that the shutdown hook does not wait for a dead command

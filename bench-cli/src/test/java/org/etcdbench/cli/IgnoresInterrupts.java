@@ -3,6 +3,7 @@ package org.etcdbench.cli;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.etcdbench.cli.console.Leftovers;
 
@@ -20,7 +21,8 @@ public final class IgnoresInterrupts {
     for (String what : args) {
       leftovers.mayBe(what);
     }
-    Interruption.ofThisThread(leftovers, err, Duration.ofSeconds(1)).requireCleanup();
+    Interruption.ofThisThread(leftovers, err, Optional.empty(), Duration.ofSeconds(1))
+        .requireCleanup();
     err.println(READY);
     while (true) {
       try {

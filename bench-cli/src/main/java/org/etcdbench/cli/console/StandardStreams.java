@@ -10,6 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
+import org.etcdbench.cli.console.internal.LiveArea;
+import org.etcdbench.cli.console.internal.LiveDisplay;
+import org.etcdbench.cli.console.internal.SoftWrap;
+import org.etcdbench.cli.console.internal.Ticker;
+import org.etcdbench.cli.console.internal.Window;
 import org.etcdbench.core.access.Secrets;
 
 /**
@@ -19,12 +26,15 @@ import org.etcdbench.core.access.Secrets;
 public final class StandardStreams {
   private final WatchedOutput watchedOut;
   private final WatchedOutput watchedErr;
+  private final Secrets secrets;
+  private final LiveArea area;
   private final PrintWriter out;
   private final PrintWriter help;
   private final PrintStream errStream;
   private final PrintWriter err;
   private final PrintWriter styledOut;
   private final PrintWriter styledErr;
+  private volatile UnaryOperator<String> errLayout = UnaryOperator.identity();
 
   /**
    * Wraps two streams that are not pipes.
@@ -36,17 +46,21 @@ public final class StandardStreams {
   }
 
   private StandardStreams(WatchedOutput out, WatchedOutput err, String... arguments) {
-    Secrets secrets = Secrets.in(List.of(arguments));
+    this.secrets = Secrets.in(List.of(arguments));
     this.watchedOut = out;
     this.watchedErr = err;
+    this.area = new LiveArea(err);
+    OutputStream stdout = area.erasedBefore(out);
+    OutputStream stderr = area.erasedBefore(err);
     // mask only known secrets, because stdout also carries files that must stay intact
-    this.out = writer(new PrintableOutput(watchedOut, secrets::hiddenIfKnown));
-    this.help = writer(watchedOut);
-    OutputStream printable = new PrintableOutput(watchedErr, secrets::hidden);
+    this.out = writer(new PrintableOutput(stdout, secrets::hiddenIfKnown));
+    this.help = writer(stdout);
+    OutputStream printable =
+        new PrintableOutput(stderr, text -> errLayout.apply(secrets.hidden(text)));
     this.errStream = new PrintStream(printable, true, StandardCharsets.UTF_8);
     this.err = writer(printable);
-    this.styledOut = writer(PrintableOutput.styled(watchedOut, secrets::hiddenIfKnown));
-    this.styledErr = writer(PrintableOutput.styled(watchedErr, secrets::hidden));
+    this.styledOut = writer(PrintableOutput.styled(stdout, secrets::hiddenIfKnown));
+    this.styledErr = writer(PrintableOutput.styled(stderr, secrets::hidden));
   }
 
   private static PrintWriter writer(OutputStream stream) {
@@ -94,6 +108,16 @@ public final class StandardStreams {
   /** Returns stderr with in-place line updates allowed. */
   PrintWriter styledErr() {
     return styledErr;
+  }
+
+  /** Creates a display on stderr, which stays below all other output. */
+  LiveDisplay display(Window window, Ticker ticker, LiveDisplay.Traits traits) {
+    return new LiveDisplay(area, window, ticker, traits, secrets::hidden);
+  }
+
+  /** From now on, breaks the long lines of stderr between words, for a terminal of this width. */
+  void wrapErr(IntSupplier columns) {
+    errLayout = text -> SoftWrap.at(columns.getAsInt(), text);
   }
 
   /** Returns stderr as a replacement for {@code System.err}. */

@@ -79,8 +79,18 @@ public final class SummaryOutput {
     PrintWriter colored = screen.coloured();
     PrintWriter to = colored == null ? out : colored;
     out.flush();
-    DocumentPrinter.summary(screen.width(), colored != null).print(document, to);
+    DocumentPrinter.summary(screen.currentWidth(), colored != null).print(document, to);
     to.flush();
+  }
+
+  /** Prints a whole document, or else its first screen. */
+  public void print(Document document, boolean full) {
+    if (full) {
+      DocumentPrinter.FULL.print(document, out);
+      out.flush();
+    } else {
+      print(document);
+    }
   }
 
   /** Prints results that differ in the members' settings, given as values by name for each. */
@@ -132,8 +142,7 @@ public final class SummaryOutput {
   }
 
   public void printFull(BenchResult result) {
-    DocumentPrinter.FULL.print(Views.of(result), out);
-    out.flush();
+    print(Views.of(result), true);
   }
 
   /** Prints how capacities differ. */

@@ -2,8 +2,12 @@ package org.etcdbench.cli.internal;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Optional;
 import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.console.internal.LiveDisplay;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.write.HtmlWriter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +36,12 @@ public final class CommandOutput {
       json.write(data);
       HtmlWriter.write(document, data.toString(), "etcd-bench", out);
     };
+  }
+
+  /** The display for a command's progress; empty if progress is printed as lines, or not at all. */
+  public static Optional<LiveDisplay> display(CommandSpec command, Screen screen) {
+    return Optional.ofNullable(screen.display())
+        .filter(any -> !Verbosity.quiet(command) && !Verbosity.verbose(command));
   }
 
   /** Prints a line of progress to stderr and flushes it. */

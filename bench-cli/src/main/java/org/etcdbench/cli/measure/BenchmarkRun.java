@@ -7,18 +7,15 @@ import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SummaryOutput;
-import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.benchmark.Arguments;
 import org.etcdbench.cli.internal.benchmark.Conclusion;
 import org.etcdbench.cli.internal.benchmark.PerfdashFiles;
 import org.etcdbench.cli.internal.benchmark.Prompts;
-import org.etcdbench.cli.internal.benchmark.RequestCounter;
 import org.etcdbench.cli.internal.benchmark.Summaries;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.internal.benchmark.Flag;
@@ -70,40 +67,27 @@ final class BenchmarkRun {
 
   private RunOutcome measure(RunSession session, Runner runner)
       throws ClusterException, InterruptedException {
-    Surroundings with = session.surroundings();
-    Plan plan = runner.preview().plan();
-    boolean verbose = Verbosity.verbose(session.command());
-    Screen screen = verbose || Verbosity.quiet(session.command()) ? Screen.NONE : with.screen();
-    ProgressLine line = new ProgressLine(session.err(), screen, with.time(), plan, 0);
-    RunListener progress =
-        verbose
-            ? new Progress(session.err(), with.time(), plan, session.cluster().existing(), 0)
-            : line;
-    RunListener printing = RunListener.both(progress, printer(session, line));
-    try (RequestCounter counter = new RequestCounter(screen.live(), with.time())) {
-      List<RunListener> listeners = List.of(RunListener.both(counter, printing));
-      return session
-          .run(runner, new CommandListener(line::say, with.leftovers(), listeners, line::expect))
-          .get(0);
-    } finally {
-      line.erase();
+    RunProgress progress = session.progress(runner);
+    progress.countRequests();
+    if (Verbosity.verbose(session.command())) {
+      progress.printSteps();
     }
+    layout.ifPresent(any -> progress.omitFigures());
+    return session.run(runner, CommandListener.of(session, progress, printer(session))).get(0);
   }
 
-  private RunListener printer(RunSession session, ProgressLine line) {
+  private RunListener printer(RunSession session) {
     if (layout.isEmpty()) {
       return new RunListener() {};
     }
-    line.omitFigures();
     PrintWriter out = session.command().commandLine().getOut();
     return new Summaries(
         layout.get(),
         text -> {
-          line.erase();
           out.print(text);
           out.flush();
         },
-        warning -> line.say("WARNING: " + warning));
+        warning -> session.say("WARNING: " + warning));
   }
 
   private void print(RunSession session, RunOutcome outcome, boolean keep) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunPreview;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
@@ -28,6 +29,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.run.DisturbListener;
+import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.format.CapacityJUnit;
 import org.etcdbench.report.format.CapacityJson;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
@@ -166,17 +168,24 @@ public final class CapacityCommand implements Callable<Integer> {
     }
     session.say(total);
     session.confirm(runner);
-    CapacityProgress progress = new CapacityProgress(session.err());
-    List<RunOutcome> outcomes =
-        session.run(
-            runner,
-            new CommandListener(
-                progress::say,
-                surroundings.leftovers(),
-                List.of(progress),
-                progress,
-                new DisturbListener() {}));
+    List<RunOutcome> outcomes = session.run(runner, listener(session, runner.preview()));
     return outcomes.isEmpty() ? ExitCode.OK : finish(session, outcomes.get(0));
+  }
+
+  private CommandListener listener(RunSession session, RunPreview preview) {
+    CapacityProgress log = new CapacityProgress(session.err());
+    Optional<LiveStatus> status = session.liveStatus();
+    if (status.isEmpty()) {
+      return new CommandListener(session, status, List.of(log), log, new DisturbListener() {});
+    }
+    LiveSearches live =
+        new LiveSearches(
+            status.get(),
+            log,
+            new TestNames(preview.plan(), ScenarioKey.RATE, ScenarioKey.ARRIVAL),
+            preview.expected(),
+            surroundings.time());
+    return new CommandListener(session, status, List.of(live), live, new DisturbListener() {});
   }
 
   private int finish(RunSession session, RunOutcome outcome) {

@@ -22,7 +22,7 @@ final class CapacityProgress implements CapacityListener, RunListener {
     this.err = err;
   }
 
-  void say(String line) {
+  private void say(String line) {
     err.println("# " + line);
     err.flush();
   }
@@ -47,7 +47,6 @@ final class CapacityProgress implements CapacityListener, RunListener {
 
   @Override
   public void trialStarted(Proposal trial, Bounds soFar) {
-
     say("Trying " + Units.number(trial.perSec()) + "/s " + CapacityWords.reason(trial.reason()));
   }
 

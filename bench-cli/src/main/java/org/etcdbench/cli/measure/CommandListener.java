@@ -1,24 +1,24 @@
 package org.etcdbench.cli.measure;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.etcdbench.api.runner.RunnerListener;
-import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.run.RunListener;
+import org.etcdbench.report.compare.RowWords;
 
 /**
  * Forwards the runner's events to a command's progress output.
  *
- * @param say prints a line of progress
+ * @param live the progress in a live display; empty if there is none
  * @param byPlan one listener for each plan
  * @param expectedRuns receives the arguments of {@link #runsExpected}
  */
 record CommandListener(
-    Consumer<String> say,
-    Leftovers leftovers,
+    RunSession session,
+    Optional<LiveStatus> live,
     List<? extends RunListener> byPlan,
     CapacityListener searches,
     DisturbListener events,
@@ -27,36 +27,45 @@ record CommandListener(
 
   /** For a command whose number of runs is fixed. */
   CommandListener(
-      Consumer<String> say,
-      Leftovers leftovers,
+      RunSession session,
+      Optional<LiveStatus> live,
       List<? extends RunListener> byPlan,
       CapacityListener searches,
       DisturbListener events) {
-    this(say, leftovers, byPlan, searches, events, (before, total) -> {});
+    this(session, live, byPlan, searches, events, (before, total) -> {});
   }
 
-  /** Ignores capacity and disturb events. */
-  CommandListener(
-      Consumer<String> say,
-      Leftovers leftovers,
-      List<? extends RunListener> byPlan,
-      BiConsumer<Integer, Integer> expectedRuns) {
-    this(say, leftovers, byPlan, new CapacityListener() {}, new DisturbListener() {}, expectedRuns);
+  /** For ordinary runs, whose events also go to the other listeners. */
+  static CommandListener of(RunSession session, RunProgress progress, RunListener... others) {
+    return new CommandListener(
+        session,
+        progress.status(),
+        progress.listeners().stream()
+            .map(own -> List.of(others).stream().reduce(own, RunListener::both))
+            .toList(),
+        new CapacityListener() {},
+        new DisturbListener() {},
+        progress::expect);
   }
 
   @Override
   public void progress(String line) {
-    say.accept(line);
+    session.say(line);
+  }
+
+  @Override
+  public void status(String line) {
+    live.ifPresentOrElse(shown -> shown.phase(RowWords.uncapitalized(line)), () -> progress(line));
   }
 
   @Override
   public void warning(String line) {
-    say.accept("WARNING: " + line);
+    session.say("WARNING: " + line);
   }
 
   @Override
   public void keysMayRemain(String advice) {
-    leftovers.mayBe(advice);
+    session.surroundings().leftovers().mayBe(advice);
   }
 
   @Override

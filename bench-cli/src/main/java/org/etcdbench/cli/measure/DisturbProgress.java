@@ -2,6 +2,7 @@ package org.etcdbench.cli.measure;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.DisturbStep;
@@ -15,12 +16,14 @@ import org.etcdbench.core.scenario.Database;
  * Prints the events of a disturbed or observed cluster as they happen.
  *
  * @param variants the name of each compared configuration
+ * @param live the time left and the phase in a live display; empty if there is none
  */
-record DisturbProgress(RunSession session, List<String> variants)
+record DisturbProgress(RunSession session, List<String> variants, Optional<LiveEvents> live)
     implements DisturbListener, RunListener {
 
   @Override
   public void runStarted(int variant, int run, int runs) {
+    live.ifPresent(shown -> shown.runStarted(runs));
     if (runs > 1 || variants.size() > 1) {
       session.say(
           "Run " + run + " of " + runs + (variants.size() > 1 ? ": " + variants.get(variant) : ""));
@@ -46,6 +49,7 @@ record DisturbProgress(RunSession session, List<String> variants)
   @Override
   public void loadStarted() {
     session.say("      load started");
+    live.ifPresent(LiveEvents::loadStarted);
   }
 
   @Override
@@ -74,11 +78,13 @@ record DisturbProgress(RunSession session, List<String> variants)
   @Override
   public void calm(Duration length) {
     session.say("      load continues for " + length.toSeconds() + " s");
+    live.ifPresent(shown -> shown.calm(length));
   }
 
   @Override
   public void auditStarted() {
     session.say("Verifying acknowledged writes on the members");
+    live.ifPresent(LiveEvents::auditStarted);
   }
 
   @Override

@@ -4,13 +4,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SummaryOutput;
-import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.core.cluster.ClusterException;
@@ -62,13 +62,19 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
               + " in total");
     }
     session.confirm(runner);
-    DisturbProgress progress = new DisturbProgress(session, names);
+    Optional<LiveStatus> status = session.liveStatus();
+    DisturbProgress progress =
+        new DisturbProgress(
+            session,
+            names,
+            status.map(
+                shown -> LiveEvents.show(shown, runner.preview(), session.surroundings().time())));
     List<RunOutcome> outcomes =
         session.run(
             runner,
             new CommandListener(
-                session::say,
-                session.surroundings().leftovers(),
+                session,
+                status,
                 Collections.nCopies(names.size(), progress),
                 new CapacityListener() {},
                 progress));
@@ -115,7 +121,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
           storage
               ? StorageComparisonView.of(new StorageComparison(comparison.sides()))
               : DisturbComparisonView.of(comparison);
-      DocumentPrinter.summary(session.surroundings().screen().width(), false).print(document, out);
+      new SummaryOutput(session.surroundings().screen(), out).print(document);
     }
     if (full && !json) {
       for (BenchResult result : measured) {

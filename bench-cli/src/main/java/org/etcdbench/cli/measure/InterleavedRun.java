@@ -24,7 +24,6 @@ import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
-import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
@@ -81,37 +80,21 @@ final class InterleavedRun {
             variants.get(0).etcd(),
             false);
     session.announce(runner);
+    List<String> names = variants.stream().map(Variant::suffix).toList();
     Optional<ScriptKind> script = ScriptKind.ofRun(runner.preview().plan());
     if (script.isPresent()) {
-      return new DisturbRun(session, json, full)
-          .runOrPrint(
-              runner, script.get(), variants.stream().map(Variant::suffix).toList(), dryRun);
-    }
-    List<ProgressLine> lines = new ArrayList<>();
-    for (int i = 0; i < variants.size(); i++) {
-      Plan plan = runner.preview().plans().get(i);
-      String name = variants.get(i).suffix();
-      lines.add(
-          new ProgressLine(
-              err, surroundings.screen(), surroundings.time(), plan, name, variants.size()));
-      if (dryRun) {
-        out.println("# " + name);
-        DryRun.printVariant(plan, out);
-      }
+      return new DisturbRun(session, json, full).runOrPrint(runner, script.get(), names, dryRun);
     }
     if (dryRun) {
+      for (int i = 0; i < names.size(); i++) {
+        out.println("# " + names.get(i));
+        DryRun.printVariant(runner.preview().plans().get(i), out);
+      }
       return ExitCode.OK;
     }
     session.confirm(runner);
     List<RunOutcome> outcomes =
-        session.run(
-            runner,
-            new CommandListener(
-                session::say,
-                surroundings.leftovers(),
-                lines,
-                (before, total) -> lines.forEach(line -> line.expect(before, total))));
-    lines.forEach(ProgressLine::erase);
+        session.run(runner, CommandListener.of(session, session.progress(runner, names)));
     return finish(variants, outcomes);
   }
 

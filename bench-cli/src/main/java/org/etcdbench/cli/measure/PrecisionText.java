@@ -32,7 +32,8 @@ record PrecisionText(RunOutcome outcome, Screen screen) {
 
   private void print(PrecisionStatus status, PrintWriter to) {
     to.println();
-    Wrap.lines(LABEL, INDENT.length(), status.describe(), screen.width()).forEach(to::println);
+    Wrap.lines(LABEL, INDENT.length(), status.describe(), screen.currentWidth())
+        .forEach(to::println);
     if (!status.reached() && status.runsNeeded().isPresent()) {
       outcome.directory().ifPresent(saved -> to.println(INDENT + command(status, saved)));
     }

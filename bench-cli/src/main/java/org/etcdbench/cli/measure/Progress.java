@@ -19,43 +19,26 @@ import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
-import org.etcdbench.core.time.Time;
 
 /** Reports each step of a benchmark, in the manner of JMH. */
 final class Progress implements RunListener {
   private final PrintWriter err;
   private final Plan plan;
-  private final TimeLeft timeLeft;
-
-  private final int drivers;
-  private final boolean existing;
+  private final RunTally tally;
   private boolean begun;
 
-  /**
-   * Creates the listener before the benchmark starts.
-   *
-   * @param existing whether the target is an existing cluster
-   * @param repetitionsBefore the number of repetitions completed by other processes
-   */
-  Progress(PrintWriter err, Time time, Plan plan, boolean existing, int repetitionsBefore) {
+  Progress(PrintWriter err, RunTally tally) {
     this.err = err;
-    this.plan = plan;
-    this.timeLeft = new TimeLeft(time, plan, repetitionsBefore, 1);
-
-    this.drivers = plan.drivers().size();
-    this.existing = existing;
-  }
-
-  /** See {@link TimeLeft#expect}. */
-  void expect(int before, int total) {
-    timeLeft.expect(before, total);
+    this.plan = tally.plan();
+    this.tally = tally;
   }
 
   @Override
   public void generatorWarmup(Duration duration) {
     // each driver warms up for the full duration
+    int drivers = plan.drivers().size();
     String each = drivers == 1 ? "" : " for each of " + drivers + " drivers";
-    String where = existing ? "; no requests are sent to the cluster" : "";
+    String where = tally.existing() ? "; no requests are sent to the cluster" : "";
     String length =
         plan.warmUntilSteady()
             ? " until steady, at most " + Units.clock(duration)
@@ -65,30 +48,29 @@ final class Progress implements RunListener {
 
   @Override
   public void runStarted(Scenario scenario, int run, int position, int total) {
-    start(scenario, run, position, total, false);
+    start(scenario, run, false);
   }
 
   @Override
   public void oneCpuRunStarted(Scenario scenario, int run, int position, int total) {
-    start(scenario, run, position, total, true);
+    start(scenario, run, true);
   }
 
-  private void start(Scenario scenario, int run, int position, int total, boolean oneCpu) {
+  private void start(Scenario scenario, int run, boolean oneCpu) {
     begun = false;
-    timeLeft.runStarted(position, total, oneCpu);
     err.println();
     err.printf(
         Locale.ROOT,
         "# Run progress: %.2f%% complete, ETA %s%n",
-        100.0 * (timeLeft.position(position) - 1) / timeLeft.total(),
-        Units.clock(timeLeft.get()));
+        100.0 * (tally.position() - 1) / tally.total(),
+        Units.clock(tally.eta()));
     err.println("# Benchmark: etcd." + scenario.operation().label());
     err.println("# Parameters: (" + parameters(scenario) + ")");
     err.println(
         "# Run: "
             + run
             + " of "
-            + timeLeft.repetitions()
+            + tally.repetitions()
             + (oneCpu ? ", all sizes on one CPU, for the estimate only" : ""));
   }
 
@@ -173,7 +155,6 @@ final class Progress implements RunListener {
 
   @Override
   public void runEnded(Scenario scenario, RunResult run, BenchResult soFar) {
-    timeLeft.runEnded(scenario);
     for (Finding finding : run.findings()) {
       if (finding.invalidates()) {
         err.println("# INVALID " + finding.code() + ": " + finding.message());
@@ -183,7 +164,6 @@ final class Progress implements RunListener {
 
   @Override
   public void runReplaced(Scenario scenario, ReplacedRun spoiled) {
-    timeLeft.runReplaced(scenario);
     err.println("# Replacing this run: " + spoiled.reason().message());
   }
 }

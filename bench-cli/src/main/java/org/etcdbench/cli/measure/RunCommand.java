@@ -17,9 +17,7 @@ import org.etcdbench.api.runner.Resumption;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
-import org.etcdbench.api.runner.RunnerListener;
 import org.etcdbench.cli.console.ExitCode;
-import org.etcdbench.cli.console.Screen;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
@@ -39,7 +37,6 @@ import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
@@ -341,29 +338,25 @@ public final class RunCommand implements Callable<Integer> {
       throws ClusterException, InterruptedException {
     Plan plan = runner.preview().plan();
     Optional<Fork> fork = Fork.of(surroundings.environment());
-    int before = fork.map(of -> of.repetition() - 1).orElse(0);
-    boolean verbose = detail.full() || Verbosity.verbose(spec);
-    Screen screen = verbose || Verbosity.quiet(spec) ? Screen.NONE : surroundings.screen();
-    ProgressLine line = new ProgressLine(session.err(), screen, surroundings.time(), plan, before);
-    Progress steps =
-        new Progress(session.err(), surroundings.time(), plan, cluster.existing(), before);
-    RunListener progress = verbose ? steps : line;
+    RunProgress progress = session.progress(runner);
+    if (detail.full() || Verbosity.verbose(spec)) {
+      progress.printSteps();
+    }
     boolean measuresHere =
         plan.forked()
             ? fork.isPresent()
             : !cluster.workers().isSecondary(surroundings.environment());
     List<RunOutcome> outcomes;
     if (served.isPresent() && measuresHere) {
-      try (LiveMetrics live = new LiveMetrics(served.get(), surroundings.time(), line::say)) {
-        outcomes = session.run(runner, listener(line, steps, RunListener.both(progress, live)));
+      try (LiveMetrics live = new LiveMetrics(served.get(), surroundings.time(), session::say)) {
+        outcomes = session.run(runner, CommandListener.of(session, progress, live));
         if (outcomes.get(0).result().status() == BenchResult.Status.COMPLETE) {
           live.awaitLastScrape();
         }
       }
     } else {
-      outcomes = session.run(runner, listener(line, steps, progress));
+      outcomes = session.run(runner, CommandListener.of(session, progress));
     }
-    line.erase();
     if (outcomes.isEmpty()) {
       return ExitCode.OK;
     }
@@ -375,17 +368,6 @@ public final class RunCommand implements Callable<Integer> {
       code = code == ExitCode.OK ? SloOption.code(summary) : code;
     }
     return session.end(outcome, code);
-  }
-
-  private RunnerListener listener(ProgressLine line, Progress steps, RunListener runs) {
-    return new CommandListener(
-        line::say,
-        surroundings.leftovers(),
-        List.of(runs),
-        (before, total) -> {
-          line.expect(before, total);
-          steps.expect(before, total);
-        });
   }
 
   private void print(RunOutcome outcome, Summary summary, PrintWriter err) {
@@ -415,14 +397,17 @@ public final class RunCommand implements Callable<Integer> {
       err.println(
           "# WARNING: The profile's targets were not checked, because its load was reduced; add --saturate");
     }
-    if (directory.isPresent() && (detail.full() || surroundings.screen().live() == null)) {
+    boolean terminal = surroundings.screen().live() != null;
+    if (directory.isPresent() && (detail.full() || !terminal)) {
       err.println("# Result: " + directory.get());
       err.println("# Report: " + directory.get().resolve(ResultFiles.PAGE));
     }
+    // with the longer label, the usual command wraps in a window of 80 columns
+    String label = terminal ? "# JMH:   " : "# JMH table: ";
     directory.ifPresent(
         saved ->
             err.println(
-                "# JMH table: "
+                label
                     + ResultCommand.quoted(surroundings.screen().program())
                     + " report --format jmh-table "
                     + ResultCommand.quoted(saved.toString())));

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.Fork;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.api.runner.RunOptions;
 import org.etcdbench.api.runner.RunOutcome;
@@ -22,6 +23,7 @@ import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.Verbosity;
+import org.etcdbench.cli.console.internal.LiveDisplay;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.benchmark.Translator;
 import org.etcdbench.cli.options.EtcdOptions;
@@ -145,6 +147,30 @@ record RunSession(
     }
   }
 
+  private Optional<LiveDisplay> display() {
+    // only the first worker knows the progress
+    return CommandOutput.display(command, surroundings.screen())
+        .filter(any -> !cluster.workers().isSecondary(surroundings.environment()));
+  }
+
+  /** Creates the progress for a live display, which {@link #run} erases; empty without one. */
+  Optional<LiveStatus> liveStatus() {
+    return display().map(LiveStatus::new);
+  }
+
+  /** Creates the progress of an experiment with a single plan. */
+  RunProgress progress(Runner runner) {
+    return progress(runner, List.of(""));
+  }
+
+  /** Creates the progress of an experiment whose plans have these names. */
+  RunProgress progress(Runner runner, List<String> variants) {
+    int before = Fork.of(surroundings.environment()).map(fork -> fork.repetition() - 1).orElse(0);
+    List<RunTally> tallies =
+        RunTally.of(runner.preview().plans(), cluster.existing(), before, surroundings.time());
+    return new RunProgress(err(), liveStatus(), tallies, variants, surroundings.time());
+  }
+
   /** Runs the experiment; the list is empty on a worker other than the first. */
   List<RunOutcome> run(Runner runner, RunnerListener listener)
       throws ClusterException, InterruptedException {
@@ -152,6 +178,8 @@ record RunSession(
       return runner.run(listener);
     } catch (IOException e) {
       throw new FailedException(ResultFiles.notSaved(e), e);
+    } finally {
+      display().ifPresent(LiveDisplay::erase);
     }
   }
 

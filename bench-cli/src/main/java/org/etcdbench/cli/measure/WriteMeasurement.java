@@ -93,17 +93,8 @@ public final class WriteMeasurement {
     session.announce(runner);
     runner.busyMachineWarning().ifPresent(warning -> session.say("WARNING: " + warning));
     session.confirm(runner);
-    Screen screen = Verbosity.quiet(command) ? Screen.NONE : surroundings.screen();
-    ProgressLine line =
-        new ProgressLine(session.err(), screen, surroundings.time(), runner.preview().plan(), 0);
     RunOutcome outcome =
-        session
-            .run(
-                runner,
-                new CommandListener(
-                    line::say, surroundings.leftovers(), List.of(line), line::expect))
-            .get(0);
-    line.erase();
+        session.run(runner, CommandListener.of(session, session.progress(runner))).get(0);
     outcome
         .directory()
         .ifPresent(saved -> Verbosity.always(session.err()).println("# Result: " + saved));

@@ -13,6 +13,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.Steps;
 import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.JsonOption;
@@ -22,6 +23,7 @@ import org.etcdbench.core.capture.Capture;
 import org.etcdbench.core.capture.CaptureSettings;
 import org.etcdbench.core.capture.Captured;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.internal.match.ForeignPageException;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.scenario.ByteSizes;
@@ -133,9 +135,19 @@ public final class CaptureCommand implements Callable<Integer> {
 
   private Captured capture(Target target, CaptureSettings settings)
       throws ClusterException, InterruptedException {
-    try {
-      return new Capture(target.members(), target.access(), target.time(), this::progress)
-          .run(settings);
+    try (Steps steps =
+        new Steps(spec, CommandOutput.display(spec, surroundings.screen()), target.time())) {
+      Capture capture =
+          new Capture(target.members(), target.access(), target.time(), steps::report);
+      if (!steps.live()) {
+        return capture.run(settings);
+      }
+      return capture.run(
+          settings,
+          (elapsed, bytes) ->
+              steps.show(
+                  "watching clients, which have written " + Units.bytes(bytes),
+                  settings.length().minus(elapsed)));
     } catch (ForeignPageException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }

@@ -15,12 +15,14 @@ import javax.net.ssl.SSLException;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
-import org.etcdbench.cli.console.internal.DocumentPrinter;
+import org.etcdbench.cli.console.internal.LiveDisplay;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.InputFiles;
+import org.etcdbench.cli.internal.Steps;
 import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.Heading;
@@ -186,8 +188,8 @@ public final class DiagnoseCommand implements Callable<Integer> {
     if (json.asked()) {
       CommandOutput.print(spec, out -> out.append(DiagnosisJson.of(diagnosis)));
     } else {
-      DocumentPrinter.plain(full, surroundings.screen().width())
-          .print(view.withKeyNames(), spec.commandLine().getOut());
+      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut())
+          .print(view.withKeyNames(), full);
     }
     spec.commandLine().getOut().flush();
     SideFiles side = new SideFiles(spec.commandLine().getErr());
@@ -276,15 +278,21 @@ public final class DiagnoseCommand implements Callable<Integer> {
   private void readFiles(InputFiles inputs, Diagnoser diagnoser)
       throws IOException, EvidenceException {
     files.stream().filter(Files::isRegularFile).forEach(Bundles::checkIndex);
-    Bundles bundles =
-        new Bundles(
-            diagnoser,
-            SnapshotReader.verifying(full),
-            new ReadingProgress(surroundings.time(), line -> CommandOutput.progress(spec, line)));
-    if (html != null) {
-      bundles.exclude(html);
+    // a display would erase the lines that the user is pasting
+    Optional<LiveDisplay> display =
+        CommandOutput.display(spec, surroundings.screen())
+            .filter(any -> !inputs.paths().contains(InputFiles.STDIN));
+    try (Steps steps = new Steps(spec, display, surroundings.time())) {
+      Bundles bundles =
+          new Bundles(
+              diagnoser,
+              SnapshotReader.verifying(full),
+              new ReadingProgress(surroundings.time(), steps::report));
+      if (html != null) {
+        bundles.exclude(html);
+      }
+      inputs.readEach(spec, surroundings.screen(), bundles::read, bundles::readPath);
     }
-    inputs.readEach(spec, surroundings.screen(), bundles::read, bundles::readPath);
   }
 
   /** The code of the answer, if that is at least as serious as {@code --fail-on} asks. */

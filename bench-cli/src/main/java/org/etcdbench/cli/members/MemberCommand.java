@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
-import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.operate.MemberCoverage;
 import org.etcdbench.core.cluster.operate.Operator;
@@ -105,8 +105,7 @@ abstract class MemberCommand implements Callable<Integer> {
   private void printNotes(Outcome outcome) {
     if (output.format() == OperatorFormat.TABLE) {
       Document notes = ListingNotes.of(outcome.problems(), outcome.caveats());
-      DocumentPrinter.summary(surroundings.screen().width(), false)
-          .print(notes, spec.commandLine().getOut());
+      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()).print(notes);
       return;
     }
     // scripts read the other formats line by line

@@ -14,11 +14,13 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.etcdbench.api.runner.HostInspection;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.Steps;
 import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.FitnessOptions;
@@ -40,6 +42,7 @@ import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.view.diagnosis.PreflightView;
 import org.etcdbench.report.operator.OperatorFormat;
 import org.etcdbench.report.operator.OperatorTables;
 import org.etcdbench.report.operator.PreflightReport;
@@ -155,16 +158,17 @@ public final class PreflightCommand implements Callable<Integer> {
     if (hosts.given()) {
       return checkHosts();
     }
-    PreflightReport report = new PreflightReport(checks(watched));
-    CommandOutput.print(
-        spec,
-        out -> {
-          if (output.format() == OperatorFormat.TABLE && !detail.full()) {
-            report.writeSummary(out);
-          } else {
-            report.write(output.format(), out);
-          }
-        });
+    PreflightReport report;
+    try (Steps steps =
+        new Steps(spec, CommandOutput.display(spec, surroundings.screen()), surroundings.time())) {
+      report = new PreflightReport(checks(watched, steps));
+    }
+    if (output.format() == OperatorFormat.TABLE && !detail.full()) {
+      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut())
+          .print(new PreflightView(report.checks()).document());
+    } else {
+      CommandOutput.print(spec, out -> report.write(output.format(), out));
+    }
     return report.fit() ? ExitCode.OK : ExitCode.FAILED;
   }
 
@@ -213,21 +217,22 @@ public final class PreflightCommand implements Callable<Integer> {
     return duration;
   }
 
-  private List<Check> checks(Duration watched) throws ClusterException, InterruptedException {
+  private List<Check> checks(Duration watched, Steps steps)
+      throws ClusterException, InterruptedException {
     PreflightSettings settings =
         new PreflightSettings(
             metricsUrls.settings()::targets, fitness.quotaBytes(), fitness.allowed());
     Optional<Target> target = target();
     List<Check> checks = new ArrayList<>();
     // check the machine first, while this process is otherwise idle
-    progress("checking this machine");
+    steps.report("checking this machine");
     MachineChecks machine = new MachineChecks(surroundings.time());
     checks.add(machine.cpu());
     checks.add(machine.openFiles(conns));
-    fsync(machine, target).ifPresent(checks::add);
+    fsync(machine, target, steps).ifPresent(checks::add);
     if (target.isPresent()) {
       Target cluster = target.get();
-      progress("looking for keys left by other runs");
+      steps.report("looking for keys left by other runs");
       checks.add(
           0,
           LeftoversCheck.of(
@@ -235,16 +240,16 @@ public final class PreflightCommand implements Callable<Integer> {
       checks.addAll(
           0,
           new ClusterChecks(cluster.urls(), cluster.access(), cluster.time(), settings)
-              .run(watched, conns, this::progress));
+              .run(watched, conns, steps::report));
     }
     if (forJoin) {
-      checks.add(0, join(target.orElseThrow()));
+      checks.add(0, join(target.orElseThrow(), steps));
     }
     return checks;
   }
 
-  private Check join(Target cluster) throws InterruptedException {
-    progress("downloading a snapshot, from a follower if the endpoints include one");
+  private Check join(Target cluster, Steps steps) throws InterruptedException {
+    steps.report("downloading a snapshot, from a follower if the endpoints include one");
     return JoinCheck.of(cluster.urls(), cluster.access(), cluster.time());
   }
 
@@ -267,10 +272,10 @@ public final class PreflightCommand implements Callable<Integer> {
     return target;
   }
 
-  private Optional<Check> fsync(MachineChecks machine, Optional<Target> target)
+  private Optional<Check> fsync(MachineChecks machine, Optional<Target> target, Steps steps)
       throws InterruptedException {
     if (directory != null) {
-      progress("measuring fsync latency in " + directory);
+      steps.report("measuring fsync latency in " + directory);
       return Optional.of(machine.fsync(directory));
     }
     return target.isPresent() && target.get().urls().stream().anyMatch(PreflightCommand::isLocal)

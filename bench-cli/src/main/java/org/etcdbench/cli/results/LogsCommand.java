@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
+import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
-import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.InputFiles;
 import org.etcdbench.cli.internal.help.Usage;
@@ -114,7 +114,7 @@ public final class LogsCommand implements Callable<Integer> {
     if (json.asked() || writeOut == JsonOption.Format.JSON) {
       LogJson.write(logs, out);
     } else {
-      DocumentPrinter.plain(full, surroundings.screen().width()).print(LogView.of(logs), out);
+      new SummaryOutput(surroundings.screen(), out).print(LogView.of(logs), full);
     }
     out.flush();
     return writeFiles(logs);

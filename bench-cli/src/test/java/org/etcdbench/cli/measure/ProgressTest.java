@@ -21,6 +21,7 @@ import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.run.Estimate;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
@@ -33,14 +34,19 @@ class ProgressTest {
   private final ManualTime time = new ManualTime();
   private Plan plan;
   private Scenario put;
-  private Progress progress;
+  private RunListener progress;
 
   @BeforeEach
   void startWithTwoRunsOfAPut() throws ProfileException {
     String text = "runs: 2\ngenerator-warmup: 0s\nscenarios:\n  - operation: put\n";
     plan = Profiles.parse("p.yaml", text, List.of(), MemberNames.ours());
     put = plan.scenarios().get(0);
-    progress = new Progress(new PrintWriter(err), time, plan, false, 0);
+    progress = listener(plan, false);
+  }
+
+  private RunListener listener(Plan of, boolean existing) {
+    RunTally tally = RunTally.of(List.of(of), existing, 0, time).get(0);
+    return RunListener.both(tally, new Progress(new PrintWriter(err), tally));
   }
 
   @Test
@@ -90,8 +96,7 @@ class ProgressTest {
     String text = "generator-warmup: steady\nscenarios:\n  - operation: put\n";
     Plan steady = Profiles.parse("p.yaml", text, List.of(), MemberNames.ours());
 
-    new Progress(new PrintWriter(err), time, steady, false, 0)
-        .generatorWarmup(steady.generatorWarmup());
+    listener(steady, false).generatorWarmup(steady.generatorWarmup());
     progress.generatorWarmup(Duration.ofSeconds(6));
 
     assertThat(err.toString().lines())
@@ -244,8 +249,8 @@ class ProgressTest {
             MemberNames.ours());
 
     progress.generatorWarmup(Duration.ofSeconds(5));
-    new Progress(new PrintWriter(err), time, two, false, 0).generatorWarmup(Duration.ofSeconds(5));
-    new Progress(new PrintWriter(err), time, plan, true, 0).generatorWarmup(Duration.ofSeconds(5));
+    listener(two, false).generatorWarmup(Duration.ofSeconds(5));
+    listener(plan, true).generatorWarmup(Duration.ofSeconds(5));
 
     assertThat(err.toString().lines())
         .containsExactly(

@@ -24,6 +24,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Scenarios;
 import org.etcdbench.report.format.Resources;
+import org.etcdbench.report.internal.view.summary.InterimView;
 import org.etcdbench.report.internal.view.summary.SideBySideView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,16 @@ class SideBySideGateTest {
             one -> one.candidate().difference().metric().name(), one -> one.candidate().tolerance())
         .containsExactly(
             tuple("cpu", 0.04), tuple("memory.resident", 0.10), tuple("latency.p50", 0.30));
+  }
+
+  @Test
+  void theAnswerSoFarIsTheChangeInCpuTimeWithoutAVerdict() throws IOException {
+    List<BenchResult> results = List.of(result(Build.OLD), result(new Build(1.5, 1, 1, 1)));
+    StringBuilder text = new StringBuilder();
+
+    TerminalWriter.USUAL.writeSummary(InterimView.of(results, RUNS, 20).orElseThrow(), text);
+
+    assertThat(text).contains("CPU time").matches("(?s)PRELIMINARY .*\n +Writes  \\+(49|50|51)%\n");
   }
 
   private GateReport judgeNoisy(Build build, Scenario noisy, double swing, Scenario... tests) {

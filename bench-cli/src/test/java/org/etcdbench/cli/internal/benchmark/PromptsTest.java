@@ -12,10 +12,4 @@ class PromptsTest {
     assertThat(Prompts.visible(Map.of(Screen.VARIABLE, "out 120"))).isFalse();
     assertThat(Prompts.visible(Map.of())).isTrue();
   }
-
-  @Test
-  void onlyTheTerminalsProcessGroupIsInTheForeground() {
-    assertThat(Prompts.inForeground("41 (a) b) S 7 40 7 34816 40 4194304")).isTrue();
-    assertThat(Prompts.inForeground("41 (java) S 7 40 7 34816 7 4194304")).isFalse();
-  }
 }

@@ -164,9 +164,6 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
     return Units.signedPercent(100 * (ratio - 1), Math.abs(ratio - 1) < 0.2 ? 1 : 0);
   }
 
-  /**
-   * Names only the settings in which a test differs from the first, the key space as a last resort.
-   */
   private String name(GatedRow gated) {
     List<ScenarioResult> rows = results.get(1).scenarios();
     ScenarioResult row =
@@ -174,6 +171,13 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
             .filter(one -> RowLabels.ofAllKeys().of(one).equals(gated.lasting()))
             .findFirst()
             .orElseThrow();
+    return name(row, rows);
+  }
+
+  /**
+   * Names only the settings in which a test differs from the first, the key space as a last resort.
+   */
+  static String name(ScenarioResult row, List<ScenarioResult> rows) {
     Set<ScenarioKey> same = EnumSet.allOf(ScenarioKey.class);
     same.removeIf(key -> !row.key(key).equals(rows.get(0).key(key)));
     if (same.size() < ScenarioKey.values().length - 1) {

@@ -30,8 +30,12 @@ public final class Title {
 
   /** Such as {@code 7 members compared with 3}. */
   public static String compared(Comparison comparison) {
-    List<String> values = comparison.values();
-    return named(comparison.key(), Words.list(values.subList(1, values.size())))
+    return compared(comparison.key(), comparison.values());
+  }
+
+  /** Like {@link #compared(Comparison)}, for a key and its values, the baseline first. */
+  public static String compared(ComparedKey key, List<String> values) {
+    return named(key, Words.list(values.subList(1, values.size())))
         + " compared with "
         + values.get(0);
   }
