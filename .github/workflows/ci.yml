@@ -24,7 +24,7 @@ jobs:
           - name: lint
             steps: shellcheck format checkstyle lint api
           - name: tests
-            steps: package system-quick first-tier
+            steps: package system-quick first-tier terminal
     runs-on: ubuntu-latest
     timeout-minutes: 60
     container:
