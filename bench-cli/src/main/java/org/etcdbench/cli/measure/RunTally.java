@@ -30,7 +30,7 @@ import org.etcdbench.core.time.Time;
 final class RunTally implements RunListener {
   private final Plan plan;
   private final boolean existing;
-  private final int sharingTime;
+  private final int plansAtOnce;
   private final Turn turn;
   private final TimeLeft timeLeft;
 
@@ -51,10 +51,10 @@ final class RunTally implements RunListener {
     private int reported;
   }
 
-  private RunTally(Plan plan, boolean existing, int sharingTime, Turn turn, TimeLeft timeLeft) {
+  private RunTally(Plan plan, boolean existing, int plansAtOnce, Turn turn, TimeLeft timeLeft) {
     this.plan = plan;
     this.existing = existing;
-    this.sharingTime = sharingTime;
+    this.plansAtOnce = plansAtOnce;
     this.turn = turn;
     this.timeLeft = timeLeft;
     this.planned = PlannedRuns.only(plan);
@@ -71,8 +71,8 @@ final class RunTally implements RunListener {
     TimeLeft timeLeft = new TimeLeft(time);
     List<RunTally> tallies = new ArrayList<>();
     for (Plan plan : plans) {
-      int sharingTime = plan.machine().pairing() == Pairing.SIDE_BY_SIDE ? plans.size() : 1;
-      RunTally tally = new RunTally(plan, existing, sharingTime, turn, timeLeft);
+      int plansAtOnce = plan.machine().pairing() == Pairing.SIDE_BY_SIDE ? plans.size() : 1;
+      RunTally tally = new RunTally(plan, existing, plansAtOnce, turn, timeLeft);
       tally.expect(repetitionsBefore, plan.repetitions());
       tallies.add(tally);
     }
@@ -113,7 +113,7 @@ final class RunTally implements RunListener {
         sizesTakeTurns && !extra
             ? Estimate.ofRunWithoutQuota(plan, test)
             : Estimate.ofRun(plan, test);
-    return own.dividedBy(sharingTime);
+    return own.dividedBy(plansAtOnce);
   }
 
   Plan plan() {

@@ -1,5 +1,6 @@
 package org.etcdbench.cli.console.internal;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,11 +21,7 @@ public interface Ticker {
   private static Runnable onThread(Runnable task) {
     ScheduledExecutorService executor =
         Executors.newSingleThreadScheduledExecutor(
-            ticks -> {
-              Thread thread = new Thread(ticks, "live-display");
-              thread.setDaemon(true);
-              return thread;
-            });
+            new ThreadFactoryBuilder().setNameFormat("live-display").setDaemon(true).build());
     Future<?> ticks =
         executor.scheduleAtFixedRate(task, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
     return () -> {
