@@ -154,8 +154,16 @@ class ArchitectureTest {
             "cluster.cpu..",
             "driver..",
             "result",
+            "result.internal",
             "time.."),
-        knows("observe.metrics..", "access..", "cluster", "driver..", "result", "time.."),
+        knows(
+            "observe.metrics..",
+            "access..",
+            "cluster",
+            "driver..",
+            "result",
+            "result.internal",
+            "time.."),
         knows("observe.logs..", "fault.internal", "result", "result.log.."),
         knows(
             "preflight..",

@@ -28,7 +28,7 @@ final class EventWindow {
     long waited = load.generator().openSchedule().map(ScheduleResult::waited).orElse(0L);
     ScheduleResult counts =
         new ScheduleResult(
-            count, count, late.sum(), late.sum(), Math.min(count, waited), 0, null, null);
+            count, count, late.sum(), late.sum(), Math.min(count, waited), 0, null, null, null);
     Shortfall shortfall =
         Shortfall.of(sample.entries(), load.clockNs(), count, counts.okLate(), false);
     return new LoopResult.Part(events, load.generator().part(0, shortfall.addTo(counts)), null);

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.load.RequestSample.Entry;
 
@@ -50,6 +51,9 @@ final class LatencyTrend {
   /** The response time of healthy members drifts by less. */
   private static final double MIN_STEADY_RISE_NS = 25e6;
 
+  /** An earlier queue is similar to the final one if it reached this share of its height. */
+  private static final double SIMILAR_SHARE = 0.75;
+
   private final List<Entry> sample;
   private final double windowNs;
   private final double margin;
@@ -63,6 +67,14 @@ final class LatencyTrend {
       return dueNs + responseNs;
     }
   }
+
+  /**
+   * The start of the queue with which a window ended.
+   *
+   * @param dueNs of the last request that did not meet it
+   * @param recoveredBefore whether a similar queue had been worked off by then
+   */
+  record Onset(long dueNs, boolean recoveredBefore) {}
 
   /**
    * Creates the trend.
@@ -94,21 +106,62 @@ final class LatencyTrend {
    * long as the oldest that were outstanding at the end. Both are checked.
    */
   private boolean endsHigh(double percentile) {
-    // A small sample needs small groups, but a group of one would follow every slow request.
-    int count = (int) Doubles.min(sample.size(), 2 * Math.sqrt(sample.size()) + 1, MAX_GROUPS);
-    List<Point> groups = points(count, percentile);
+    List<Point> groups = groups(percentile);
+    return lastIsQueued(groups) || lastIsQueued(groups.subList(0, oldestAtEnd(groups) + 1));
+  }
+
+  /** A small sample needs small groups, but a group of one would follow every slow request. */
+  private List<Point> groups(double percentile) {
+    return points(
+        (int) Doubles.min(sample.size(), 2 * Math.sqrt(sample.size()) + 1, MAX_GROUPS), percentile);
+  }
+
+  /** The first of the last groups that were outstanding at the end, within the second half. */
+  private int oldestAtEnd(List<Point> groups) {
     double endNs = (double) sample.get(sample.size() - 1).dueNs();
-    int oldest = count - 1;
-    while (oldest > count / 2 && groups.get(oldest - 1).doneNs() > endNs) {
+    int oldest = groups.size() - 1;
+    while (oldest > groups.size() / 2 && groups.get(oldest - 1).doneNs() > endNs) {
       oldest--;
     }
-    return lastIsQueued(groups) || lastIsQueued(groups.subList(0, oldest + 1));
+    return oldest;
+  }
+
+  /** When the queue began, for each percentile that shows it. There is one if it shows a queue. */
+  Stream<Onset> onsets() {
+    Onset atOnce = new Onset(sample.get(0).dueNs(), false);
+    return endsInTimeouts() || PERCENTILES.stream().anyMatch(this::risesSteadily)
+        ? Stream.of(atOnce)
+        : PERCENTILES.stream().filter(this::endsHigh).map(one -> onset(groups(one)));
+  }
+
+  /** Goes back from the end to the last group with the usual response time. */
+  private Onset onset(List<Point> groups) {
+    double[] responsesNs = groups.stream().mapToDouble(Point::responseNs).toArray();
+    double[] earlyNs = Arrays.copyOf(responsesNs, groups.size() / 2);
+    double usualNs = Arrays.stream(earlyNs).sorted().toArray()[earlyNs.length / 4];
+    double limitNs =
+        usualNs
+            + Doubles.constrainToRange(
+                noiseNs(stepsNs(earlyNs)), MIN_STEADY_RISE_NS, MIN_FINAL_RISE_NS);
+    int last = oldestAtEnd(groups);
+    while (last > 0 && responsesNs[last] > limitNs) {
+      last--;
+    }
+    double earlierNs = Doubles.max(Arrays.copyOf(responsesNs, last + 1)) - usualNs;
+    return new Onset(
+        (long) groups.get(last).dueNs(),
+        earlierNs >= SIMILAR_SHARE * (Doubles.max(responsesNs) - usualNs));
+  }
+
+  private static double[] stepsNs(double[] responsesNs) {
+    return IntStream.range(1, responsesNs.length)
+        .mapToDouble(i -> responsesNs[i] - responsesNs[i - 1])
+        .toArray();
   }
 
   /** Compares the last group with each earlier one, less the longest stall between them. */
   private boolean lastIsQueued(List<Point> groups) {
-    double[] stepsNs = new double[groups.size() - 1];
-    Arrays.setAll(stepsNs, i -> groups.get(i + 1).responseNs() - groups.get(i).responseNs());
+    double[] stepsNs = stepsNs(groups.stream().mapToDouble(Point::responseNs).toArray());
     double noiseNs = noiseNs(stepsNs);
     double toleratedNs =
         margin
@@ -148,7 +201,7 @@ final class LatencyTrend {
     return servedInNs < windowNs * (to.rank() - from.rank()) / sample.size() && !rampsUp();
   }
 
-  private boolean rampsUp() {
+  boolean rampsUp() {
     double middleNs = sample.get(0).dueNs() + windowNs / 2;
     long later = sample.stream().filter(one -> one.dueNs() > middleNs).count();
     return 2 * later - sample.size() > RAMP_DEVIATIONS * Math.sqrt(sample.size());

@@ -182,7 +182,8 @@ final class OpenWindow {
       endedLate += one.endedLate();
       okLate += one.okLate();
     }
-    return new ScheduleResult(due, inTime, endedLate, okLate, waited, mostBacklog, null, null);
+    return new ScheduleResult(
+        due, inTime, endedLate, okLate, waited, mostBacklog, null, null, null);
   }
 
   /** Sums the counters for one request kind. Unsent requests are omitted, as they have no kind. */
@@ -199,6 +200,6 @@ final class OpenWindow {
       okLate += tally.okLate(index, kind);
     }
     return new ScheduleResult(
-        Math.max(ended, inTime), inTime, endedLate, okLate, waited, 0, null, null);
+        Math.max(ended, inTime), inTime, endedLate, okLate, waited, 0, null, null, null);
   }
 }

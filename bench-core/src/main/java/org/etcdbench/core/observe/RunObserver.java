@@ -32,6 +32,7 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.result.internal.CompactionStart;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -180,6 +181,11 @@ public final class RunObserver implements AutoCloseable {
     // A point of the generator follows a scrape, so this order leaves no earlier point behind.
     List<SeriesPoint> ofGenerator = ImmutableList.copyOf(Iterables.consumingIterable(generator));
     return Stream.concat(scraper.takePoints().stream(), ofGenerator.stream()).toList();
+  }
+
+  /** When the members began compactions, as far as their metrics show it. */
+  public List<CompactionStart> compactions() {
+    return scraper.compactions();
   }
 
   /** Stops observing and returns the observations. */

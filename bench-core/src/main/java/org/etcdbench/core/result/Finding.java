@@ -190,7 +190,9 @@ public record Finding(Code code, String message) {
     /** None of the load's periodic compactions started during the measurement. */
     NOT_COMPACTED(Severity.NOTE),
     /** Says how often STM transactions started again after a conflict. */
-    STM_RETRIES(Severity.NOTE);
+    STM_RETRIES(Severity.NOTE),
+    /** A compaction or stall left a backlog at the end of a window of a load that was served. */
+    PASSING_BACKLOG(Severity.NOTE);
 
     private final Severity severity;
 

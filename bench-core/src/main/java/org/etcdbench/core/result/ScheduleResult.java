@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param okBehind the part of {@code okLate} by which the load had fallen behind; 0 if it kept up,
  *     and null in older results
  * @param fellBehind whether the load was not served at its rate; null in older results
+ * @param finalBacklog null unless the load was served until a backlog formed near the end; {@code
+ *     fellBehind} is then false if other evidence shows a passing disturbance
  */
 public record ScheduleResult(
     long due,
@@ -26,7 +28,8 @@ public record ScheduleResult(
     long waited,
     long mostBacklog,
     @Nullable Long okBehind,
-    @Nullable Boolean fellBehind) {
+    @Nullable Boolean fellBehind,
+    @Nullable FinalBacklog finalBacklog) {
 
   public ScheduleResult {
     checkArgument(
@@ -45,6 +48,19 @@ public record ScheduleResult(
       throw new IllegalArgumentException(
           "waited and mostBacklog must be >= 0, got: " + waited + ", " + mostBacklog);
     }
+  }
+
+  /** Creates counts without a final backlog. */
+  public ScheduleResult(
+      long due,
+      long sent,
+      long endedLate,
+      long okLate,
+      long waited,
+      long mostBacklog,
+      @Nullable Long okBehind,
+      @Nullable Boolean fellBehind) {
+    this(due, sent, endedLate, okLate, waited, mostBacklog, okBehind, fellBehind, null);
   }
 
   /** Creates counts that do not state whether the load fell behind. */
@@ -81,7 +97,8 @@ public record ScheduleResult(
         waited,
         mostBacklog,
         okBehind,
-        fellBehind);
+        fellBehind,
+        finalBacklog);
   }
 
   /** Returns the scheduled request rate over a window of the given length. */

@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.FinalBacklog;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScheduleResult;
 import org.etcdbench.core.result.internal.Backlog;
+import org.etcdbench.core.result.internal.Disturbances;
 import org.etcdbench.core.result.internal.LegacyOverload;
 
 /** Reports a load that fell behind, and whether the generator or the cluster held it up. */
@@ -65,6 +68,31 @@ final class BacklogChecks {
                         "the watchers fell behind: the events of %d of %d writes arrived after the measurement window",
                         worst.okLate(),
                         worst.due())));
+  }
+
+  /** Notes the windows that count as served although they ended with a backlog. */
+  static Optional<Finding> ofDisturbances(List<RunResult> runs) {
+    List<IterationResult> windows = runs.stream().flatMap(run -> run.measured().stream()).toList();
+    List<FinalBacklog> passed =
+        windows.stream()
+            .filter(window -> !window.fellBehind())
+            .flatMap(window -> Disturbances.finalBacklog(window).stream())
+            .toList();
+    return passed.stream()
+        .map(FinalBacklog::lengthNs)
+        .max(Long::compare)
+        .map(
+            longestNs ->
+                new Finding(
+                    Code.PASSING_BACKLOG,
+                    String.format(
+                        Locale.ROOT,
+                        "a %s delayed requests in the last %.1f s of %s; the load was otherwise served, and the latencies include these delays",
+                        passed.stream().allMatch(FinalBacklog::compaction) ? "compaction" : "stall",
+                        longestNs / Units.NS_PER_S,
+                        windows.size() == 1
+                            ? "the measurement"
+                            : passed.size() + " of " + windows.size() + " iterations")));
   }
 
   private static Finding generatorLimited(long unsent, long due) {

@@ -14,6 +14,7 @@ import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.result.internal.Disturbances;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
@@ -52,14 +53,16 @@ public final class Judge {
     this.equalMembers = equalMembers;
   }
 
+  /** Returns the row with its verdict. In its runs, a disturbed window counts as served. */
   public ScenarioResult judge(Scenario scenario, List<RunResult> runs) {
     ScenarioResult judged = judgeWithoutCause(scenario, runs);
     return new ScenarioResult(
-        scenario, runs, judged.verdict(), Causes.of(judged).orElse(null), null, null);
+        scenario, judged.runs(), judged.verdict(), Causes.of(judged).orElse(null), null, null);
   }
 
   /** Like {@link #judge}, without looking for the bottleneck. */
-  public ScenarioResult judgeWithoutCause(Scenario scenario, List<RunResult> runs) {
+  public ScenarioResult judgeWithoutCause(Scenario scenario, List<RunResult> measured) {
+    List<RunResult> runs = Disturbances.excused(scenario, measured);
     ScenarioResult unjudged =
         new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null, null);
     List<Finding> findings = new ArrayList<>();
@@ -68,6 +71,7 @@ public final class Judge {
     littlesLaw(unjudged, findings);
     OverheadChecks.of(unjudged).ifPresent(findings::add);
     findings.addAll(GeneratorChecks.of(unjudged));
+    BacklogChecks.ofDisturbances(runs).ifPresent(findings::add);
     // failed requests also take time outside the window, and a client pauses after each
     if (findings.stream().anyMatch(finding -> finding.code() == Code.ERRORS)
         || unjudged.errors() > MANY_ERRORS_SHARE * unjudged.attempts()) {
@@ -103,7 +107,8 @@ public final class Judge {
   }
 
   /** Judges one request type of a mix, which inherits the findings of the whole run. */
-  public ScenarioResult judgePart(Scenario part, List<RunResult> runs, ScenarioResult whole) {
+  public ScenarioResult judgePart(Scenario part, List<RunResult> measured, ScenarioResult whole) {
+    List<RunResult> runs = Disturbances.excused(whole.scenario(), measured);
     List<Finding> findings =
         new ArrayList<>(
             whole.verdict().findings().stream()
@@ -116,6 +121,9 @@ public final class Judge {
     if (part.operation() == Operation.WATCH
         && whole.runs().stream().noneMatch(RunResult::fellBehind)) {
       BacklogChecks.ofWatchers(runs).ifPresent(findings::add);
+      BacklogChecks.ofDisturbances(runs)
+          .filter(note -> findings.stream().noneMatch(one -> one.code() == note.code()))
+          .ifPresent(findings::add);
     }
     return new ScenarioResult(part, runs, verdict(unjudged, whole, findings), null, null, null);
   }

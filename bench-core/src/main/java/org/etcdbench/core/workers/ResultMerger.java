@@ -11,6 +11,7 @@ import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.result.CompletionRate;
+import org.etcdbench.core.result.FinalBacklog;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.InFlight;
 import org.etcdbench.core.result.ScheduleResult;
@@ -160,6 +161,8 @@ final class ResultMerger {
   }
 
   private static ScheduleResult schedule(List<ScheduleResult> all) {
+    List<ScheduleResult> behind =
+        all.stream().filter(one -> Boolean.TRUE.equals(one.fellBehind())).toList();
     return new ScheduleResult(
         sum(all, ScheduleResult::due),
         sum(all, ScheduleResult::sent),
@@ -168,7 +171,22 @@ final class ResultMerger {
         sum(all, ScheduleResult::waited),
         sum(all, ScheduleResult::mostBacklog),
         sum(all, ScheduleResult::okExcluded),
-        all.stream().anyMatch(one -> Boolean.TRUE.equals(one.fellBehind())));
+        !behind.isEmpty(),
+        finalBacklog(behind).orElse(null));
+  }
+
+  /** Empty unless every worker that fell behind did so only near the end. */
+  private static Optional<FinalBacklog> finalBacklog(List<ScheduleResult> behind) {
+    return behind.stream().anyMatch(one -> one.finalBacklog() == null)
+        ? Optional.empty()
+        : behind.stream()
+            .flatMap(one -> Stream.ofNullable(one.finalBacklog()))
+            .reduce(
+                (a, b) ->
+                    new FinalBacklog(
+                        Math.max(a.lengthNs(), b.lengthNs()),
+                        a.recoveredBefore() && b.recoveredBefore(),
+                        a.compaction() && b.compaction()));
   }
 
   private static <T> long sum(List<T> all, ToLongFunction<T> count) {

@@ -1,5 +1,6 @@
 package org.etcdbench.core.load;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
 
@@ -46,6 +47,15 @@ public interface KnownServer {
       freeMs[0] = startMs + 1000 / perSecAtMs.applyAsDouble(startMs);
       return freeMs[0];
     };
+  }
+
+  /** A queue that is slower for a while after each of these times, as during a compaction. */
+  static KnownServer slowedQueue(double perSec, double slowPerSec, double forMs, double... fromMs) {
+    return queue(
+        atMs ->
+            Arrays.stream(fromMs).anyMatch(ms -> ms <= atMs && atMs < ms + forMs)
+                ? slowPerSec
+                : perSec);
   }
 
   /** A queue that works only in the first eighth of every 100 ms, like a member under a quota. */

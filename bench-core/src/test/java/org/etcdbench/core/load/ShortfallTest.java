@@ -1,18 +1,22 @@
 package org.etcdbench.core.load;
 
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.etcdbench.core.load.KnownAnswer.within;
 import static org.etcdbench.core.load.KnownServer.fixed;
 import static org.etcdbench.core.load.KnownServer.groupCommit;
 import static org.etcdbench.core.load.KnownServer.logNormal;
 import static org.etcdbench.core.load.KnownServer.queue;
+import static org.etcdbench.core.load.KnownServer.slowedQueue;
 import static org.etcdbench.core.load.KnownServer.throttled;
+import static org.etcdbench.core.load.SimulatedLoad.judgeRuns;
 import static org.etcdbench.core.load.SimulatedLoad.open;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -35,6 +39,8 @@ class ShortfallTest {
   private static final int SEEDS = Integer.getInteger("oracle.seeds", 3);
 
   private static final double WINDOW_MS = 5000;
+
+  private static final Scenario LONGER = open(400, Arrival.CONSTANT, 10_000);
 
   /** Delays that a server adds to its queue. */
   enum Behavior {
@@ -171,5 +177,131 @@ class ShortfallTest {
     Scenario test = Scenarios.put(3, Target.ALL, load, 0, 1, SimulatedLoad.millis(20_000));
 
     within(1, measure(test, queue(200 * scale, 2), 1)).perSec(142 * scale).invalid(Code.OVERLOADED);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anOverloadIsFoundInAnyOrderOfService(ServiceOrder order) {
+    for (double utilization : new double[] {1.05, 1.4, 2}) {
+      Scenario load = open(200, Arrival.CONSTANT, WINDOW_MS);
+
+      within(1, measure(load, order.serving(load, 1, 200 / utilization), 1))
+          .perSec(200 / utilization)
+          .invalid(Code.OVERLOADED);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aLoadBelowTheCapacityIsServedInAnyOrder(ServiceOrder order) {
+    Scenario load = open(200, Arrival.POISSON, WINDOW_MS);
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      within(10, measure(load, order.serving(load, seed, 240), seed)).perSec(200).valid();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.02, 8000", "0.1, 3000", "0.3, 4500", "0.5, 4500", "0.9, 8000", "1, 3000"})
+  void slowRequestsThatAccumulateAreNoQueue(double share, double ms) {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      KnownServer server = fixed(20).sometimes(share, fixed(ms), seed);
+
+      within(0.1, measure(200, WINDOW_MS, server)).perSec(200).valid();
+    }
+  }
+
+  /** Serves a quarter of 400 requests/s for 2 s after each of these times. */
+  private static KnownServer compacting(double... atMs) {
+    return slowedQueue(1000, 100, 2000, atMs);
+  }
+
+  /** A run of 10 s at 400 requests/s, in which the members are seen to compact at these times. */
+  private static RunResult run(KnownServer server, double... compactionsMs) {
+    return new SimulatedLoad(LONGER, server).runWithCompactions(compactionsMs);
+  }
+
+  /** Five runs, of which the last ones are like this one, and the others are served. */
+  private static ScenarioResult amongFive(int count, RunResult run) {
+    List<RunResult> runs = new ArrayList<>(nCopies(5 - count, run(compacting())));
+    runs.addAll(nCopies(count, run));
+    return judgeRuns(LONGER, runs);
+  }
+
+  private static ScenarioResult alone(RunResult run) {
+    return judgeRuns(LONGER, List.of(run));
+  }
+
+  @Test
+  void aCompactionIsServedWhereverItFalls() {
+    for (double atMs = 0; atMs < 10_000; atMs += 500) {
+      within(0.1, alone(run(compacting(atMs), atMs))).perSec(400).valid();
+    }
+  }
+
+  @Test
+  void theLatenciesOfAPassingBacklogCountInFull() {
+    RunResult run = run(compacting(8400), 8400);
+    ScenarioResult row = alone(run);
+
+    assertThat(run.fellBehind()).isTrue();
+    assertThat(row.runs()).noneMatch(RunResult::fellBehind);
+    assertThat(row.verdict().findings()).extracting(Finding::code).contains(Code.PASSING_BACKLOG);
+    // the 200th request of the compaction is due after 0.5 s, and ends with it
+    within(1, row).percentileMs(100, 1500).meanMs(run.ok().meanNs() / 1e6);
+    assertThat(row.ok().count()).isEqualTo(4000);
+  }
+
+  @Test
+  void aFinalBacklogIsAnOverloadWithoutOtherEvidence() {
+    within(1, alone(run(compacting(8400)))).invalid(Code.OVERLOADED);
+    within(1, alone(run(compacting(8400), 2000))).invalid(Code.OVERLOADED);
+    within(1, alone(run(compacting(8400), 10_200))).invalid(Code.OVERLOADED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, true", "3, false", "5, false"})
+  void aFinalBacklogPassesIfMostWindowsWereServed(int backlogs, boolean valid) {
+    assertThat(amongFive(backlogs, run(compacting(8400))).verdict().valid()).isEqualTo(valid);
+  }
+
+  @Test
+  void servedWindowsDoNotExcuseAWindowThatFellBehindThroughout() {
+    within(1, amongFive(1, run(queue(380, 5)))).invalid(Code.OVERLOADED);
+  }
+
+  @Test
+  void aCompactionDoesNotExcuseALoadThatWasAlreadyBehind() {
+    within(1, amongFive(1, run(slowedQueue(390, 100, 2000, 8400), 8400))).invalid(Code.OVERLOADED);
+  }
+
+  @Test
+  void aCompactionDoesNotExcuseRequestsThatTimedOut() {
+    ScenarioResult row = amongFive(1, run(slowedQueue(1000, 10, 60_000, 8400), 8400));
+
+    within(1, row).invalid(Code.OVERLOADED, Code.ERRORS);
+  }
+
+  @Test
+  void periodicCompactionsAreServedIfEachBacklogIsWorkedOff() {
+    double[] atMs = {500, 4500, 8500};
+
+    within(0.1, amongFive(5, run(compacting(atMs), atMs))).perSec(400).valid();
+  }
+
+  @Test
+  void aLoadThatCompactionsMakeUnsustainableIsOverloaded() {
+    double[] atMs = {1000, 3500, 6000, 8500};
+
+    within(1, alone(run(compacting(atMs), atMs))).invalid(Code.OVERLOADED);
+    within(1, amongFive(5, run(compacting(8400), 8400))).invalid(Code.OVERLOADED);
+  }
+
+  @Test
+  void anExcusedWindowIsNoEvidenceWhenItsResultIsResumed() {
+    RunResult behind = run(compacting(8400));
+    List<RunResult> runs = new ArrayList<>(amongFive(2, behind).runs());
+    runs.add(behind);
+
+    within(1, judgeRuns(LONGER, runs)).invalid(Code.OVERLOADED);
   }
 }

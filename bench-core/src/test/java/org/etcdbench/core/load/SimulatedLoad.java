@@ -3,6 +3,7 @@ package org.etcdbench.core.load;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -13,6 +14,8 @@ import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.CompactionStart;
+import org.etcdbench.core.result.internal.Disturbances;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -37,6 +40,7 @@ public final class SimulatedLoad {
   private final SimulatedTime time = new SimulatedTime();
   private final Scenario scenario;
   private final KnownServer server;
+  private final int number;
   private final Loops loops;
   private double lastSentMs;
 
@@ -48,6 +52,7 @@ public final class SimulatedLoad {
   public SimulatedLoad(Scenario scenario, KnownServer server, int run, LoadWatch watch) {
     this.scenario = scenario;
     this.server = server;
+    this.number = run;
     this.loops = new Loops(time, scenario, WORKLOAD, run, watch);
   }
 
@@ -94,7 +99,7 @@ public final class SimulatedLoad {
 
   private Connection connect(int index) {
     return new FakeDriver(FakeDriver.loopOf(time), (request, done) -> answer(index, done))
-        .connect(new Endpoint("m" + (index % 3 + 1), URL));
+        .connect(new Endpoint("m" + (index % scenario.members() + 1), URL));
   }
 
   private void answer(int connection, Completion completion) {
@@ -111,21 +116,40 @@ public final class SimulatedLoad {
 
   /** Pools the windows as the iterations of one run. */
   public static ScenarioResult judge(Scenario scenario, List<LoopResult> windows) {
-    RunResult run =
-        new RunResult(
-            1,
-            1,
-            Instant.EPOCH,
-            "",
-            List.of(),
-            ClusterSnapshot.NONE,
-            ClusterSnapshot.NONE,
-            IntStream.range(0, windows.size())
-                .mapToObj(i -> iteration(i + 1, windows.get(i)))
-                .toList(),
-            null,
-            List.of());
-    return new Judge(0.1, false).judge(scenario, List.of(run));
+    return judgeRuns(scenario, List.of(run(1, windows)));
+  }
+
+  public static ScenarioResult judgeRuns(Scenario scenario, List<RunResult> runs) {
+    return new Judge(0.1, false).judge(scenario, runs);
+  }
+
+  /**
+   * Runs the load, and returns the run without judging it.
+   *
+   * @param compactionsMs when the members are seen to begin a compaction, since the load began
+   */
+  public RunResult runWithCompactions(double... compactionsMs) {
+    List<LoopResult> windows = run();
+    List<CompactionStart> starts =
+        Arrays.stream(compactionsMs)
+            .mapToObj(ms -> windows.get(0).startedAt().plus(duration(ms)))
+            .map(at -> new CompactionStart(at, at))
+            .toList();
+    return Disturbances.withCompactions(run(number, windows), starts);
+  }
+
+  private static RunResult run(int number, List<LoopResult> windows) {
+    return new RunResult(
+        number,
+        number,
+        Instant.EPOCH,
+        "",
+        List.of(),
+        ClusterSnapshot.NONE,
+        ClusterSnapshot.NONE,
+        IntStream.range(0, windows.size()).mapToObj(i -> iteration(i + 1, windows.get(i))).toList(),
+        null,
+        List.of());
   }
 
   private static IterationResult iteration(int index, LoopResult window) {
@@ -137,6 +161,8 @@ public final class SimulatedLoad {
         window.recording().outcomes(),
         window.recording().errorTexts(),
         0,
-        window.generator());
+        window.generator(),
+        null,
+        window.recording().okByMember());
   }
 }

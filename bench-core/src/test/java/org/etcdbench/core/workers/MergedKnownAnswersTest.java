@@ -1,5 +1,6 @@
 package org.etcdbench.core.workers;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.etcdbench.core.load.KnownAnswer.within;
 import static org.etcdbench.core.load.KnownServer.fixed;
 import static org.etcdbench.core.load.KnownServer.groupCommit;
@@ -12,8 +13,10 @@ import java.util.stream.Stream;
 import org.etcdbench.core.load.KnownServer;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.SimulatedLoad;
+import org.etcdbench.core.result.FinalBacklog;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.Disturbances;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -72,6 +75,18 @@ class MergedKnownAnswersTest {
     IterationLength total = new IterationLength.Requests(300, true);
 
     within(0.5, closed(total, fixed(100), fixed(200))).perSec(600 / 2.0).meanMs(150).valid();
+  }
+
+  @Test
+  void aBacklogIsFinalOnlyIfNoWorkerFellBehindEarlier() {
+    assertThat(finalBacklog(KnownServer.slowedQueue(1000, 50, 1000, 1400), fixed(5))).isPresent();
+    assertThat(finalBacklog(KnownServer.slowedQueue(1000, 50, 1000, 1400), queue(150, 5)))
+        .isEmpty();
+  }
+
+  private static Optional<FinalBacklog> finalBacklog(KnownServer... servers) {
+    return Disturbances.finalBacklog(
+        merged(open(400), open(200), servers).runs().get(0).measured().get(0));
   }
 
   @Test

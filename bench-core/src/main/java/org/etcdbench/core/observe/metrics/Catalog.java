@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Catalog {
   static final String COMMITTED = "etcd_server_proposals_committed_total";
   static final String APPLIED = "etcd_server_proposals_applied_total";
+  static final String COMPACT_REVISION = "etcd_debugging_mvcc_compact_revision";
   static final String START_TIME = "process_start_time_seconds";
   static final String SLOW_WATCHERS = "etcd_debugging_mvcc_slow_watcher_total";
 
@@ -92,7 +93,7 @@ final class Catalog {
                   SLOW_WATCHERS,
                   "etcd_debugging_mvcc_pending_events_total",
                   "etcd_debugging_mvcc_current_revision",
-                  "etcd_debugging_mvcc_compact_revision",
+                  COMPACT_REVISION,
                   "process_resident_memory_bytes",
                   "process_open_fds",
                   "process_max_fds",

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MetricReading;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.result.internal.CompactionStart;
 import org.jspecify.annotations.Nullable;
 
 /** Accumulates successive scrapes of one member. Not thread-safe. */
@@ -21,6 +22,7 @@ final class MemberSeries {
   private final Map<String, HistogramSum> histograms = new HashMap<>();
   private final Map<String, GaugeSum> gauges = new HashMap<>();
   private final List<SeriesPoint> points = new ArrayList<>();
+  private final List<CompactionStart> compactions = new ArrayList<>();
   private @Nullable Page previous;
   private @Nullable Instant from;
   private long fromNs;
@@ -69,6 +71,9 @@ final class MemberSeries {
       // Rates cannot be computed across a restart.
       if (!reset) {
         points.add(new PagePoint(before, page, nowNs - lastNs).at(at(nowNs), target.member()));
+        if (compacted(before, page)) {
+          compactions.add(new CompactionStart(at(lastNs), at(nowNs)));
+        }
       }
     }
     page.gauges()
@@ -76,6 +81,17 @@ final class MemberSeries {
     previous = page;
     lastNs = nowNs;
     scrapes++;
+  }
+
+  /** etcd sets the revision when it begins a compaction, not when it has finished it. */
+  private static boolean compacted(Page before, Page page) {
+    Double earlier = before.gauges().get(Catalog.COMPACT_REVISION);
+    return earlier != null && page.gauges().getOrDefault(Catalog.COMPACT_REVISION, 0.0) > earlier;
+  }
+
+  /** The periods between two scrapes in which a compaction began. */
+  List<CompactionStart> compactions() {
+    return List.copyOf(compactions);
   }
 
   private Instant at(long nowNs) {

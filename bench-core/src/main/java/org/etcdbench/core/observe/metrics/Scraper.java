@@ -17,6 +17,7 @@ import org.etcdbench.core.observe.metrics.internal.PageClient;
 import org.etcdbench.core.observe.metrics.internal.ServerIds;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.result.internal.CompactionStart;
 import org.etcdbench.core.time.Time;
 
 /** Scrapes all members. Failed scrapes are recorded and never fatal. Thread-safe. */
@@ -152,6 +153,12 @@ public final class Scraper {
   public synchronized List<MemberMetrics> metrics() {
     readPending();
     return series.stream().map(MemberSeries::metrics).toList();
+  }
+
+  /** The periods in which any member began a compaction. */
+  public synchronized List<CompactionStart> compactions() {
+    readPending();
+    return series.stream().flatMap(member -> member.compactions().stream()).toList();
   }
 
   /** Like {@link #points}, but later calls no longer return these points. */

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.MetricReading.Counter;
 import org.etcdbench.core.result.MetricReading.Gauge;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.SeriesColumn;
+import org.etcdbench.core.result.internal.CompactionStart;
 import org.junit.jupiter.api.Test;
 
 class MemberSeriesTest {
@@ -62,6 +63,16 @@ class MemberSeriesTest {
                 0.25,
                 List.of(new Bucket(0.001, 0), new Bucket(0.002, 3), new Bucket(0.004, 3))));
     assertThat(series.points().get(0).value(SeriesColumn.WAL_SYNC_MEAN_MS)).contains(62.5);
+  }
+
+  @Test
+  void aCompactionBeganBetweenTheScrapesThatShowANewRevision() throws PageFormatException {
+    for (int revision : new int[] {100, 100, 900, 900}) {
+      page("etcd_debugging_mvcc_compact_revision " + revision + "\n");
+    }
+
+    assertThat(series.compactions())
+        .containsExactly(new CompactionStart(Instant.ofEpochSecond(1), Instant.ofEpochSecond(2)));
   }
 
   @Test

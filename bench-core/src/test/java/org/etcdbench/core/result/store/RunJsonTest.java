@@ -21,6 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.etcdbench.core.load.KnownServer;
+import org.etcdbench.core.load.SimulatedLoad;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Cause;
@@ -32,7 +34,10 @@ import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.result.internal.Disturbances;
+import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Outcome;
+import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +59,22 @@ class RunJsonTest {
   @MethodSource("samples")
   void readsBackWhatItWrote(BenchResult result) throws IOException {
     assertThat(read(RunJson.write(result))).isEqualTo(result);
+  }
+
+  @Test
+  void readsBackTheEvidenceForAPassingBacklog() throws IOException {
+    Scenario load = SimulatedLoad.open(400, Arrival.CONSTANT, 5000);
+    RunResult run =
+        new SimulatedLoad(load, KnownServer.slowedQueue(1000, 100, 2000, 4000))
+            .runWithCompactions(4000);
+    BenchResult result =
+        StoreSamples.result(
+            StoreSamples.ID, Status.COMPLETE, List.of(SimulatedLoad.judgeRuns(load, List.of(run))));
+
+    assertThat(read(RunJson.write(result)).scenarios().get(0).runs().get(0).measured())
+        .extracting(Disturbances::finalBacklog)
+        .containsExactly(Disturbances.finalBacklog(run.measured().get(0)))
+        .allMatch(backlog -> backlog.orElseThrow().compaction());
   }
 
   @ParameterizedTest

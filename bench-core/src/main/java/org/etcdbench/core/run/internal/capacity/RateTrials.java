@@ -21,6 +21,7 @@ import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.TrialExclusion;
 import org.etcdbench.core.result.TrialVerdict;
+import org.etcdbench.core.result.internal.Disturbances;
 import org.etcdbench.core.run.CapacityListener;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.run.internal.guard.RunGuards;
@@ -135,7 +136,11 @@ public final class RateTrials {
     ceiling.tried(proposal.perSec());
     Scenario scenario = runner.scenario(proposal);
     TrialWatch watch = new TrialWatch(proposal, criteria);
-    MeasuredRun measured = runner.run(scenario, proposal.longest(), watch);
+    // other trials have other rates, so only a compaction can excuse a backlog
+    MeasuredRun measured =
+        runner
+            .run(scenario, proposal.longest(), watch)
+            .each(one -> Disturbances.excused(scenario, List.of(one)).get(0));
     Trial trial = watch.trial(measured.fellBehind());
     TrialRun run = new TrialRun(trial, criteria, scenario, measured);
     Optional<TrialExclusion> excluded = exclusions.of(run, watch.aborted());

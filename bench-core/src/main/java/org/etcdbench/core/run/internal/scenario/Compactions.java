@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.SeriesColumn;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.result.internal.CompactionStart;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.PeriodicCompaction;
 
@@ -24,6 +26,13 @@ record Compactions(List<Instant> requested) {
     Instant end = iteration.startedAt().plusNanos(iteration.windowNs());
     return requested.stream()
         .filter(at -> !at.isBefore(iteration.startedAt()) && at.isBefore(end))
+        .toList();
+  }
+
+  /** These compactions, and those that the members' metrics show. */
+  List<CompactionStart> with(List<CompactionStart> observed) {
+    return Stream.concat(
+            requested.stream().map(at -> new CompactionStart(at, at)), observed.stream())
         .toList();
   }
 

@@ -27,6 +27,7 @@ import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.result.internal.CompactionStart;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.scenario.Scenario;
@@ -134,6 +135,11 @@ final class RunObservation implements AutoCloseable {
   /** Removes and returns the points of the members and the generator so far. */
   List<SeriesPoint> takePoints() {
     return observer == null ? List.of() : observer.takePoints();
+  }
+
+  /** When the members began compactions while they were observed. */
+  List<CompactionStart> compactions() {
+    return observer == null ? List.of() : observer.compactions();
   }
 
   /** The points that remained when the observation ended. */

@@ -34,6 +34,8 @@ import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.result.internal.CompactionStart;
+import org.etcdbench.core.result.internal.Disturbances;
 import org.etcdbench.core.result.internal.DriverOverhead;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.run.RunListener;
@@ -210,9 +212,11 @@ final class ScenarioRun {
               cluster.hosts().isPresent())
           .ifPresent(findings::add);
     }
+    List<CompactionStart> starts = compactions.with(observation.compactions());
     return new MeasuredRun(
-        result(startedAt, before, after, iterations, observed).by(team.results()),
-        ofParts.stream().map(part -> result(startedAt, before, after, part, null)).toList());
+            result(startedAt, before, after, iterations, observed).by(team.results()),
+            ofParts.stream().map(part -> result(startedAt, before, after, part, null)).toList())
+        .each(one -> Disturbances.withCompactions(one, starts));
   }
 
   private void prefillAndMeasure(HeldCluster held, RunGuards guards, RunContext context)
