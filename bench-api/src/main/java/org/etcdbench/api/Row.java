@@ -19,6 +19,7 @@ import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.metric.Measured;
@@ -305,10 +306,17 @@ public final class Row {
   /** Returns the test's settings with its throughput and latencies, or with why it is invalid. */
   @Override
   public String toString() {
-    if (!valid()) {
-      return label() + ": invalid (" + details.verdict().label() + ")";
-    }
     Measured measured = Measured.of(details);
+    if (!valid()) {
+      boolean onlyOverloaded = Results.hasUsableLatency(details) && details.measuredAnything();
+      return label()
+          + ": invalid ("
+          + details.verdict().label()
+          + ")"
+          + (onlyOverloaded
+              ? ", " + Units.number(Metrics.QPS.of(measured)) + " requests/s served"
+              : "");
+    }
     List<String> figures = new ArrayList<>();
     if (Double.isFinite(Metrics.QPS.of(measured))) {
       figures.add(Units.number(Metrics.QPS.of(measured)) + " requests/s");

@@ -12,11 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.FreePorts;
+import org.etcdbench.core.load.KnownServer;
+import org.etcdbench.core.load.SimulatedLoad;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -255,5 +259,16 @@ class BenchTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> gentle.capacity(CapacitySearch.meeting("p99<1s").atLeast(500)))
         .withMessageContaining("gentle()");
+  }
+
+  @Test
+  void anOverloadedRowShowsTheRateThatWasServed() {
+    ScenarioResult overloaded =
+        new SimulatedLoad(
+                SimulatedLoad.open(200, Arrival.CONSTANT, 5000), KnownServer.queue(140, 0))
+            .measure();
+
+    assertThat(new Row(new ResultSamples().build(), overloaded).toString())
+        .contains("OVERLOADED", "140 requests/s");
   }
 }

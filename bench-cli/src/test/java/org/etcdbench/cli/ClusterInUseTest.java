@@ -29,6 +29,9 @@ class ClusterInUseTest {
   /** Five members, two of them slow. A compaction stopped run 4 of the writes to the leader. */
   private static final String STOPPED = "slow-under-writes";
 
+  /** The same members. A compaction began 1.6 s before the end of run 4 over all members. */
+  private static final String BEHIND = "late-compaction-after";
+
   @TempDir private Path results;
 
   private String result(String name) throws IOException {
@@ -129,6 +132,55 @@ class ClusterInUseTest {
     Prediction prediction = EtcdBench.load(Path.of(stopped)).predict(ScaleOut.to(7)).get(0);
     assertThat(prediction.meets("mean<1ms")).isFalse();
     assertThatThrownBy(() -> prediction.meets("mean<1s")).isInstanceOf(InconclusiveException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"text", "md", "html"})
+  void aTestThatFellBehindLeadsTheComparisonAndChecksThePrediction(String format)
+      throws IOException {
+    CliRun compared = CliRun.runBare("compare", withPredictions(), result(BEHIND), "-o", format);
+
+    assertThat(unwrapped(compared.endsWith(ExitCode.OK).out()))
+        .containsPattern("RESULT.{0,150} 47.5 ms instead of 2.1")
+        .containsSubsequence("1 of 5 runs", "cp-4 and cp-5", "Writes to the leader")
+        .containsSubsequence("44 (34 to 56)", "47.5")
+        .doesNotContain("Undecided", "not measured");
+  }
+
+  @Test
+  void aTestThatFellBehindIsWorseInTheHeadlineAndKeepsItsStoredVerdict() throws IOException {
+    JsonNode json = json(compare("late-compaction-before", BEHIND, "json"));
+
+    assertThat(json.path("headline").findValuesAsText("decision"))
+        .containsExactly("unclear", "worse");
+    assertThat(json.at("/headline/1/figure").asDouble()).isCloseTo(47.5, withinPercentage(1));
+    assertThat(json.at("/headline/1/base_figure").asDouble()).isCloseTo(2.08, withinPercentage(1));
+    assertThat(json.required("rows").required(3).required("valid").asBoolean()).isFalse();
+  }
+
+  @Test
+  void aTestThatFailedIsNamedAndNotCheckedAgainstThePrediction() throws IOException {
+    String before = withPredictions();
+    Path after = Path.of(result(BEHIND), "run.json");
+    Files.writeString(after, Files.readString(after).replace("OVERLOADED", "ERRORS"));
+
+    assertThat(unwrapped(CliRun.runBare("compare", before, after.toString()).out()))
+        .containsSubsequence("INVALID", "47.5 ms", "failed", "earlier prediction", "failed")
+        .doesNotContain("not measured", "44 (34 to 56)");
+  }
+
+  private String withPredictions() throws IOException {
+    String before = result("late-compaction-before");
+    Fixtures.unpack(
+        "scale-out/late-compaction-predictions.json", Path.of(before, "predictions.json"));
+    return before;
+  }
+
+  @Test
+  void aCompactionInOneRunIsAReasonToRepeatAndNotToLowerTheRate() throws IOException {
+    assertThat(unwrapped(CliRun.runBare("report", result(BEHIND)).out()))
+        .containsSubsequence("INVALID", "compacted", "run writes")
+        .doesNotContain("lower rate");
   }
 
   @Test

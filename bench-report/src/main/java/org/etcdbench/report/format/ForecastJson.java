@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.internal.json.AnswerJson;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
 import org.etcdbench.report.internal.scaleout.PredictedClients;
@@ -125,10 +126,7 @@ public final class ForecastJson {
         .put("change", check.change())
         .put("held", check.held().orElse(null))
         .put("within_noise", check.withinNoise().orElse(null));
-    put(
-        node,
-        check.predicted(),
-        Optional.of(check.measured()).filter(row -> row.verdict().valid()));
+    put(node, check.predicted(), Optional.of(check.measured()).filter(Results::hasUsableLatency));
     ArrayNode checks = node.putArray("client_checks");
     for (PredictionCheck.ClientCheck one : check.clientChecks()) {
       put(

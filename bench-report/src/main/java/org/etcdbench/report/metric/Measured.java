@@ -267,7 +267,8 @@ public final class Measured {
                     a.okBehind() == null && b.okBehind() == null
                         ? null
                         : a.okExcluded() + b.okExcluded(),
-                    (a.fellBehind() == null && b.fellBehind() == null) ? null : fellBehind));
+                    (a.fellBehind() == null && b.fellBehind() == null) ? null : fellBehind,
+                    null));
   }
 
   private long windowNs() {

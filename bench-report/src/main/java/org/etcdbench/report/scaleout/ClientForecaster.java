@@ -41,7 +41,9 @@ final class ClientForecaster {
     this.model = model;
     this.writesPerSec = oneClient ? BuiltInProfiles.GENTLE_REQUESTS_PER_SEC : row.okPerSec();
     this.measured =
-        MeasuredClients.spreading(row, row.voters(), result).or(() -> MeasuredClients.of(row));
+        MeasuredClients.spreading(row, row.voters(), result)
+            .filter(all -> all.row().verdict().valid())
+            .or(() -> MeasuredClients.of(row));
     for (RunModel run : model.runs()) {
       Quorum.Traffic traffic = run.timings().traffic();
       runs.put(

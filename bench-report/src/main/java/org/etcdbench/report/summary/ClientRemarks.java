@@ -14,10 +14,20 @@ import org.etcdbench.report.summary.internal.run.Title;
 record ClientRemarks(Comparison comparison) {
   /** A sentence on the test with the slowest such members; empty if no test has any. */
   Optional<String> sentence() {
+    return slowest().map(this::sentence);
+  }
+
+  /** Like {@link #sentence}, but empty if that test belongs to the baseline. */
+  Optional<String> afterChange() {
+    return slowest()
+        .filter(test -> !test.row().value().equals(comparison.values().get(0)))
+        .map(this::sentence);
+  }
+
+  private Optional<MemberClients> slowest() {
     return MemberClients.of(comparison).stream()
         .filter(test -> !test.slowMembers().isEmpty())
-        .max(Comparator.comparingDouble(test -> test.writes().slowestMs()))
-        .map(this::sentence);
+        .max(Comparator.comparingDouble(test -> test.writes().slowestMs()));
   }
 
   private String sentence(MemberClients test) {

@@ -85,6 +85,10 @@ public record Headline(
     return new Headline(heading, lines, remarks, changes, other, conditions);
   }
 
+  Headline with(List<Line> otherLines, List<HeadlineChange> otherChanges) {
+    return new Headline(heading, otherLines, remarks, otherChanges, conclusion, conditions);
+  }
+
   Headline withFirstCondition(String first) {
     return new Headline(
         heading,

@@ -61,7 +61,7 @@ record HeadlineChanges(MachineEffects effects, Differences differences, List<Key
     return new MeasuredChange(base, source.row(), Metrics.LATENCY_MEAN, latency);
   }
 
-  private static Change undecided(double ratio) {
+  static Change undecided(double ratio) {
     return new Change(Change.Kind.UNKNOWN, ratio, Double.NaN, Double.NaN);
   }
 

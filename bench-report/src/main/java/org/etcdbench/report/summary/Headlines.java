@@ -102,6 +102,20 @@ final class Headlines {
         new SizeConditions(comparison, effects, figures).sentences());
   }
 
+  /**
+   * A headline that still needs its lines, for tests that are all invalid on one side.
+   *
+   * @param more a sentence to end with; may be empty
+   */
+  Headline withoutFigures(String more) {
+    List<String> remarks =
+        Stream.of(more, effects.comparesSizes() ? FaultTolerance.change(voters()) : "")
+            .filter(text -> !text.isEmpty())
+            .toList();
+    String heading = comparison.values().size() > 1 ? Title.compared(comparison) : "";
+    return new Headline(heading, List.of(), remarks, List.of(), "", List.of());
+  }
+
   /** Empty if a size has no usable figure for its writes, because the rest would flatter it. */
   private Optional<String> conclusion(String findings) {
     Set<String> sizesWithCost =
@@ -133,6 +147,13 @@ final class Headlines {
     return new SizeConclusion(changes, holdingElsewhere, conditions());
   }
 
+  /** The changes with which a headline of these figures begins. */
+  List<HeadlineChange> leading(Headline headline) {
+    return headline.conclusion().isEmpty()
+        ? headline.changes().stream().limit(1).toList()
+        : sizeConclusion().mainChanges();
+  }
+
   /** Whether the runs are too few to tell a size from the baseline. */
   boolean needsMoreRuns() {
     return effects.comparesSizes() && !sizeConclusion().undecided().isEmpty();
@@ -152,11 +173,11 @@ final class Headlines {
   }
 
   /** The confidence level of measured changes and their conditions, as a sentence; may be empty. */
-  String certainty() {
+  String certainty(Headline headline) {
     boolean intervals =
-        figures.stream()
-            .filter(one -> !one.source().modeled() && !showsContention(one))
-            .anyMatch(one -> one.interval95().isPresent());
+        headline.changes().stream()
+            .anyMatch(
+                one -> one.basis() == HeadlineChange.Basis.MEASURED && one.interval().isPresent());
     boolean allMembers =
         common(TestRow::target).equals("all") && figures.stream().anyMatch(this::hasOtherTargets);
     String text =
@@ -201,7 +222,7 @@ final class Headlines {
     boolean equal =
         figures.stream()
             .allMatch(one -> !one.source().modeled() && effects.hadShare(one.source().row()));
-    return effects.comparesSizes() && equal ? "equal CPU per member" : "";
+    return effects.comparesSizes() && equal && !figures.isEmpty() ? "equal CPU per member" : "";
   }
 
   private boolean allModeled() {
@@ -266,10 +287,6 @@ final class Headlines {
             ? measurements(value)
             : ChangeText.of(value.change(), value.metric(), value.metric().title());
     return Texts.join(" ", change, label(figure, value.metric().equals(Metrics.QPS)));
-  }
-
-  private boolean showsContention(KeyFigure figure) {
-    return !figure.source().modeled() && effects.showsContention(figure.source().group());
   }
 
   /** Such as {@code 578/s with 3, 256/s with 7}. */

@@ -72,18 +72,22 @@ record LargestChanges(
       changes.add(change);
       lines.add(line(change, found));
     }
-    return new Headline(
-        headline.heading(),
-        lines,
-        headline.remarks(),
-        changes,
-        headline.conclusion(),
-        headline.conditions());
+    return headline.with(lines, changes);
   }
 
   /** The change in the throughput of each whole test, or in its latency if its rate is fixed. */
   List<HeadlineChange> ofAllTests() {
     return wholeTests().flatMap(group -> speeds(group).skip(1)).map(this::value).toList();
+  }
+
+  /** The significant ones of {@link #ofAllTests} that no quota or shared CPU distorts. */
+  List<HeadlineChange> significant() {
+    return wholeTests()
+        .filter(group -> effects.marks(group).isEmpty())
+        .flatMap(group -> speeds(group).skip(1))
+        .filter(found -> found.change().significant())
+        .map(this::value)
+        .toList();
   }
 
   private static Optional<Found> largest(Stream<Found> all, double aboveFactor) {
@@ -107,13 +111,17 @@ record LargestChanges(
         .flatMap(
             row ->
                 test.of(row.value()).stream()
-                    .map(figures -> new Found(group, row, metric, test.telling(figures))));
+                    .map(figures -> isValid(group, row) ? test.telling(figures) : Change.NONE)
+                    .map(change -> new Found(group, row, metric, change)));
+  }
+
+  private static boolean isValid(Comparison.Group group, Comparison.Row row) {
+    return row.result().verdict().valid() && group.rows().get(0).result().verdict().valid();
   }
 
   private static Stream<Found> costs(Comparison.Group group, Differences costs, Metric cost) {
     return group.rows().stream()
-        .filter(
-            row -> row.result().verdict().valid() && group.rows().get(0).result().verdict().valid())
+        .filter(row -> isValid(group, row))
         .flatMap(
             row ->
                 costs.of(row, cost).stream()

@@ -34,13 +34,7 @@ final class OtherClients {
     for (ProbeReads one : reads) {
       one.difference().map(Change::of).ifPresent(change -> lines.add(line(one, change)));
     }
-    return new Headline(
-        headline.heading(),
-        lines,
-        headline.remarks(),
-        headline.changes(),
-        headline.conclusion(),
-        headline.conditions());
+    return headline.with(lines, headline.changes());
   }
 
   private Headline.Line line(ProbeReads one, Change change) {

@@ -3,6 +3,7 @@ package org.etcdbench.report.summary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
@@ -11,9 +12,11 @@ import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.internal.Disturbances;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.report.common.internal.Results;
+import org.etcdbench.report.summary.internal.status.Trouble;
 
 /** Says what to change after an open load did not reach its rate. */
 record RateAdvice(BenchResult result) {
@@ -40,6 +43,12 @@ record RateAdvice(BenchResult result) {
             .filter(row -> !withoutOptions && !row.scenario().partOfAnother())
             .flatMap(row -> shortage(row).stream())
             .max(Comparator.comparingLong(Shortage::needed));
+    if (shortage.isEmpty() && blamesCompaction()) {
+      return "The members compacted when the load fell behind, so this need not be a lack of capacity.";
+    }
+    if (shortage.isEmpty() && allOverloaded(RateAdvice::isBehindOnlyAtTheEnd)) {
+      return "The load fell behind only near the end, so a longer measurement may show that the cluster recovers.";
+    }
     if (shortage.isEmpty()) {
       return withoutOptions || original ? "Set a lower rate." : "Set a lower rate with -p rate=N.";
     }
@@ -53,6 +62,35 @@ record RateAdvice(BenchResult result) {
         + (original ? ". Use --clients=" : ". Use -p max-in-flight=")
         + Math.min(OpenLoad.MAX_IN_FLIGHT, HEADROOM * shortage.get().needed())
         + ", or a lower rate.";
+  }
+
+  /** Whether the same load may well be served when it is repeated. */
+  boolean blamesCompaction() {
+    return allOverloaded(
+        row ->
+            Trouble.behindOnlyInCompactions(row)
+                && row.scenario().compaction() == null
+                && (2 * Trouble.runsBehind(row).size() <= row.runCount()
+                    || (row.runCount() == 1 && result.environment().existingCluster())));
+  }
+
+  private static boolean isBehindOnlyAtTheEnd(ScenarioResult row) {
+    List<IterationResult> behind =
+        row.runs().stream()
+            .flatMap(run -> run.measured().stream())
+            .filter(IterationResult::fellBehind)
+            .toList();
+    return !behind.isEmpty()
+        && behind.stream().allMatch(window -> Disturbances.finalBacklog(window).isPresent());
+  }
+
+  private boolean allOverloaded(Predicate<ScenarioResult> condition) {
+    List<ScenarioResult> overloaded =
+        result.scenarios().stream()
+            .filter(row -> !row.scenario().partOfAnother())
+            .filter(row -> Results.has(row.verdict().findings(), Finding.Code.OVERLOADED))
+            .toList();
+    return !overloaded.isEmpty() && overloaded.stream().allMatch(condition);
   }
 
   /**

@@ -59,10 +59,12 @@ record SizeConclusion(
 
   /** The main change of each size for which the runs give neither a ratio nor a useful bound. */
   List<HeadlineChange> undecided() {
-    return chosen().stream()
-        .map(ofSize -> ofSize.get(0))
-        .filter(main -> ChangeText.boundsNothing(main.change()))
-        .toList();
+    return mainChanges().stream().filter(main -> ChangeText.boundsNothing(main.change())).toList();
+  }
+
+  /** The change that the sentence names first for each size. */
+  List<HeadlineChange> mainChanges() {
+    return chosen().stream().map(ofSize -> ofSize.get(0)).toList();
   }
 
   /** For each size, its main change and any other that the sentence names. */
@@ -185,12 +187,8 @@ record SizeConclusion(
     return ChangeText.percent(ratio) + (ratio < 1 ? less : more) + (repeated ? "" : " " + what);
   }
 
-  /** A name that the user chose keeps its capital letter. */
   private static String name(HeadlineChange change) {
-    String test = change.test();
-    return change.scenario().custom()
-        ? test
-        : Character.toLowerCase(test.charAt(0)) + test.substring(1);
+    return ChangeClauses.name(change.test(), change.scenario());
   }
 
   /** Whether the sentence gives the ratio itself, and not a bound. */

@@ -242,7 +242,10 @@ final class Standings {
             : common(results, NextRun::resumeOrRepeat)
                 .filter(
                     any ->
-                        !errors.haveRemedy() && !kubernetes && !overloaded && overhead.isEmpty()));
+                        !errors.haveRemedy()
+                            && !kubernetes
+                            && (!overloaded || new RateAdvice(last).blamesCompaction())
+                            && overhead.isEmpty()));
   }
 
   private static Standing nothingMeasured(List<BenchResult> results) {

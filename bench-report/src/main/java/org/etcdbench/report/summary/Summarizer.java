@@ -97,10 +97,7 @@ final class Summarizer {
   }
 
   Summary summary() {
-    // keyed by identity, because equals() on groups would compare all their runs
-    IdentityHashMap<Comparison.Group, TestRow> byGroup = new IdentityHashMap<>();
-    comparison.groups().forEach(group -> byGroup.put(group, test(group)));
-    Function<Comparison.Group, TestRow> test = group -> Objects.requireNonNull(byGroup.get(group));
+    Function<Comparison.Group, TestRow> test = testsByGroup();
     List<TestRow> tests = comparison.groups().stream().map(test).toList();
     List<TestRow> wholes = tests.stream().filter(one -> !one.part()).toList();
     List<TestRow> headlineTests = headlineGroups().map(test).toList();
@@ -112,20 +109,22 @@ final class Summarizer {
             differences,
             figures.stream().map(keyFigures::orEstimate).toList(),
             testOf);
-    String sufficient =
-        results.size() == 1
-            ? KubernetesAnswer.of(
-                ComparedRows.of(comparison).toList(), results.get(0).environment())
-            : "";
+    String sufficient = sufficient();
     String onlyMeasured = SeparateMachines.onlyMeasured(keyFigures, figures);
     Headline key =
         headlines.headline(
             List.of(onlyMeasured, sufficient, uncompared(headlineTests)), findings());
     Standing standing = standing(tests, wholes, headlines);
     LargestChanges largest = new LargestChanges(comparison, effects, words, latency, test);
-    Headline ofTests = results.size() > 1 ? largest.addTo(key) : key;
+    Headline ofTests =
+        key.isEmpty() ? headlines.withoutFigures(sufficient) : withLargest(key, largest);
     Optional<String> undecided = undecided(ofTests, largest, standing);
-    Headline headline = results.size() > 1 ? acrossResults(ofTests, undecided, headlines) : key;
+    WorstOutcome worst =
+        new WorstOutcome(
+            comparison, effects, differences, largest, ofTests, headlines.leading(key));
+    Headline headline =
+        new FinalHeadline(headlines, otherClients, traffic, results.size() > 1)
+            .of(worst, undecided);
     RunSentences answer = sentences(test, testOf);
     String text = headline.isEmpty() ? text(answer, sufficient) : headline.text();
     List<String> remarks = new ArrayList<>(ImportedChecks.sentences(comparison));
@@ -139,7 +138,7 @@ final class Summarizer {
         Title.of(results, comparison),
         standing,
         text,
-        headline.isEmpty() ? answer.certainty() : headlines.certainty(),
+        headline.isEmpty() ? answer.certainty() : headlines.certainty(headline),
         comparison.key(),
         comparison.values(),
         latency,
@@ -152,6 +151,24 @@ final class Summarizer {
         headline,
         remarks,
         warnings);
+  }
+
+  private Function<Comparison.Group, TestRow> testsByGroup() {
+    // keyed by identity, because equals() on groups would compare all their runs
+    IdentityHashMap<Comparison.Group, TestRow> byGroup = new IdentityHashMap<>();
+    comparison.groups().forEach(group -> byGroup.put(group, test(group)));
+    return group -> Objects.requireNonNull(byGroup.get(group));
+  }
+
+  /** Whether the members suffice for a Kubernetes cluster; empty for other results. */
+  private String sufficient() {
+    return results.size() == 1
+        ? KubernetesAnswer.of(ComparedRows.of(comparison).toList(), results.get(0).environment())
+        : "";
+  }
+
+  private Headline withLargest(Headline key, LargestChanges largest) {
+    return results.size() > 1 ? largest.addTo(key) : key;
   }
 
   private RunSentences sentences(
@@ -180,7 +197,9 @@ final class Summarizer {
         .sentence()
         .filter(any -> headline.conclusion().isEmpty() || !otherClients.comparesTwo())
         .ifPresent(sentences::add);
-    sentences.addAll(members.sentences(dueToMembers));
+    members.sentences(dueToMembers).stream()
+        .filter(text -> !headline.conclusion().contains(text))
+        .forEach(sentences::add);
     traffic
         .sentence()
         .filter(text -> !headline.conditions().contains(text))
@@ -247,25 +266,6 @@ final class Summarizer {
     return complete && InvocationSpread.appliesTo(comparison)
         ? new UndecidedConclusion(comparison, differences, largest.ofAllTests()).sentence(headline)
         : Optional.empty();
-  }
-
-  /** Adds the reads and the traffic of other clients, and any undecided answer. */
-  private Headline acrossResults(
-      Headline ofTests, Optional<String> undecided, Headlines headlines) {
-    // a conclusion about sizes ends with their fault tolerance
-    String tolerance =
-        ofTests.conclusion().isEmpty() ? "" : FaultTolerance.conclusion(headlines.voters());
-    Headline headline =
-        otherClients.addTo(
-            undecided
-                .map(
-                    sentence ->
-                        Texts.join(" ", sentence, otherClients.loss().orElse(""), tolerance))
-                .map(ofTests::withConclusion)
-                .orElse(ofTests));
-    return traffic.differs() && !headline.isEmpty()
-        ? headline.withFirstCondition(traffic.sentence().orElseThrow())
-        : headline;
   }
 
   /** The fewest runs behind the headline of a comparison of sizes; empty for other summaries. */
@@ -337,7 +337,9 @@ final class Summarizer {
 
   private Figures figures(Comparison.Row row, Comparison.Group group) {
     ScenarioResult result = row.result();
-    boolean comparable = result.verdict().valid() && group.rows().get(0).result().verdict().valid();
+    ScenarioResult base = group.rows().get(0).result();
+    boolean valid = result.verdict().valid() && base.verdict().valid();
+    boolean latencies = Results.hasUsableLatency(result) && Results.hasUsableLatency(base);
     Measured measured = Measured.of(result);
     List<Finding.Code> codes = invalidatedBy(result);
     return new Figures(
@@ -349,8 +351,8 @@ final class Summarizer {
         ms(Metrics.LATENCY_P50, measured),
         ms(Metrics.LATENCY_MAX, measured),
         ms(latency, measured),
-        comparable ? change(row, Metrics.QPS) : Change.NONE,
-        comparable ? change(row, latency) : Change.NONE,
+        valid ? change(row, Metrics.QPS) : Change.NONE,
+        latencies ? change(row, latency) : Change.NONE,
         codes.isEmpty() && !result.measuredAnything() ? "no data" : ProblemWords.of(codes),
         effects.bottlenecks(row),
         phases(result),

@@ -41,6 +41,7 @@ record Warnings(List<BenchResult> results, AnswerRows answer) {
     InvocationError.stealWarning(results).ifPresent(warnings::add);
     sentence(Finding.Code.SHARED_TLS_PORT).filter(any -> portMatters()).ifPresent(warnings::add);
     Stream.of(
+            Finding.Code.PASSING_BACKLOG,
             Finding.Code.NOT_COMPACTED,
             Finding.Code.MEMBERS_LEFT_OUT,
             Finding.Code.TLS_FALLBACK,

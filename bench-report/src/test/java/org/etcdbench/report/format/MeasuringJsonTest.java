@@ -123,7 +123,14 @@ class MeasuringJsonTest {
     Forecast.Test test = Forecaster.predict(sizes, List.of(5), NewMembers.EQUAL).tests().get(0);
     PredictionCheck check =
         new PredictionCheck(
-            "", "", test.sizes().get(0), test.row(), Optional.empty(), Optional.empty(), Map.of());
+            "",
+            "",
+            test.sizes().get(0),
+            test.row(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Map.of());
     Comparison comparison = Comparison.by(ScenarioKey.MEMBERS, sizes);
 
     String json =

@@ -68,13 +68,13 @@ class BeforeAndAfterTest {
   }
 
   @Test
-  void namesTheSizeThatFellBehind() {
+  void saysThatOnlyTheBaselineFellBehind() {
     Summary summary =
         compared(
             measured(3, Cause.Kind.NONE, new Finding(Code.OVERLOADED, "late")),
             measured(7, Cause.Kind.NONE));
 
-    assertThat(summary.answer()).contains("3 members did not keep up", "7 members kept up");
+    assertThat(summary.answer()).containsSubsequence("7 members", "no longer fell behind");
   }
 
   @Test

@@ -8,17 +8,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
+import org.etcdbench.core.load.KnownServer;
+import org.etcdbench.core.load.SimulatedLoad;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.OutcomeResult;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Outcome;
 import org.etcdbench.core.scenario.Rate;
+import org.etcdbench.core.scenario.Scenario;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,5 +60,20 @@ class RateAdviceTest {
         List.of(samples.run(1, List.of(iteration), new Finding(Finding.Code.OVERLOADED, name))));
 
     assertThat(new RateAdvice(samples.build()).text()).contains(advice);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "4000, false"})
+  void aLowerRateIsNotAdvisedIfTheLoadWasServedUntilNearTheEnd(double slowFromMs, boolean advised) {
+    Scenario load = SimulatedLoad.open(400, Arrival.CONSTANT, 5000);
+    ScenarioResult row =
+        new SimulatedLoad(load, KnownServer.slowedQueue(1000, 200, 5000, slowFromMs)).measure();
+    BenchResult result =
+        new ResultSamples()
+            .row(load, row.runs(), row.verdict().findings().toArray(Finding[]::new))
+            .build();
+
+    assertThat(result.valid()).isFalse();
+    assertThat(new RateAdvice(result).text().contains("-p rate=N")).isEqualTo(advised);
   }
 }

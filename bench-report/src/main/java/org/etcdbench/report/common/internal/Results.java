@@ -31,6 +31,16 @@ public final class Results {
     return findings.stream().anyMatch(finding -> finding.code() == code);
   }
 
+  /**
+   * Whether a row's latencies are what its clients saw. Those of a load that only fell behind are,
+   * although they would be higher in a longer test.
+   */
+  public static boolean hasUsableLatency(ScenarioResult row) {
+    return row.verdict().findings().stream()
+        .filter(Finding::invalidates)
+        .allMatch(finding -> finding.code() == Finding.Code.OVERLOADED);
+  }
+
   /** Whether the verdict of any row has a finding with this code. */
   public static boolean verdictHas(BenchResult result, Finding.Code code) {
     return result.scenarios().stream().anyMatch(row -> has(row.verdict().findings(), code));

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
@@ -24,8 +25,8 @@ import org.etcdbench.report.stats.RatioEstimate;
  *
  * @param group the index of the row's group in the comparison
  * @param latency over all runs
- * @param difference of the mean from the baseline's; empty unless both tests are valid and have
- *     enough reads
+ * @param difference of the mean from the baseline's; empty unless both tests have usable latencies
+ *     and enough reads
  */
 public record ProbeReads(
     int group, Comparison.Row row, Latency latency, Optional<Difference> difference) {
@@ -108,7 +109,7 @@ public record ProbeReads(
     if (!Stream.of(base, row)
         .allMatch(
             one ->
-                one.result().verdict().valid()
+                Results.hasUsableLatency(one.result())
                     && runs(one).stream().mapToLong(Latency::count).sum() >= MIN_READS)) {
       return Optional.empty();
     }

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.compare.internal.pairing.InvocationError;
@@ -22,6 +23,7 @@ import org.etcdbench.report.scaleout.internal.ClientFigure;
 import org.etcdbench.report.scaleout.internal.MeasuredClients;
 import org.etcdbench.report.scaleout.internal.SameTests;
 import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.summary.internal.status.Trouble;
 
 /**
  * An earlier prediction beside the measurement after the change.
@@ -31,6 +33,7 @@ import org.etcdbench.report.stats.LogEstimate;
  * @param measured the same test after the change; may be invalid if {@code clients} is present
  * @param actual empty if the results do not show it
  * @param clients the same load over all members; empty if the later result does not have it
+ * @param troubled the later result's tests of this load that fell behind, were stopped or failed
  * @param startSpreads the user's variation between invocations; see {@link Comparison.Row}
  */
 public record PredictionCheck(
@@ -40,6 +43,7 @@ public record PredictionCheck(
     ScenarioResult measured,
     Optional<ActualChange> actual,
     Optional<MeasuredClients> clients,
+    List<ScenarioResult> troubled,
     Map<String, Double> startSpreads) {
 
   /** How close the predicted change is to the one that was made, the closest first. */
@@ -78,7 +82,7 @@ public record PredictionCheck(
   public PredictionCheck in(Comparison comparison) {
     Map<String, Double> given =
         ComparedRows.of(comparison).map(Comparison.Row::startSpreads).findFirst().orElse(Map.of());
-    return new PredictionCheck(load, change, predicted, measured, actual, clients, given);
+    return new PredictionCheck(load, change, predicted, measured, actual, clients, troubled, given);
   }
 
   /** The interval covers the variation between runs, and that between invocations. */
@@ -133,7 +137,7 @@ public record PredictionCheck(
    * as far as they are known.
    */
   public List<Checked> figures() {
-    if (!measured.verdict().valid()) {
+    if (!Results.hasUsableLatency(measured)) {
       return List.of();
     }
     List<Checked> figures = new ArrayList<>();
@@ -194,14 +198,20 @@ public record PredictionCheck(
     return actual.get().isLedBy(assumed.leader()) ? Resemblance.SAME : Resemblance.OTHER_LEADER;
   }
 
-  /** Empty unless the later result has a valid test to check a prediction from this row against. */
+  /** Empty unless the later result has latencies to check a prediction from this row against. */
   public static Optional<PredictionCheck> of(
       String load, String change, Forecast.Size predicted, ScenarioResult row, BenchResult after) {
     Optional<MeasuredClients> clients =
         predicted
             .clients()
             .flatMap(any -> MeasuredClients.spreading(row, predicted.members(), after));
-    return SameTests.valid(row, predicted.members(), after)
+    List<ScenarioResult> troubled =
+        SameTests.withAnyTarget(row, predicted.members(), after)
+            .filter(test -> Trouble.of(test).isPresent())
+            .toList();
+    return SameTests.all(row, predicted.members(), after)
+        .filter(Results::hasUsableLatency)
+        .findFirst()
         .or(
             () ->
                 clients.flatMap(any -> SameTests.all(row, predicted.members(), after).findFirst()))
@@ -215,6 +225,7 @@ public record PredictionCheck(
                     later,
                     ActualChange.between(row, later),
                     clients,
+                    troubled,
                     Map.of()));
   }
 }

@@ -19,9 +19,9 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
-import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
+import org.etcdbench.report.common.internal.Results;
 
 /**
  * What the clients of every member saw during a test of writes at a fixed rate. Real clients are
@@ -33,7 +33,9 @@ public record MeasuredClients(ScenarioResult row, List<RunResult> runs) {
   /** The times of reads from equally distant members differ by less than this. */
   private static final double MIN_DISTANCE_MS = 2;
 
-  /** Empty unless the test sent puts at a fixed rate, and has a usable mean. */
+  /**
+   * Empty unless the test sent puts at a fixed rate, and has a usable mean. It may be overloaded.
+   */
   public static Optional<MeasuredClients> of(ScenarioResult row) {
     return Optional.of(new MeasuredClients(row, row.measuredRuns()))
         .filter(
@@ -42,16 +44,14 @@ public record MeasuredClients(ScenarioResult row, List<RunResult> runs) {
                     && !row.scenario().partOfAnother()
                     && row.scenario().load() instanceof OpenLoad
                     && !row.measuredRuns().isEmpty()
-                    && row.verdict().valid()
+                    && Results.hasUsableLatency(row)
                     && !row.verdict().withholds(Slo.Figure.MEAN));
   }
 
   /** The test of a result that has this size, and spreads the load of another over all members. */
   public static Optional<MeasuredClients> spreading(
       ScenarioResult toLeader, int members, BenchResult result) {
-    return result.scenarios().stream()
-        .filter(row -> row.voters() == members)
-        .filter(row -> SameTests.alike(row, toLeader, ScenarioKey.TARGET))
+    return SameTests.withAnyTarget(toLeader, members, result)
         .flatMap(row -> of(row).stream())
         .filter(MeasuredClients::writesThroughAll)
         .findFirst();

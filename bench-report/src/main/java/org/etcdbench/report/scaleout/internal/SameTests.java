@@ -23,11 +23,18 @@ public final class SameTests {
         .filter(other -> other.voters() == members && alike(row, other));
   }
 
+  /** The tests at this size that have the load and data of another, whatever their target. */
+  public static Stream<ScenarioResult> withAnyTarget(
+      ScenarioResult row, int members, BenchResult result) {
+    return result.scenarios().stream()
+        .filter(other -> other.voters() == members && alike(row, other, ScenarioKey.TARGET));
+  }
+
   /**
    * Whether two tests differ only in size, and in these keys. A gentle load has one connection for
    * each member, so connections are left out too.
    */
-  static boolean alike(ScenarioResult row, ScenarioResult other, ScenarioKey... ignored) {
+  private static boolean alike(ScenarioResult row, ScenarioResult other, ScenarioKey... ignored) {
     return Stream.of(ScenarioKey.values())
         .filter(key -> key != ScenarioKey.MEMBERS && key != ScenarioKey.CONNS)
         .filter(key -> !List.of(ignored).contains(key))

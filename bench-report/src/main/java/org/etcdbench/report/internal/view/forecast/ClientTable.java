@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Slo;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
@@ -102,14 +103,14 @@ final class ClientTable {
 
   private static Column measured(
       ScenarioResult row, String source, Function<ClientFigure, String> cell) {
-    boolean valid = row.verdict().valid();
+    boolean usable = Results.hasUsableLatency(row);
     return new Column(
         Head.figures(row.voters() + ", " + source),
         cell,
-        !valid || row.verdict().withholds(Slo.Figure.MEAN)
+        !usable || row.verdict().withholds(Slo.Figure.MEAN)
             ? NONE
             : Units.ms(row.ok().meanNs() / Units.NS_PER_MS),
-        valid ? ForecastTables.p99(row) : NONE);
+        usable ? ForecastTables.p99(row) : NONE);
   }
 
   private static Column predicted(Forecast.Size size) {

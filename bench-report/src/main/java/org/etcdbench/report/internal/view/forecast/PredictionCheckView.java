@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -24,6 +26,7 @@ import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.internal.MeasuredClients;
+import org.etcdbench.report.summary.internal.status.Trouble;
 
 /** Earlier predictions beside what was measured after the change. */
 public final class PredictionCheckView {
@@ -100,10 +103,26 @@ public final class PredictionCheckView {
         .sum();
   }
 
+  /** A prediction assumes that the load is served, so trouble comes before its figures. */
   private static String verdict(PredictionCheck check, boolean namesLoad) {
+    RowWords words = RowWords.of(check.troubled(), Set.of());
+    List<String> troubles =
+        check.troubled().stream().map(row -> words.subject(row) + " " + trouble(row)).toList();
+    return troubles.isEmpty()
+        ? figures("The prediction", check, namesLoad)
+        : RowWords.sentence(String.join(", and ", troubles))
+            + figures(" Apart from that, the prediction", check, namesLoad);
+  }
+
+  private static String trouble(ScenarioResult row) {
+    Trouble trouble = Trouble.of(row).orElseThrow();
+    return Texts.join(" ", trouble.happened(row), trouble.when(row));
+  }
+
+  private static String figures(String prediction, PredictionCheck check, boolean namesLoad) {
     String members = check.predicted().newMembers();
     String subject =
-        "The prediction"
+        prediction
             + (members.isEmpty() ? "" : " for " + members + " new members")
             + (namesLoad ? " (" + check.load() + ")" : "");
     int all = check.clientChecks().size() + check.figures().size();
@@ -155,7 +174,7 @@ public final class PredictionCheckView {
       return "the clients of all members";
     }
     return "writes to the leader"
-        + (check.predicted().clients().isEmpty()
+        + (check.predicted().clients().isEmpty() || !check.troubled().isEmpty()
             ? ""
             : ", but those over all members were not measured");
   }

@@ -65,8 +65,9 @@ public final class InterimView {
   }
 
   private static Optional<Document> of(Summary summary, String runs) {
-    if (summary.headline().isEmpty()) {
-      return Optional.of(summary.answer())
+    if (summary.headline().changes().isEmpty()) {
+      return Optional.of(
+              summary.headline().isEmpty() ? summary.answer() : summary.headline().conclusion())
           .filter(answer -> !answer.isEmpty())
           .map(answer -> document("After " + runs + ": " + answer, List.of()));
     }

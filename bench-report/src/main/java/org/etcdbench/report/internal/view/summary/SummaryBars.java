@@ -17,7 +17,6 @@ import org.etcdbench.report.internal.doc.BarTable.Line;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.TextBars;
-import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.Figures;
@@ -173,7 +172,10 @@ record SummaryBars(Summary summary) {
     String latency =
         (ms.equals(Units.ms(figures.latencyMs())) ? Units.time(figures.latencyMs()) : ms + " ms")
             + (throttled ? " " + Mark.THROTTLED.symbol() : "");
-    boolean drawn = figures.usable() && value <= greatest && greatest > 0;
+    boolean drawn =
+        (timed ? SummaryLabels.hasLatency(figures) : figures.usable())
+            && value <= greatest
+            && greatest > 0;
     return new Line(
         label(figures.value()),
         drawn
@@ -201,17 +203,22 @@ record SummaryBars(Summary summary) {
 
   private static String rate(Figures figures) {
     String done = Units.number(figures.perSec());
-    return figures.keptUp() || Double.isNaN(figures.offeredPerSec())
-        ? done
-        : done + " of " + Units.number(figures.offeredPerSec());
+    String offered = Units.number(figures.offeredPerSec());
+    if (figures.keptUp() || Double.isNaN(figures.offeredPerSec())) {
+      return done;
+    }
+    // a backlog can be too small to show in the rate
+    return done.equals(offered) && figures.fellBehind() && !figures.usable()
+        ? SummaryLabels.problem(figures).text()
+        : done + " of " + offered;
   }
 
+  /** Of two tests that have latencies, one that fell behind still has a change in them. */
   private Table.Cell change(TestRow test, Figures figures, Change change) {
-    if (!figures.usable()) {
-      return new Table.Cell("invalid", "", Tone.BAD);
+    if (change.kind() != Change.Kind.UNKNOWN) {
+      return SummaryLabels.changeCell(summary, test, change);
     }
-    boolean comparable = test.of(summary.values().get(0)).filter(Figures::usable).isPresent();
-    return comparable ? SummaryLabels.changeCell(summary, test, change) : Table.Cell.EMPTY;
+    return figures.usable() ? Table.Cell.EMPTY : SummaryLabels.problem(figures);
   }
 
   /** The headline's measured throughputs and latencies, for formats without pictures. */

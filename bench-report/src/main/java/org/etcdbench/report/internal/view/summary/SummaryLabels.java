@@ -8,6 +8,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.digits.ComparedFigures;
 import org.etcdbench.report.internal.doc.Table.Cell;
@@ -102,12 +103,19 @@ public final class SummaryLabels {
   /** A figure for one compared value, or the reason why it cannot be used. */
   static Cell validFigure(TestRow test, String value, Function<Figures, String> text) {
     return test.of(value)
-        .map(
-            one ->
-                one.usable()
-                    ? figure(marked(test, one, text.apply(one)))
-                    : new Cell(one.runs() == 0 ? "no data" : "invalid", "", Tone.BAD))
+        .map(one -> one.usable() ? figure(marked(test, one, text.apply(one))) : problem(one))
         .orElse(figure(""));
+  }
+
+  /** Why figures cannot be used, in one word. */
+  static Cell problem(Figures figures) {
+    String word = hasLatency(figures) ? figures.problem() : "invalid";
+    return new Cell(figures.runs() == 0 ? "no data" : word, "", Tone.BAD);
+  }
+
+  /** Whether the latencies are what clients saw, as they are if a load only fell behind. */
+  static boolean hasLatency(Figures figures) {
+    return figures.usable() || figures.invalidatedBy().equals(List.of(Finding.Code.OVERLOADED));
   }
 
   /** Whether cluster sizes are compared. Their tables print every change as a number. */
@@ -182,7 +190,7 @@ public final class SummaryLabels {
   static Cell latencyCell(Summary summary, TestRow test, String value) {
     return figure(
         test.of(value)
-            .filter(Figures::usable)
+            .filter(SummaryLabels::hasLatency)
             .map(one -> marked(test, one, latencyText(summary, test, one)))
             .orElse(""));
   }
