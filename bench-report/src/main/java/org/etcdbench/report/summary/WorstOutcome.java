@@ -133,11 +133,15 @@ record WorstOutcome(
     return comparison.key().ofScenario().filter(LOADS::contains).isEmpty();
   }
 
-  /** Among many tests, one is often far off by chance, so that those need a significant loss. */
+  /**
+   * A test outside the headline needs a significant loss, because one of many is often far off by
+   * chance. It does not displace a large loss, which is bad news already.
+   */
   private Optional<HeadlineChange> muchWorseThan(double factor) {
+    boolean calm = !leadsWithLoss() || leadingFactor() < MUCH_WORSE;
     return Stream.concat(
             headline.changes().stream().filter(one -> one.decision() != Change.Kind.UNKNOWN),
-            largest.significant().stream().filter(one -> !isShown(one)))
+            largest.significant().stream().filter(one -> calm && !isShown(one)))
         .filter(
             one -> one.basis() == HeadlineChange.Basis.MEASURED && one.metric().cost().isEmpty())
         .filter(

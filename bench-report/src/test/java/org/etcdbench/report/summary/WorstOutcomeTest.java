@@ -85,16 +85,28 @@ class WorstOutcomeTest {
     assertThat(Summary.of(sizes).headline().conclusion()).startsWith("With 7 members");
   }
 
-  @Test
-  void aMuchWorseTestLeadsAlthoughItIsNoKeyFigure() {
+  /** One client becomes 20 times slower, and 100 clients by this factor. */
+  private static Headline withSlowSingleClient(double factor) {
     ResultSamples samples = new ResultSamples();
     for (int members : List.of(3, 5)) {
       Scenario single = put(members);
       samples.row(single, RUNS, members == 3 ? 2 : 40);
       samples.row(
-          single.with(new ClosedLoad(100, 100), single.warmup(), single.measurement()), RUNS, 50);
+          single.with(new ClosedLoad(100, 100), single.warmup(), single.measurement()),
+          RUNS,
+          members == 3 ? 50 : 50 * factor);
     }
-    Headline headline = Summary.of(samples.build()).headline();
+    return Summary.of(samples.build()).headline();
+  }
+
+  @Test
+  void aLargeLossOfAKeyFigureKeepsTheLead() {
+    assertThat(firstSentence(withSlowSingleClient(4))).contains("75% fewer", "100 clients");
+  }
+
+  @Test
+  void aMuchWorseTestLeadsAlthoughItIsNoKeyFigure() {
+    Headline headline = withSlowSingleClient(1);
 
     assertThat(firstSentence(headline)).containsSubsequence("95% lower", "1 client");
     assertThat(headline.changes()).anyMatch(change -> change.ratio() < 0.06);
