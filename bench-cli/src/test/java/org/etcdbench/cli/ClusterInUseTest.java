@@ -29,7 +29,7 @@ class ClusterInUseTest {
   /** Five members, two of them slow. A compaction stopped run 4 of the writes to the leader. */
   private static final String STOPPED = "slow-under-writes";
 
-  /** The same members. A compaction began 1.6 s before the end of run 4 over all members. */
+  /** Like {@link #STOPPED}, but a compaction began 1.6 s before the end of one window. */
   private static final String BEHIND = "late-compaction-after";
 
   @TempDir private Path results;

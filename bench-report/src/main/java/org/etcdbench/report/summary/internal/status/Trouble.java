@@ -61,7 +61,7 @@ public enum Trouble {
         && runsBehind(row).stream().allMatch(CompletedRuns::compacted);
   }
 
-  /** What the test did, such as {@code fell behind}. */
+  /** A verb phrase for the test, such as {@code fell behind}. */
   public String happened(ScenarioResult row) {
     return switch (this) {
       case DISTURBED -> "became invalid: " + ProblemWords.of(codesIn(row));
