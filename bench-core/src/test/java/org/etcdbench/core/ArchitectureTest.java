@@ -142,30 +142,6 @@ class ArchitectureTest {
         knows("cause..", "diagnosis.internal", "result", "result.member..", "scenario.."),
         knows("record..", "result", "result.internal", "result.internal.histogram", "scenario.."),
         knows(
-            "observe",
-            "fault.internal",
-            "result.member..",
-            "scenario..",
-            "observe.metrics..",
-            "observe.logs..",
-            "access..",
-            "affinity..",
-            "cluster",
-            "cluster.cpu..",
-            "driver..",
-            "result",
-            "result.internal",
-            "time.."),
-        knows(
-            "observe.metrics..",
-            "access..",
-            "cluster",
-            "driver..",
-            "result",
-            "result.internal",
-            "time.."),
-        knows("observe.logs..", "fault.internal", "result", "result.log.."),
-        knows(
             "preflight..",
             "fault.internal",
             "diagnosis.internal",
@@ -200,6 +176,34 @@ class ArchitectureTest {
   private static ArchRule resultStore() {
     return knows(
         "result.store..", "result", "result.internal..", "result.member..", "scenario..", "text..");
+  }
+
+  private static Stream<ArchRule> observationArrows() {
+    return Stream.of(
+        knows(
+            "observe",
+            "fault.internal",
+            "result.member..",
+            "scenario..",
+            "observe.metrics..",
+            "observe.logs..",
+            "access..",
+            "affinity..",
+            "cluster",
+            "cluster.cpu..",
+            "driver..",
+            "result",
+            "result.internal",
+            "time.."),
+        knows(
+            "observe.metrics..",
+            "access..",
+            "cluster",
+            "driver..",
+            "result",
+            "result.internal",
+            "time.."),
+        knows("observe.logs..", "fault.internal", "result", "result.log.."));
   }
 
   private static Stream<ArchRule> diagnosisArrows() {
@@ -447,6 +451,7 @@ class ArchitectureTest {
             computing(),
             requestArrows(),
             arrows(),
+            observationArrows(),
             diagnosisArrows(),
             runArrows(),
             clusterArrows(),
