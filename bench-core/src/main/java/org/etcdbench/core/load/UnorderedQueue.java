@@ -99,11 +99,28 @@ final class UnorderedQueue {
     return Math.abs(outstanding - expected) > DEVIATIONS * Math.sqrt(variance);
   }
 
-  /** A few slow requests end as rarely as they began, whereas a queue keeps its server busy. */
+  /**
+   * A few slow requests end as rarely as they began, whereas a queue keeps its server busy. The
+   * requests that were overtaken are also checked alone, because a final stall can outnumber them.
+   */
   private boolean drainsAtFullRate() {
-    int drained = (int) Math.ceil(DRAINED_SHARE * (dueNs.length - ended));
-    double usualNs = (double) (endNs - doneNs[0]) * drained / ended;
-    return MIN_DRAIN_SHARE * (doneNs[ended + drained - 1] - endNs) <= usualNs;
+    long[] lateNs = Arrays.copyOfRange(doneNs, ended, doneNs.length);
+    long[] overtakenNs =
+        sample.stream()
+            .limit(ended)
+            .mapToLong(one -> one.dueNs() + one.responseNs())
+            .filter(ns -> ns > endNs)
+            .sorted()
+            .toArray();
+    double usualNs = (double) (endNs - doneNs[0]) * lateNs.length / ended;
+    return MIN_DRAIN_SHARE * drainNs(lateNs) <= DRAINED_SHARE * usualNs
+        && MIN_DRAIN_SHARE * drainNs(overtakenNs) <= usualNs;
+  }
+
+  /** How long after the end most of these ascending completions had happened. */
+  private long drainNs(long[] lateNs) {
+    int drained = (int) Math.ceil(DRAINED_SHARE * lateNs.length);
+    return drained == 0 ? 0 : lateNs[drained - 1] - endNs;
   }
 
   /** The number of these ascending times that are not after the limit. */

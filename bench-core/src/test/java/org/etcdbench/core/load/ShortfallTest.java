@@ -22,6 +22,7 @@ import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Arrival;
 import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.PeriodicCompaction;
 import org.etcdbench.core.scenario.Phase;
 import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
@@ -210,6 +211,18 @@ class ShortfallTest {
     }
   }
 
+  @Test
+  void rareSlowCallsAndAFinalStallAreNoQueue() {
+    for (int seed = 1; seed <= 20; seed++) {
+      KnownServer server =
+          queue(230, 5)
+              .stalled(WINDOW_MS - 40 * seed, 800)
+              .then(fixed(0).sometimes(0.02, fixed(4000), seed));
+
+      within(0.1, measure(200, WINDOW_MS, server)).perSec(200).valid();
+    }
+  }
+
   /** Serves a quarter of 400 requests/s for 2 s after each of these times. */
   private static KnownServer compacting(double... atMs) {
     return slowedQueue(1000, 100, 2000, atMs);
@@ -294,6 +307,34 @@ class ShortfallTest {
 
     within(1, alone(run(compacting(atMs), atMs))).invalid(Code.OVERLOADED);
     within(1, amongFive(5, run(compacting(8400), 8400))).invalid(Code.OVERLOADED);
+  }
+
+  @Test
+  void aCompactionOfTheLoadItselfIsNoExcuseUntilOneWasWorkedOff() {
+    Scenario load =
+        new Scenario(
+            LONGER.members(),
+            LONGER.driver(),
+            LONGER.operation(),
+            LONGER.consistency(),
+            LONGER.target(),
+            LONGER.load(),
+            LONGER.data(),
+            LONGER.warmup(),
+            LONGER.measurement(),
+            LONGER.timeout(),
+            LONGER.limit(),
+            LONGER.mix(),
+            LONGER.keys(),
+            LONGER.ttl(),
+            LONGER.watching(),
+            LONGER.database(),
+            LONGER.variant(),
+            new PeriodicCompaction(Duration.ofSeconds(4), 1000));
+    double[] atMs = {500, 4500, 8500};
+
+    within(1, judgeRuns(load, List.of(run(compacting(8400), 8400)))).invalid(Code.OVERLOADED);
+    within(0.1, judgeRuns(load, List.of(run(compacting(atMs), atMs)))).perSec(400).valid();
   }
 
   @Test

@@ -38,6 +38,7 @@ public final class Disturbances {
     Predicate<IterationResult> disturbed =
         window ->
             wasDisturbed(
+                test,
                 window,
                 windows.stream().filter(one -> !byIndex || one.index() == window.index()).toList());
     List<IterationResult> behind = windows.stream().filter(IterationResult::fellBehind).toList();
@@ -47,23 +48,24 @@ public final class Disturbances {
   }
 
   /**
-   * A compaction explains one backlog, and any number if the cluster was seen to recover under the
-   * load. Each other backlog needs a window that was served, and without a compaction, these must
-   * be the majority.
+   * Compactions excuse any number of backlogs if the cluster was seen to recover from one under the
+   * load. Otherwise, a compaction from outside explains one backlog, and each other needs a window
+   * that was served. The load's own compactions are part of what must be sustained, so they count
+   * like a stall, for which most windows must have been served.
    *
    * @param alike the windows with the same load, including this one
    */
-  private static boolean wasDisturbed(IterationResult window, List<IterationResult> alike) {
+  private static boolean wasDisturbed(
+      Scenario test, IterationResult window, List<IterationResult> alike) {
     long backlogs =
         alike.stream().filter(one -> one.fellBehind() || finalBacklog(one).isPresent()).count();
     long served = alike.size() - backlogs;
-    return finalBacklog(window)
-        .filter(
-            backlog ->
-                backlog.compaction()
-                    ? backlog.recoveredBefore() || served >= backlogs - 1
-                    : served > backlogs)
-        .isPresent();
+    Predicate<FinalBacklog> byCompaction =
+        backlog ->
+            backlog.compaction()
+                && (backlog.recoveredBefore()
+                    || (test.compaction() == null && served >= backlogs - 1));
+    return finalBacklog(window).filter(byCompaction.or(any -> served > backlogs)).isPresent();
   }
 
   /** The backlog that formed near the end of a window, whether or not it was excused. */
