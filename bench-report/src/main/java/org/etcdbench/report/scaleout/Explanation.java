@@ -1,10 +1,12 @@
 package org.etcdbench.report.scaleout;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
@@ -19,6 +21,7 @@ import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.compare.internal.EarlierResults;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.table.PlainTable;
@@ -40,9 +43,16 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
   /**
    * One cluster size.
    *
-   * @param split the change from the smallest size; empty for that size itself
+   * @param split the change from the baseline size; empty for that size itself
+   * @param earlier whether a later result was compared too. Its members may have left since, so its
+   *     sentences have no advice
    */
-  public record Size(MeasuredWrites test, Optional<LatencySplit> split) {
+  public record Size(MeasuredWrites test, Optional<LatencySplit> split, boolean earlier) {
+    /** Creates a size of the latest result. */
+    public Size(MeasuredWrites test, Optional<LatencySplit> split) {
+      this(test, split, false);
+    }
+
     public int members() {
       return test.members();
     }
@@ -52,8 +62,8 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
       List<QuorumRun> delayed = test.delayedRuns();
       QuorumRun run = test.typicalRun();
       SlowMembers slow = test.slow();
-      return run.text(slow)
-          .cause()
+      QuorumText quorum = run.text(slow);
+      return (earlier ? quorum.reason() : quorum.cause())
           .map(
               text ->
                   (delayed.size() < test.runs().size()
@@ -64,10 +74,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
                               + " runs, "
                               + RowWords.uncapitalized(text)
                           : text)
-                      + " "
-                      + run.text(slow).ownClients()
-                      + " "
-                      + withEqualMembers());
+                      + (earlier ? "" : " " + quorum.ownClients() + " " + withEqualMembers()));
     }
 
     /** Without a faster cluster to start from, only the modeled part of the latency is known. */
@@ -115,8 +122,8 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
               "No write to the leader waits for a slow member, but "
                   + String.join(", and ", text.clauses())
                   + ".",
-              text.ownClients(),
-              text.risk().orElse("")));
+              earlier ? "" : text.ownClients(),
+              earlier ? "" : text.risk().orElse("")));
     }
 
     /** A sentence that breaks the latency change down by cause. */
@@ -145,6 +152,7 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
 
   /** Explains a comparison of sizes or results. Other comparisons get an empty explanation. */
   public static Explanation of(Comparison comparison) {
+    Predicate<Comparison.Row> earlier = EarlierResults.in(comparison);
     if (comparison.key() instanceof ComparedKey.OfResult) {
       return new Explanation(
           List.of(),
@@ -160,26 +168,23 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
               .min(
                   Comparator.comparing(
                       group -> group.rows().get(0).result(), MeasuredWrites.representativeFirst()))
-              .map(Explanation::betweenResults)
+              .map(group -> betweenResults(group, earlier))
               .orElse(List.of()));
     }
     if (comparison.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isEmpty()) {
       return new Explanation(List.of(), List.of());
     }
-    List<List<ScenarioResult>> groups =
+    List<List<Comparison.Row>> groups =
         comparison.groups().stream()
-            .map(
-                group ->
-                    group.rows().stream()
-                        .map(Comparison.Row::result)
-                        .sorted(Comparator.comparingInt(row -> row.scenario().members()))
-                        .toList())
-            .filter(rows -> MeasuredWrites.isPlainWrite(rows.get(0)))
-            .sorted(Comparator.comparing(rows -> rows.get(0), MeasuredWrites.representativeFirst()))
+            .map(Comparison.Group::rows)
+            .filter(rows -> MeasuredWrites.isPlainWrite(rows.get(0).result()))
+            .sorted(
+                Comparator.comparing(
+                    rows -> ascending(rows).get(0), MeasuredWrites.representativeFirst()))
             .toList();
     List<Size> sizes =
         groups.stream()
-            .map(Explanation::sizes)
+            .map(rows -> sizes(rows, earlier))
             .filter(found -> !found.isEmpty())
             .findFirst()
             .orElse(List.of());
@@ -187,17 +192,18 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
         sizes,
         sizes.size() > 1
             ? List.of()
-            : groups.stream().flatMap(rows -> doubt(rows).stream()).limit(1).toList());
+            : groups.stream().flatMap(rows -> doubt(ascending(rows)).stream()).limit(1).toList());
   }
 
   /** Names the leaders only if slow members delayed writes; otherwise the leader is irrelevant. */
-  private static List<String> betweenResults(Comparison.Group group) {
+  private static List<String> betweenResults(
+      Comparison.Group group, Predicate<Comparison.Row> earlier) {
     List<String> sentences = new ArrayList<>();
     List<String> leaders = new ArrayList<>();
     for (Comparison.Row row : group.rows()) {
       MeasuredWrites test = MeasuredWrites.of(row.result()).orElseThrow();
       leaders.add(test.typicalRun().quorum().leader().name());
-      new Size(test, Optional.empty())
+      new Size(test, Optional.empty(), earlier.test(row))
           .cause()
           .ifPresent(
               cause -> sentences.add("In " + row.value() + ", " + RowWords.uncapitalized(cause)));
@@ -208,21 +214,30 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
     return sentences;
   }
 
-  private static List<Size> sizes(List<ScenarioResult> rows) {
-    List<MeasuredWrites> tests =
-        rows.stream()
-            .flatMap(row -> MeasuredWrites.of(row).stream())
-            .filter(test -> !test.throttled())
-            .toList();
-    return tests.stream()
-        .map(
-            test ->
-                new Size(
-                    test,
-                    test.members() == tests.get(0).members()
-                        ? Optional.empty()
-                        : Optional.of(LatencySplit.of(tests.get(0), test))))
+  private static List<ScenarioResult> ascending(List<Comparison.Row> rows) {
+    return rows.stream()
+        .map(Comparison.Row::result)
+        .sorted(Comparator.comparingInt(row -> row.scenario().members()))
         .toList();
+  }
+
+  /** The first row with usable timings is the baseline. */
+  private static List<Size> sizes(List<Comparison.Row> rows, Predicate<Comparison.Row> earlier) {
+    List<Size> sizes = new ArrayList<>();
+    for (Comparison.Row row : rows) {
+      Optional<MeasuredWrites> base = sizes.stream().map(Size::test).findFirst();
+      MeasuredWrites.of(row.result())
+          .filter(test -> !test.throttled())
+          .map(
+              test ->
+                  new Size(
+                      test,
+                      base.filter(first -> first.members() != test.members())
+                          .map(first -> LatencySplit.between(first, test)),
+                      earlier.test(row)))
+          .ifPresent(sizes::add);
+    }
+    return sizes.stream().sorted(Comparator.comparingInt(Size::members)).toList();
   }
 
   /** Flags an unexplained slowdown, unless the members competed for one machine's resources. */
@@ -263,23 +278,35 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
         : Metrics.QPS.of(Measured.of(smaller)) / Metrics.QPS.of(Measured.of(larger));
   }
 
-  /** Sentences for the summary: the largest size that slow members delay, or else the doubts. */
+  /**
+   * Sentences for the summary: the largest size that slow members delay, preferably of the latest
+   * result, or else the doubts.
+   */
   public List<String> answer() {
-    for (int i = sizes.size() - 1; i >= 0; i--) {
-      Size size = sizes.get(i);
+    for (Size size : latestFirst()) {
       Optional<String> cause = size.cause();
       if (cause.isPresent()) {
-        return Stream.concat(Stream.of(at(size, cause.get())), size.change().stream()).toList();
+        // if the baseline is the larger size, the smaller one has the change
+        Optional<String> change = size.change().or(sizes.get(0)::change);
+        return Stream.concat(Stream.of(at(size, cause.get())), change.stream()).toList();
       }
     }
     return doubts;
   }
 
-  /** The risk from slow members at the largest size. The tables cover the other sizes. */
+  /**
+   * The risk from slow members at the largest size of the latest result, or else of all. The tables
+   * cover the other sizes.
+   */
   public Optional<String> risk() {
-    return sizes.stream()
-        .reduce((smaller, larger) -> larger)
-        .flatMap(size -> size.risk().map(risk -> at(size, risk)));
+    return Stream.of(latestFirst(), Lists.reverse(sizes))
+        .flatMap(ordered -> ordered.stream().limit(1))
+        .flatMap(size -> size.risk().map(risk -> at(size, risk)).stream())
+        .findFirst();
+  }
+
+  private List<Size> latestFirst() {
+    return Lists.reverse(sizes).stream().sorted(Comparator.comparing(Size::earlier)).toList();
   }
 
   /** The full explanation of one cluster size. */

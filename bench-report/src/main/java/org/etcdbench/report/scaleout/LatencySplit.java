@@ -10,7 +10,7 @@ import org.etcdbench.core.result.member.Quorum;
 
 /**
  * Why mean write latency changed between two cluster sizes. The model gives the first three parts
- * by changing one thing at a time, in this order.
+ * by changing one thing at a time, in this order, from the smaller size to the larger.
  *
  * @param memberCountMs a larger quorum and more CPU work, if all new members were like the old ones
  * @param disksMs the members' actual disks
@@ -24,8 +24,22 @@ public record LatencySplit(
     double disksMs,
     OptionalDouble networkMs,
     double unexplainedMs) {
-  /** Compares a smaller and a larger cluster under the same load. */
-  static LatencySplit of(MeasuredWrites smaller, MeasuredWrites larger) {
+  /** The change from one cluster to another under the same load. */
+  static LatencySplit between(MeasuredWrites base, MeasuredWrites other) {
+    return base.members() < other.members() ? of(base, other) : of(other, base).reversed();
+  }
+
+  private LatencySplit reversed() {
+    return new LatencySplit(
+        toMs,
+        fromMs,
+        -memberCountMs,
+        -disksMs,
+        networkMs.stream().map(ms -> -ms).findFirst(),
+        -unexplainedMs);
+  }
+
+  private static LatencySplit of(MeasuredWrites smaller, MeasuredWrites larger) {
     int added = Math.max(0, larger.row().voters() - smaller.row().voters());
     boolean network =
         Stream.concat(smaller.runs().stream(), larger.runs().stream())

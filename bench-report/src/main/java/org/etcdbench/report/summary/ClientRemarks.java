@@ -3,16 +3,21 @@ package org.etcdbench.report.summary;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.EarlierResults;
 import org.etcdbench.report.scaleout.internal.MemberClients;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Names the members through which requests took much longer than through the others. */
 record ClientRemarks(Comparison comparison) {
-  /** A sentence on the test with the slowest such members; empty if no test has any. */
+  /**
+   * A sentence on the test with the slowest such members, preferably of the latest result; empty if
+   * no test has any.
+   */
   Optional<String> sentence() {
     return slowest().map(this::sentence);
   }
@@ -25,9 +30,12 @@ record ClientRemarks(Comparison comparison) {
   }
 
   private Optional<MemberClients> slowest() {
+    Predicate<Comparison.Row> earlier = EarlierResults.in(comparison);
     return MemberClients.of(comparison).stream()
         .filter(test -> !test.slowMembers().isEmpty())
-        .max(Comparator.comparingDouble(test -> test.writes().slowestMs()));
+        .max(
+            Comparator.comparing((MemberClients test) -> !earlier.test(test.row()))
+                .thenComparingDouble(test -> test.writes().slowestMs()));
   }
 
   private String sentence(MemberClients test) {

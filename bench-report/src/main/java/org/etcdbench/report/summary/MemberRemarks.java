@@ -8,7 +8,6 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.scaleout.Explanation;
 import org.etcdbench.report.scaleout.LatencySplit;
 import org.etcdbench.report.summary.internal.run.StoppedRuns;
@@ -17,24 +16,30 @@ import org.etcdbench.report.summary.internal.run.StoppedRuns;
 record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanation explanation) {
 
   /**
-   * Names slow members as the cause of a slowdown between two sizes; empty unless they explain most
-   * of it.
+   * Names slow members as the cause of a difference between two sizes; empty unless they explain
+   * most of it.
    */
   Optional<String> mainCause() {
     return explanation.sizes().stream()
-        .filter(size -> comparison.values().size() == 2 && size.cause().isPresent())
+        .filter(size -> comparison.values().size() == 2)
         .flatMap(size -> size.split().stream())
         .flatMap(split -> mainCause(split).stream())
         .findFirst();
   }
 
-  private static Optional<String> mainCause(LatencySplit split) {
-    double halfMs = (split.toMs() - split.fromMs()) / 2;
-    double networkMs = split.networkMs().orElse(0);
+  private Optional<String> mainCause(LatencySplit split) {
+    double sign = Math.signum(split.toMs() - split.fromMs());
+    // the size that has the split is the slower one if the latency rose
+    boolean delayed =
+        explanation.sizes().stream()
+            .anyMatch(size -> size.split().isPresent() == (sign > 0) && size.cause().isPresent());
+    double halfMs = Math.abs(split.toMs() - split.fromMs()) / 2;
+    double disksMs = sign * split.disksMs();
+    double networkMs = sign * split.networkMs().orElse(0);
     return Optional.of(
-            (split.disksMs() > networkMs ? "Slow disks" : "Distant members")
+            (disksMs > networkMs ? "Slow disks" : "Distant members")
                 + " cause most of the difference in write latency.")
-        .filter(any -> halfMs > 0 && Math.max(split.disksMs(), networkMs) > halfMs);
+        .filter(any -> delayed && Math.max(disksMs, networkMs) > halfMs);
   }
 
   /**
@@ -48,8 +53,8 @@ record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanati
     sentences.addAll(slowMembers());
     if (sentences.isEmpty() && results.size() > 1) {
       explanation.sizes().stream()
+          .flatMap(size -> size.change().stream())
           .reduce((smaller, larger) -> larger)
-          .flatMap(Explanation.Size::change)
           .ifPresent(sentences::add);
     }
     if (!withCauses) {
@@ -66,7 +71,7 @@ record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanati
   /** The explanation needs valid tests, and would ask for the evidence that a stopped run has. */
   private List<String> slowMembers() {
     boolean named = explanation.sizes().stream().anyMatch(size -> !size.test().slow().isEmpty());
-    return StoppedRuns.slowMembers(ComparedRows.of(comparison).map(Comparison.Row::result))
+    return StoppedRuns.slowMembers(comparison)
         .filter(any -> !named)
         .map(List::of)
         .orElseGet(explanation::answer);

@@ -27,6 +27,9 @@ record SizeConclusion(
     List<HeadlineChange> changes, List<HeadlineChange> holdingElsewhere, String conditions) {
   private static final String ESTIMATE = " (an estimate)";
 
+  /** A change dwarfs another if it is this many times as large. */
+  private static final double MUCH_LARGER = 2;
+
   /** Any loss ranks above any gain, and then the larger change above the smaller. */
   private static final Comparator<HeadlineChange> IMPORTANCE =
       Comparator.comparing(SizeConclusion::isLoss)
@@ -129,12 +132,33 @@ record SizeConclusion(
     return Stream.concat(Stream.of(main), other.stream()).toList();
   }
 
-  /** The largest loss, or else the first change, so that a gain cannot hide a possible loss. */
+  /**
+   * The largest loss, or else the first change, so that a gain cannot hide a possible loss. Only a
+   * gain that dwarfs the other changes, such as that from removing a slow minority, comes first.
+   */
   private static HeadlineChange mainOf(List<HeadlineChange> candidates) {
     return candidates.stream()
         .filter(one -> isStated(one) && isLoss(one))
         .max(IMPORTANCE)
+        .or(() -> candidates.stream().filter(one -> dwarfsOthers(one, candidates)).findFirst())
         .orElse(candidates.get(0));
+  }
+
+  private static boolean dwarfsOthers(HeadlineChange gain, List<HeadlineChange> all) {
+    return gain.change().significant()
+        && all.stream()
+            .filter(one -> !one.equals(gain))
+            .allMatch(
+                one ->
+                    one.decision() != Change.Kind.UNKNOWN
+                        && factor(gain) >= MUCH_LARGER * factor(one));
+  }
+
+  /** The size of a change in either direction, or of its bound if that is all that is known. */
+  private static double factor(HeadlineChange change) {
+    double ratio =
+        isStated(change) ? change.ratio() : ChangeText.worstRatio(change.change(), change.metric());
+    return Math.max(ratio, 1 / ratio);
   }
 
   private String opening(List<HeadlineChange> named) {

@@ -38,20 +38,29 @@ public record QuorumText(Quorum quorum, SlowMembers slow, double latencyMs) {
     return slow.costMs(quorum) >= NOTABLE_SHARE * latencyMs;
   }
 
-  /** Why writes wait for the slow members; empty if they do not. */
+  /** Like {@link #reason}, with a better leader if the leader's disk is slow. */
   public Optional<String> cause() {
+    String advice = hasSlowLeader() ? betterLeader().map(" "::concat).orElse("") : "";
+    return reason().map(reason -> reason + advice);
+  }
+
+  /** Why writes wait for the slow members; empty if they do not. */
+  public Optional<String> reason() {
     if (!delaysWrites()) {
       return Optional.empty();
     }
-    if (slow.disks().contains(quorum.leader().name())) {
+    if (hasSlowLeader()) {
       return Optional.of(
           "Every write waits for the disk of the leader, "
               + quorum.leader().name()
               + ". "
-              + evidence()
-              + betterLeader().map(" "::concat).orElse(""));
+              + evidence());
     }
     return Optional.of(quorumShortage() + " " + evidence());
+  }
+
+  private boolean hasSlowLeader() {
+    return slow.disks().contains(quorum.leader().name());
   }
 
   /** Says that the quorum needs more members than are fast. */

@@ -36,7 +36,8 @@ public final class IdenticalMembers {
                 size ->
                     new Explanation.Size(
                         new MeasuredWrites(size.test().row(), size.test().runs(), NONE),
-                        size.split()))
+                        size.split(),
+                        size.earlier()))
             .toList(),
         List.of());
   }
