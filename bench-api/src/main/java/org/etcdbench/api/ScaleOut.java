@@ -154,12 +154,13 @@ public final class ScaleOut {
   }
 
   Forecast from(BenchResult result) {
+    LogListener log = new LogListener();
+    plan.warnings().forEach(log::warning);
     Forecast forecast = Forecaster.predict(result, plan);
     if (hosts.isEmpty()) {
       return forecast;
     }
     Site.Hosts site = hosts.get().site();
-    LogListener log = new LogListener();
     SshClusters.Context context =
         new SshClusters.Context(System.getenv(), Time.SYSTEM, log::progress, log::warning);
     List<NewMembers.Candidate> candidates =

@@ -135,6 +135,7 @@ public final class PredictCommand implements Callable<Integer> {
     SloOption.parse(slo)
         .forEach(target -> Options.read(SloOption.NAME, () -> TargetCheck.predictable(target)));
     MembershipPlan plan = change.plan(hosts.given());
+    plan.warnings().forEach(this::warn);
     if (path != null) {
       return predict(ResultFiles.load(path), ResultLocation.of(path).directory(), plan);
     }

@@ -1,12 +1,15 @@
 package org.etcdbench.report.internal.scaleout;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.scaleout.NewMembers;
 
@@ -25,6 +28,8 @@ public record MembershipPlan(
     List<String> replaced,
     Optional<String> leader,
     OptionalDouble linkBytesPerSec) {
+  /** The default of etcd's {@code --election-timeout}. */
+  private static final double ELECTION_TIMEOUT_MS = 1_000;
 
   public MembershipPlan {
     sizes = sizes.stream().distinct().sorted().toList();
@@ -119,6 +124,33 @@ public record MembershipPlan(
       throw new IllegalArgumentException(
           "at least one of the current members must stay; remove or replace fewer");
     }
+  }
+
+  /** Points out times of the new members that are probably in the wrong unit. */
+  public List<String> warnings() {
+    return Stream.of(
+            warning("sync time", NewMembers.Candidate::syncMs),
+            warning("round trip", NewMembers.Candidate::roundTripMs))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<String> warning(String time, Function<NewMembers.Candidate, OptionalDouble> ms) {
+    return joining.candidates().stream()
+        .flatMapToDouble(one -> ms.apply(one).stream())
+        .filter(one -> one >= ELECTION_TIMEOUT_MS)
+        .mapToObj(
+            one -> BigDecimal.valueOf(one / Units.MS_PER_S).stripTrailingZeros().toPlainString())
+        .map(
+            seconds ->
+                "a member with a "
+                    + time
+                    + " of "
+                    + seconds
+                    + " s could hardly work, because etcd's default election timeout is 1 s; did you mean "
+                    + seconds
+                    + " ms?")
+        .findFirst();
   }
 
   private static void requireAmong(List<String> members, String name) {
