@@ -185,7 +185,8 @@ public final class SavedPredictions {
         Optional.empty(),
         Optional.of(node.path("assumed")).filter(JsonNode::isObject).map(SavedPredictions::members),
         causes(node.path("causes")),
-        clients(node.path("clients")));
+        clients(node.path("clients")),
+        List.of());
   }
 
   private static Optional<Forecast.Clients> clients(JsonNode node) {

@@ -104,10 +104,16 @@ final class ClientForecaster {
             .toArray();
     double modelError = Math.max(figure.isOfWrites() ? WRITE_ERROR : READ_ERROR, ERROR_MS / ms);
     double logError = Math.hypot(Math.log1p(modelError), WriteModel.runError(ofRuns));
-    return new Range(
-        ms,
-        ms / Math.exp(Math.hypot(logError, syncError(figure, outcome, 1 / SYNC_FACTOR))),
-        ms * Math.exp(Math.hypot(logError, syncError(figure, outcome, SYNC_FACTOR))));
+    Range range =
+        new Range(
+            ms,
+            ms / Math.exp(Math.hypot(logError, syncError(figure, outcome, 1 / SYNC_FACTOR))),
+            ms * Math.exp(Math.hypot(logError, syncError(figure, outcome, SYNC_FACTOR))));
+    // the minimum of reads consists of round trips, whose errors are as long as a short one
+    return figure.isOfWrites()
+        ? Minimum.limit(
+            range, model.mean(run -> new Minimum(run).ms(figure, outcome.of(run.timings()))))
+        : range;
   }
 
   /** The change on a log scale if all syncs took this multiple of their time. */

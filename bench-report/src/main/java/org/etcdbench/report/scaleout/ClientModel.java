@@ -5,9 +5,11 @@ import static org.etcdbench.core.internal.Units.MS_PER_S;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.result.MemberMetrics;
@@ -34,6 +36,7 @@ final class ClientModel {
   private final RunModel toLeader;
   private final Quorum.Traffic traffic;
   private final Optional<MeasuredClients> measured;
+  private final Slowness slowness;
   private final boolean syncsBeforeApply;
   private final Function<Quorum, CommitSimulation> simulations;
   private final Map<Quorum, MemberMeans> writes = new HashMap<>();
@@ -52,6 +55,7 @@ final class ClientModel {
     this.toLeader = toLeader;
     this.traffic = traffic;
     this.measured = measured;
+    this.slowness = Slowness.in(toLeader.timings());
     this.syncsBeforeApply = ClientSimulation.syncsBeforeApply(etcdVersion);
     this.simulations = CommitSimulation.like(toLeader.run());
   }
@@ -102,29 +106,87 @@ final class ClientModel {
 
   /** The modeled latency, corrected by the model's error for the measured cluster. */
   double predictedMs(ClientFigure figure, Quorum cluster) {
-    Function<Quorum, MemberMeans> model =
-        figure.isOfWrites() ? this::modeledWrites : this::modeledReads;
-    double beforeMs = model.apply(toLeader.timings()).overAllMs();
-    MemberMeans after = model.apply(cluster);
-    double afterMs = figure.isOfSlowest() ? after.slowestMs() : after.overAllMs();
-    double omittedMs = omittedMs(figure.isOfWrites(), beforeMs);
-    // subtracting a modeled delay that is longer than the measured one would leave too little
-    return omittedMs < 0
-        ? afterMs + omittedMs * Math.min(1, afterMs / beforeMs)
-        : afterMs + omittedMs * RunModel.omittedShare(afterMs / beforeMs);
+    Quorum current = toLeader.timings();
+    Minimum minimum = new Minimum(toLeader);
+    return Math.max(
+        correctedMs(figure, cluster),
+        Minimum.floorMs(
+            minimum.ms(figure, cluster),
+            minimum.ms(figure, current),
+            correctedMs(figure, current)));
   }
 
-  /** How much longer the measured cluster took than the model says. */
-  private double omittedMs(boolean ofWrites, double modeledMs) {
-    OptionalDouble measuredMs =
-        measured.stream()
-            .flatMapToDouble(
-                one -> one.ms(ofWrites ? ClientFigure.WRITES : ClientFigure.READS).stream())
-            .findFirst();
-    if (measuredMs.isPresent()) {
-      return measuredMs.getAsDouble() - modeledMs;
-    }
-    // without a measurement, the leader's processing time stands for that of any request
-    return Math.max(0, toLeader.run().latencyMs() - toLeader.modelMs(toLeader.timings()));
+  /**
+   * Slow members have their own residual, such as the time for a compaction, which leaves with
+   * them.
+   */
+  private double correctedMs(ClientFigure figure, Quorum cluster) {
+    MemberMeans after = modeled(figure, cluster);
+    ToDoubleFunction<MemberTiming> fastness = one -> 1 - slowness.of(one);
+    double ofFastMs =
+        residual(figure, fastness)
+            .flatMap(
+                residual ->
+                    meanMs(after, cluster, fastness)
+                        .map(ms -> toLeader.remainingMs(residual, ms, cluster)))
+            .orElse(0.0);
+    double ofSlowMs =
+        residual(figure, slowness::of)
+            .flatMap(residual -> meanMs(after, cluster, slowness::of).map(residual::remainingMs))
+            .orElse(0.0);
+    DoubleStream eachMs =
+        cluster.inOrder().stream()
+            .mapToDouble(
+                one -> ms(after, one) + ofFastMs + slowness.of(one) * (ofSlowMs - ofFastMs));
+    return (figure.isOfSlowest() ? eachMs.max() : eachMs.average()).orElseThrow();
+  }
+
+  private MemberMeans modeled(ClientFigure figure, Quorum cluster) {
+    return figure.isOfWrites() ? modeledWrites(cluster) : modeledReads(cluster);
+  }
+
+  /** The residual of the measured members that have a weight; empty if none has. */
+  private Optional<Residual> residual(ClientFigure figure, ToDoubleFunction<MemberTiming> weight) {
+    Quorum current = toLeader.timings();
+    MemberMeans modeled = modeled(figure, current);
+    Optional<Double> measuredMs =
+        measured
+            .flatMap(one -> figure.isOfWrites() ? one.writes() : one.reads())
+            // with rotating hosts, the two tests can have other members
+            .filter(each -> each.ms().keySet().equals(modeled.ms().keySet()))
+            .flatMap(each -> meanMs(each, current, weight));
+    return meanMs(modeled, current, weight)
+        .map(
+            modeledMs ->
+                new Residual(
+                    measuredMs
+                        .map(ms -> ms - modeledMs)
+                        .orElseGet(() -> residualOfAllMs(figure, modeled)),
+                    modeledMs));
+  }
+
+  private double residualOfAllMs(ClientFigure figure, MemberMeans modeled) {
+    return measured.stream()
+        .flatMapToDouble(
+            one -> one.ms(figure.isOfWrites() ? ClientFigure.WRITES : ClientFigure.READS).stream())
+        .map(ms -> ms - modeled.overAllMs())
+        .findFirst()
+        // without a measurement, the leader's processing time stands for that of any request
+        .orElseGet(() -> Math.max(0, toLeader.residual().ms()));
+  }
+
+  /** The weighted mean over a cluster's members; empty if none has a weight. */
+  private static Optional<Double> meanMs(
+      MemberMeans each, Quorum cluster, ToDoubleFunction<MemberTiming> weight) {
+    List<MemberTiming> members = cluster.inOrder();
+    double sumMs =
+        members.stream().mapToDouble(one -> weight.applyAsDouble(one) * ms(each, one)).sum();
+    return Optional.of(members.stream().mapToDouble(weight).sum())
+        .filter(total -> total > 0)
+        .map(total -> sumMs / total);
+  }
+
+  private static double ms(MemberMeans each, MemberTiming member) {
+    return Objects.requireNonNull(each.ms().get(member.name()));
   }
 }

@@ -97,6 +97,8 @@ public record Forecast(
    * @param clients what the clients of all members would see, whereas the other figures are about
    *     writes to the leader; empty if it is withheld, for all tests but the lightest, for
    *     concurrent clients, and for a prediction that was saved without it
+   * @param sameCluster the result's tests of this load on the predicted cluster: {@code measured},
+   *     and then any over all members. Empty if that size had other disks or distances
    */
   public record Size(
       int members,
@@ -109,7 +111,39 @@ public record Forecast(
       Optional<ScenarioResult> measured,
       Optional<Members> assumed,
       Optional<Causes> causes,
-      Optional<Clients> clients) {
+      Optional<Clients> clients,
+      List<ScenarioResult> sameCluster) {
+    public Size {
+      sameCluster = List.copyOf(sameCluster);
+    }
+
+    /** Creates a prediction for a cluster that the result did not measure. */
+    public Size(
+        int members,
+        Optional<Range> latencyMs,
+        Optional<Range> perSec,
+        Optional<String> withheld,
+        Optional<String> limit,
+        String newMembers,
+        Optional<Range> p99Ms,
+        Optional<ScenarioResult> measured,
+        Optional<Members> assumed,
+        Optional<Causes> causes,
+        Optional<Clients> clients) {
+      this(
+          members,
+          latencyMs,
+          perSec,
+          withheld,
+          limit,
+          newMembers,
+          p99Ms,
+          measured,
+          assumed,
+          causes,
+          clients,
+          List.of());
+    }
 
     /** Creates a prediction for the leader's clients only. */
     public Size(

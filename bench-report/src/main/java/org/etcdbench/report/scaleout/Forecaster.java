@@ -196,8 +196,9 @@ public final class Forecaster {
   /** Two outcomes if it matters in every run which of the current members the new ones resemble. */
   private Stream<Outcome> outcomes(int size) {
     List<MemberTiming> learners = learners();
-    Outcome fast = new Outcome(plan, size, Outcome.Like.FASTEST, learners);
-    Outcome slow = new Outcome(plan, size, Outcome.Like.SLOWEST, learners);
+    Departures departures = Departures.of(representative().orElse(models.get(0)));
+    Outcome fast = new Outcome(plan, size, Outcome.Like.FASTEST, learners, departures);
+    Outcome slow = new Outcome(plan, size, Outcome.Like.SLOWEST, learners, departures);
     Predicate<WriteLatency> differ =
         latency ->
             latency.model().runs().stream()
@@ -214,7 +215,7 @@ public final class Forecaster {
                         || (!model.test().slow().isEmpty() && differ.test(remedied(model))))
             .isPresent()
         ? Stream.of(fast, slow)
-        : Stream.of(new Outcome(plan, size, Outcome.Like.TYPICAL, learners));
+        : Stream.of(new Outcome(plan, size, Outcome.Like.TYPICAL, learners, departures));
   }
 
   /** The writes that a remedy is for: those over all members, if they can be predicted. */
@@ -244,14 +245,17 @@ public final class Forecaster {
         model.modelMs(),
         outcomes.stream()
             .map(
-                outcome ->
-                    model.predict(
-                        outcome,
-                        SameTests.valid(row, outcome.members(), result)
-                            .filter(any -> !plan.namesMembers()),
-                        tail,
-                        Optional.of(remedied(model)).filter(any -> explained),
-                        clients.filter(any -> explained).flatMap(all -> all.predict(outcome))))
+                outcome -> {
+                  List<ScenarioResult> same = new MeasuredSizes(result).sameCluster(row, outcome);
+                  return model.predict(
+                      outcome,
+                      SameTests.valid(row, outcome.members(), result)
+                          .filter(any -> !plan.namesMembers() || !same.isEmpty()),
+                      same,
+                      tail,
+                      Optional.of(remedied(model)).filter(any -> explained),
+                      clients.filter(any -> explained).flatMap(all -> all.predict(outcome)));
+                })
             .toList());
   }
 

@@ -1,16 +1,16 @@
 package org.etcdbench.report.scaleout;
 
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
-import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 
 /**
@@ -20,7 +20,12 @@ import org.etcdbench.report.internal.scaleout.MembershipPlan;
  * @param like which current member the new ones resemble, where the plan does not describe them
  * @param learners the members that are promoted before any other joins
  */
-record Outcome(MembershipPlan plan, int members, Like like, List<MemberTiming> learners) {
+record Outcome(
+    MembershipPlan plan,
+    int members,
+    Like like,
+    List<MemberTiming> learners,
+    Departures departures) {
   /** The timings that a new member is assumed to have. */
   enum Like {
     TYPICAL,
@@ -43,6 +48,37 @@ record Outcome(MembershipPlan plan, int members, Like like, List<MemberTiming> l
     }
   }
 
+  /** The measured cluster, as it is. */
+  Outcome unchanged() {
+    return new Outcome(
+        MembershipPlan.of(List.of(), NewMembers.EQUAL),
+        departures.typical().voters(),
+        Like.TYPICAL,
+        List.of(),
+        departures);
+  }
+
+  /** This outcome, and those of the plan's other sizes. */
+  List<Outcome> atAllSizes() {
+    return plan.sizesFrom(departures.typical().voters()).stream()
+        .map(size -> new Outcome(plan, size, like, learners, departures))
+        .toList();
+  }
+
+  boolean describesNewMembers() {
+    return !plan.joining().candidates().isEmpty();
+  }
+
+  /** Whether the plan replaces all of these members. */
+  boolean replaces(Set<String> names) {
+    return plan.replaced().containsAll(names);
+  }
+
+  /** Whether the plan makes this member the leader. */
+  boolean appoints(String name) {
+    return plan.leader().equals(Optional.of(name));
+  }
+
   /** The learners that become voters. */
   List<MemberTiming> promoted(Quorum current) {
     return learners.stream().limit(plan.added(current.voters(), members)).toList();
@@ -56,6 +92,7 @@ record Outcome(MembershipPlan plan, int members, Like like, List<MemberTiming> l
         .joining()
         .first(plan.added(current.voters(), members) - promoted(current).size(), like.in(existing))
         .stream()
+        .map(one -> OtherDisk.of(one, one.syncMs(), existing))
         .map(one -> taken.contains(one.name()) ? one.named(one.name() + " (new)") : one)
         .toList();
   }
@@ -66,42 +103,65 @@ record Outcome(MembershipPlan plan, int members, Like like, List<MemberTiming> l
 
   /** The members that leave only because the cluster shrinks. The slowest leave first. */
   List<String> surplus(Quorum current) {
-    // a leader that is as fast as the others stays, which spares an election
-    SlowMembers slow = SlowMembers.in(List.of(current));
-    return current.inOrder().stream()
-        .filter(
-            one ->
-                !plan.leaving().contains(one.name())
-                    && !plan.leader().equals(Optional.of(one.name())))
-        .sorted(
-            Comparator.comparing(
-                    (MemberTiming one) -> !one.equals(current.leader()) || slow.includes(one))
-                .thenComparingDouble(MemberTiming::acknowledgementMs)
-                .reversed())
+    return departures
+        .slowestFirst(current)
+        .filter(name -> !plan.leaving().contains(name) && !appoints(name))
         .limit(
             current.voters()
                 - plan.leaving().size()
                 + plan.added(current.voters(), members)
                 - members)
-        .map(MemberTiming::name)
         .sorted()
         .toList();
   }
 
   /** The cluster afterwards. If the leader leaves, the best remaining member succeeds it. */
   Quorum of(Quorum current) {
-    Set<String> leaving = new HashSet<>(plan.leaving());
-    leaving.addAll(surplus(current));
+    return of(current, Set.of(), plan.leader());
+  }
+
+  /** The cluster afterwards, if these members leave too. */
+  Quorum without(Set<String> names, Quorum current) {
+    return of(current, names, plan.leader());
+  }
+
+  /** The cluster afterwards, if this member leads it. */
+  Quorum ledBy(String name, Quorum current) {
+    return of(current, Set.of(), Optional.of(name));
+  }
+
+  private Quorum of(Quorum current, Set<String> alsoLeaving, Optional<String> leader) {
+    Set<String> leaving = leaving(current, alsoLeaving);
     Quorum all = current.plus(joining(current));
-    Optional<String> leader =
-        plan.leader()
-            .or(() -> Optional.of(current.leader().name()).filter(name -> !leaving.contains(name)));
-    return all.inOrder().stream()
-        .filter(
-            one -> leader.map(one.name()::equals).orElseGet(() -> !leaving.contains(one.name())))
-        .map(one -> all.ledBy(one).without(leaving))
-        .min(Comparator.comparingDouble(Quorum::commitMs))
-        .orElseThrow();
+    Function<String, Optional<MemberTiming>> remaining =
+        name ->
+            all.inOrder().stream()
+                .filter(one -> one.name().equals(name) && !leaving.contains(name))
+                .findFirst();
+    return all.ledBy(
+            leader
+                .flatMap(remaining)
+                .or(() -> remaining.apply(current.leader().name()))
+                .or(() -> remaining.apply(successor(alsoLeaving)))
+                // with rotating hosts, this run may lack that successor
+                .or(() -> remaining.apply(Departures.bestLeader(all, leaving)))
+                .orElseThrow())
+        .without(leaving);
+  }
+
+  private Set<String> leaving(Quorum current, Set<String> alsoLeaving) {
+    return Stream.of(plan.leaving(), surplus(current), alsoLeaving)
+        .flatMap(Collection::stream)
+        .collect(Collectors.toSet());
+  }
+
+  /** The same for all runs, because the best of similar members is another one in each. */
+  private String successor(Set<String> alsoLeaving) {
+    Quorum typical = departures.typical();
+    Set<String> leaving = leaving(typical, alsoLeaving);
+    return leaving.contains(typical.leader().name())
+        ? Departures.bestLeader(typical.plus(joining(typical)), leaving)
+        : typical.leader().name();
   }
 
   /** The assumed members, for comparison with a later measurement. */

@@ -44,7 +44,7 @@ record OutcomeCauses(WriteLatency latency, Outcome outcome) {
             .mapToDouble(MemberTiming::acknowledgementMs)
             .max(),
         isLarge(currentMs, latencyMs) ? reason(countMs, disksMs, networkMs, slow) : "",
-        new Remedies(remedied, outcome::of).sentence().orElse(""));
+        new Remedies(remedied, outcome, outcome.atAllSizes()).sentence().orElse(""));
   }
 
   /** The change in latency if each member were replaced, given the typical current member. */
@@ -54,7 +54,7 @@ record OutcomeCauses(WriteLatency latency, Outcome outcome) {
         .mean(
             run -> {
               UnaryOperator<MemberTiming> replace =
-                  member -> replacement.apply(run.timings().typical(), member);
+                  member -> replacement.apply(run.timings().typical(), member).named(member.name());
               return latency.ms(run, current -> outcome.of(current).map(replace))
                   - latency.ms(run, current -> current.map(replace));
             });

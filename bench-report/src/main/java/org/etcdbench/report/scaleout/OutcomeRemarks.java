@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
@@ -27,7 +26,7 @@ record OutcomeRemarks(WriteModel model, WriteLatency remedied, List<Outcome> out
 
   /** Suggests a single change that would speed up the measured cluster. */
   Optional<String> aboutCurrent() {
-    return new Remedies(remedied, UnaryOperator.identity())
+    return new Remedies(remedied, outcomes.get(0).unchanged(), outcomes)
         .sentence()
         .map(
             text ->

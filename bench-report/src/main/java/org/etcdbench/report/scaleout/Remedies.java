@@ -9,14 +9,20 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.MemberTiming;
 import org.etcdbench.core.result.member.Quorum;
 import org.etcdbench.core.result.member.QuorumText;
 import org.etcdbench.core.result.member.SlowMembers;
 
-/** Finds steps that would shorten writes much: equal members, fewer members, or another leader. */
-record Remedies(WriteLatency latency, UnaryOperator<Quorum> cluster) {
+/**
+ * Finds steps that would shorten writes much: equal members, fewer members, or another leader.
+ *
+ * @param outcome the cluster to improve
+ * @param planned what the user asked about, which is not offered again
+ */
+record Remedies(WriteLatency latency, Outcome outcome, List<Outcome> planned) {
   /** A step must save this share of the latency in every run, and at least the margin. */
   private static final double MIN_SAVING = 0.25;
 
@@ -24,21 +30,27 @@ record Remedies(WriteLatency latency, UnaryOperator<Quorum> cluster) {
   private static final double SAME_SHARE = 0.1;
   private static final int MIN_MEMBERS = 3;
 
-  private record Step(String text, UnaryOperator<Quorum> change) {}
+  /** A step, with the cluster that it leads to from a measured one. */
+  private record Step(String text, UnaryOperator<Quorum> cluster) {}
 
   /** A sentence with the best step of each kind; empty if none helps. */
   Optional<String> sentence() {
-    Quorum typical = cluster.apply(current());
+    Quorum typical = outcome.of(current());
     SlowMembers slow = SlowMembers.in(List.of(typical));
     List<String> clauses =
         Stream.of(
                 // a slow member that is left out would still delay its own clients
                 slow.isEmpty()
-                    ? names(typical.inOrder()).map(Remedies::replaceDisk)
-                    : Stream.of(makeEqual(slow)),
+                    ? names(typical.inOrder())
+                        .filter(name -> !isReplaced(Set.of(name)))
+                        .map(this::replaceDisk)
+                    : Stream.of(makeEqual(slow)).filter(any -> !isReplaced(names(typical, slow))),
                 removeSlow(typical, slow).stream(),
                 names(typical.followers().stream().filter(one -> !slow.includes(one)).toList())
-                    .map(Remedies::moveLeader))
+                    .filter(
+                        any ->
+                            planned.stream().allMatch(one -> leader(one).equals(leader(outcome))))
+                    .map(this::moveLeader))
             .flatMap(steps -> best(steps.filter(this::helps).toList()).stream())
             .map(step -> "about " + QuorumText.ms(latencyMs(step)) + " if you " + step.text())
             .toList();
@@ -59,8 +71,27 @@ record Remedies(WriteLatency latency, UnaryOperator<Quorum> cluster) {
         .sorted(Comparator.comparing(name -> !isCurrent(name)));
   }
 
+  private static Set<String> names(Quorum cluster, SlowMembers slow) {
+    return cluster.inOrder().stream()
+        .filter(slow::includes)
+        .map(MemberTiming::name)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Set<String> names(Quorum cluster) {
+    return cluster.inOrder().stream().map(MemberTiming::name).collect(Collectors.toSet());
+  }
+
+  private String leader(Outcome of) {
+    return of.of(current()).leader().name();
+  }
+
+  private boolean isReplaced(Set<String> names) {
+    return planned.stream().anyMatch(one -> one.replaces(names));
+  }
+
   private boolean isCurrent(String name) {
-    return current().inOrder().stream().anyMatch(one -> one.name().equals(name));
+    return names(current()).contains(name);
   }
 
   /** The first of the steps that are about as good as the best. */
@@ -69,29 +100,19 @@ record Remedies(WriteLatency latency, UnaryOperator<Quorum> cluster) {
     return steps.stream().filter(step -> latencyMs(step) <= (1 + SAME_SHARE) * bestMs).findFirst();
   }
 
-  private static Step moveLeader(String name) {
-    return new Step(
-        "move the leadership to " + name,
-        quorum ->
-            quorum.followers().stream()
-                .filter(one -> one.name().equals(name))
-                .findFirst()
-                .map(quorum::ledBy)
-                .orElse(quorum));
+  private Step moveLeader(String name) {
+    return new Step("move the leadership to " + name, measured -> outcome.ledBy(name, measured));
   }
 
-  private static Step replaceDisk(String name) {
+  private Step replaceDisk(String name) {
     return new Step(
         "give " + name + " a disk like the fastest",
-        quorum ->
-            quorum.map(
-                one ->
-                    one.name().equals(name)
-                        ? one.withSync(Outcome.Like.FASTEST.in(quorum).syncMs())
-                        : one));
+        afterOutcome(
+            cluster ->
+                withDisks(cluster, Set.of(name), Outcome.Like.FASTEST.in(cluster).syncMs())));
   }
 
-  private static Step makeEqual(SlowMembers slow) {
+  private Step makeEqual(SlowMembers slow) {
     List<String> parts = new ArrayList<>();
     if (!slow.disks().isEmpty()) {
       parts.add(
@@ -105,37 +126,55 @@ record Remedies(WriteLatency latency, UnaryOperator<Quorum> cluster) {
     }
     return new Step(
         String.join(" and ", parts),
-        quorum -> slow.withEqualDistances(slow.withEqualDisks(quorum)));
+        afterOutcome(
+            cluster ->
+                slow.withEqualDistances(
+                    withDisks(cluster, slow.disks(), slow.fastSyncMs(cluster)))));
+  }
+
+  private static Quorum withDisks(Quorum cluster, Set<String> names, double syncMs) {
+    return cluster.map(
+        one -> names.contains(one.name()) ? OtherDisk.of(one, syncMs, cluster) : one);
   }
 
   /** Empty if only new members are slow, because that step would just cancel the plan. */
   private Optional<Step> removeSlow(Quorum typical, SlowMembers slow) {
-    Set<String> names =
-        typical.followers().stream()
-            .filter(slow::includes)
-            .map(MemberTiming::name)
-            .collect(Collectors.toCollection(TreeSet::new));
-    return names.stream().noneMatch(this::isCurrent)
-            || typical.voters() - names.size() < MIN_MEMBERS
-        ? Optional.empty()
-        : Optional.of(new Step("do without " + Words.list(names), quorum -> quorum.without(names)));
+    Set<String> names = names(typical, slow);
+    names.removeIf(outcome::appoints);
+    if (names.stream().noneMatch(this::isCurrent)
+        || typical.voters() - names.size() < MIN_MEMBERS) {
+      return Optional.empty();
+    }
+    Quorum smaller = outcome.without(names, current());
+    int tolerated = smaller.voters() - smaller.size();
+    String loss =
+        tolerated < typical.voters() - typical.size()
+            ? " and tolerate only " + Units.count(tolerated, "failure")
+            : "";
+    return Optional.of(
+            new Step(
+                "do without " + Words.list(names) + loss,
+                measured -> outcome.without(names, measured)))
+        .filter(
+            any ->
+                planned.stream().noneMatch(one -> names(one.of(current())).equals(names(smaller))));
   }
 
   private boolean helps(Step step) {
     return latency.model().runs().stream()
         .allMatch(
             run -> {
-              double beforeMs = latency.ms(run, cluster);
-              double savedMs = beforeMs - latency.ms(run, after(step));
+              double beforeMs = latency.ms(run, outcome::of);
+              double savedMs = beforeMs - latency.ms(run, step.cluster());
               return savedMs >= Math.max(MARGIN_MS, MIN_SAVING * beforeMs);
             });
   }
 
   private double latencyMs(Step step) {
-    return latency.meanMs(after(step));
+    return latency.meanMs(step.cluster());
   }
 
-  private UnaryOperator<Quorum> after(Step step) {
-    return quorum -> step.change().apply(cluster.apply(quorum));
+  private UnaryOperator<Quorum> afterOutcome(UnaryOperator<Quorum> change) {
+    return measured -> change.apply(outcome.of(measured));
   }
 }

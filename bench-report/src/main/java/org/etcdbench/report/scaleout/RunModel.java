@@ -1,6 +1,7 @@
 package org.etcdbench.report.scaleout;
 
 import static org.etcdbench.core.internal.Units.MS_PER_S;
+import static org.etcdbench.core.internal.Units.NS_PER_MS;
 import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.util.List;
@@ -74,29 +75,69 @@ record RunModel(
     return servingMs() + linkMs(current()) + addedWorkMs(cluster.voters());
   }
 
-  private double servingMs() {
+  /** The time to reach the leader, and for it to apply a write. */
+  double servingMs() {
     // etcd's apply time includes waiting for the database, which the commit time has already
     return run.clientRoundTripMs() + Math.max(0, run.applyMs() - timings.blockedMs());
   }
 
-  /** The time that a single write needs for further members, apart from waiting for them. */
+  /**
+   * The round trip to the leader is timed with a client that has not warmed up. It is too long by
+   * at least as much as it exceeds the probe's fastest read.
+   */
+  double excessRoundTripMs() {
+    return run.run()
+        .observations()
+        .map(Observations::probeReads)
+        .map(reads -> Math.max(0, run.clientRoundTripMs() - (double) reads.minNs() / NS_PER_MS))
+        .orElse(0.0);
+  }
+
+  /**
+   * The time that a single write needs for further members, apart from waiting for them. The model
+   * omits the CPU time of the current members, so it has none to subtract for those that leave.
+   */
   double addedWorkMs(int members) {
     return linkMs(members)
         - linkMs(current())
-        + (members - current()) * MeasuredWrites.cpuDelayPerMemberMs(run);
+        + Math.max(0, members - current()) * MeasuredWrites.cpuDelayPerMemberMs(run);
   }
 
   /** The model's change applied to the measured latency. */
   double predictedMs(Quorum cluster) {
-    double beforeMs = modelMs(timings);
-    double afterMs = modelMs(cluster);
-    // subtracting a modeled delay that is longer than the measured one would leave too little
-    boolean overshoots = beforeMs > Math.max(run.latencyMs(), afterMs);
-    return concurrent() || overshoots
-        ? run.latencyMs() * afterMs / beforeMs
-        : afterMs
-            + omittedShare(afterMs / beforeMs)
-                * (run.latencyMs() - beforeMs - endedInStepMs(cluster));
+    double ms = concurrent() ? scaledMs(cluster) : modelMs(cluster) + remainingMs(cluster);
+    Minimum minimum = new Minimum(this);
+    return Math.max(
+        ms,
+        Minimum.floorMs(minimum.toLeaderMs(cluster), minimum.toLeaderMs(timings), run.latencyMs()));
+  }
+
+  /** The time of writes to the leader that the model does not explain. */
+  Residual residual() {
+    return new Residual(run.latencyMs() - modelMs(timings), modelMs(timings));
+  }
+
+  /** The part of {@link #residual} that remains in this cluster. */
+  double remainingMs(Quorum cluster) {
+    return remainingMs(residual(), modelMs(cluster), cluster);
+  }
+
+  /**
+   * The part of a residual that remains in a cluster for which the model gives this latency.
+   * Shorter waits and the work of departed members can account for the same time, so only the
+   * larger saving counts.
+   */
+  double remainingMs(Residual residual, double afterMs, Quorum cluster) {
+    if (residual.ms() <= 0) {
+      return residual.remainingMs(afterMs);
+    }
+    Residual outOfStep =
+        new Residual(residual.ms() - endedInStepMs(residual, cluster), residual.modeledMs());
+    double perMemberMs =
+        Math.min(MeasuredWrites.cpuDelayPerMemberMs(run), residual.ms() / current());
+    return Math.min(
+        outOfStep.remainingMs(afterMs),
+        residual.ms() - Math.max(0, current() - cluster.voters()) * perMemberMs);
   }
 
   /**
@@ -106,9 +147,9 @@ record RunModel(
    * with equal disks can stay in step for longer than simulated, and are then no faster than one.
    * No metric shows that, so the time that the model omits is put down to it, as far as it can be.
    */
-  double endedInStepMs(Quorum cluster) {
+  double endedInStepMs(Residual residual, Quorum cluster) {
     double possibleMs = inStepCostMs(timings);
-    double actualMs = Math.min(possibleMs, run.latencyMs() - modelMs(timings));
+    double actualMs = Math.min(possibleMs, residual.ms());
     return actualMs <= 0 ? 0 : actualMs * Math.max(0, 1 - inStepCostMs(cluster) / possibleMs);
   }
 
@@ -126,18 +167,6 @@ record RunModel(
             List.of(cluster.inOrder().get(cluster.size() - 1)),
             cluster.traffic());
     return Math.max(0, pair.commitMs() - cluster.commitMs());
-  }
-
-  /**
-   * The share of the time that the model omits which remains in this cluster. Some of that time is
-   * constant and some comes with long waits, so this is midway between the two on a log scale.
-   */
-  double omittedShare(Quorum cluster) {
-    return omittedShare(modelMs(cluster) / modelMs(timings));
-  }
-
-  static double omittedShare(double modeledRatio) {
-    return Math.sqrt(Math.min(1, modeledRatio));
   }
 
   /** The measured latency, if the part that the model omits changed in proportion to the rest. */

@@ -1,11 +1,14 @@
 package org.etcdbench.report.scaleout;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import org.etcdbench.core.result.member.Quorum;
+import org.etcdbench.report.scaleout.Forecast.Range;
 
 /**
  * Predicts the p99 of a light load. A write takes its simulated wait, plus a log-normal remainder
@@ -44,9 +47,7 @@ final class TailModel {
         Math.max(0, model.measuredMs() - DoubleStream.of(waitsMs).average().orElseThrow());
     this.remainderMs = restMs;
     this.spread =
-        restMs < MIN_FITTED_SHARE * model.measuredMs()
-            ? SPREADS.get(0)
-            : fittedSpread(waitsMs, restMs, measuredP99Ms);
+        hides(model.measuredMs()) ? SPREADS.get(0) : fittedSpread(waitsMs, restMs, measuredP99Ms);
     this.fittedP99Ms = p99Ms(waitsMs, restMs, spread);
   }
 
@@ -63,20 +64,45 @@ final class TailModel {
     return best;
   }
 
-  /** The p99 of an outcome; empty if the model does not reproduce the measured one. */
-  OptionalDouble p99Ms(Outcome outcome) {
+  /**
+   * The p99 of an outcome; empty if the model does not reproduce the measured one.
+   *
+   * @param meanMs the outcome's predicted mean
+   */
+  Optional<Range> p99Ms(Outcome outcome, Range meanMs) {
     if (Math.abs(fittedP99Ms / measuredP99Ms - 1) > MODEL_ERROR) {
-      return OptionalDouble.empty();
+      return Optional.empty();
     }
-    double share = model.mean(run -> run.omittedShare(outcome.of(run.timings())));
-    double keptMs =
-        Math.max(0, remainderMs - model.mean(run -> run.endedInStepMs(outcome.of(run.timings()))));
-    double afterMs =
-        share * Math.max(0, keptMs + model.mean(run -> run.addedWorkMs(outcome.members())));
+    double[] waitsMs = waitsMs(outcome::of);
+    double savedMs =
+        model.mean(run -> run.residual().ms() - run.remainingMs(outcome.of(run.timings())));
+    double keptMs = Math.max(0, remainderMs - savedMs);
+    double afterMs = Math.max(0, keptMs + model.mean(run -> run.addedWorkMs(outcome.members())));
     // the work for further members is steadier than the rest of the remainder
-    double varyingMs = Math.sqrt(share * keptMs * afterMs);
-    double simulatedMs = p99Ms(waitsMs(outcome::of), varyingMs, spread) + afterMs - varyingMs;
-    return OptionalDouble.of(simulatedMs * measuredP99Ms / fittedP99Ms);
+    double varyingMs = Math.sqrt(keptMs * afterMs);
+    double simulatedMs = p99Ms(waitsMs, varyingMs, spread) + afterMs - varyingMs;
+    double ms = Math.max(meanMs.value(), simulatedMs * measuredP99Ms / fittedP99Ms);
+    double factor = Math.max(1 + MODEL_ERROR, meanMs.high() / meanMs.value());
+    return Optional.of(
+        new Range(
+            ms,
+            Math.max(meanMs.low(), ms / factor),
+            Math.max(ms * factor, uncoveredP99Ms(waitsMs, meanMs.value()).orElse(0))));
+  }
+
+  /**
+   * The highest p99 that the remainder can cause, if the measured waits hid its spread and the
+   * shorter ones of an outcome would not.
+   */
+  private OptionalDouble uncoveredP99Ms(double[] waitsMs, double meanMs) {
+    return hides(model.measuredMs()) && !hides(meanMs)
+        ? OptionalDouble.of(
+            Math.min(measuredP99Ms, p99Ms(waitsMs, remainderMs, Collections.max(SPREADS))))
+        : OptionalDouble.empty();
+  }
+
+  private boolean hides(double meanMs) {
+    return remainderMs < MIN_FITTED_SHARE * meanMs;
   }
 
   private double[] waitsMs(UnaryOperator<Quorum> change) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.member.Quorum;
@@ -76,8 +75,7 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
     double measuredMs = measuredMs();
     double modelMs = modelMs();
     double referenceMs = concurrent ? measuredMs : Math.max(measuredMs, predictedMs);
-    double allowedMs =
-        modelMs > measuredMs ? test.mean(WriteModel::excessRoundTripMs) : UNMODELED_MS;
+    double allowedMs = modelMs > measuredMs ? mean(RunModel::excessRoundTripMs) : UNMODELED_MS;
     if (Math.abs(modelMs - measuredMs)
         <= MODEL_ERROR * referenceMs + (concurrent ? 0 : allowedMs)) {
       return Optional.empty();
@@ -94,20 +92,6 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
             + (cpusMayExplain
                 ? "; if the leader's CPUs are the limit, give their number with --cpus."
                 : ", so it does not describe this test."));
-  }
-
-  /**
-   * The round trip to the leader is timed with a client that has not warmed up. It is too long by
-   * at least as much as it exceeds the probe's fastest read.
-   */
-  private static double excessRoundTripMs(QuorumRun run) {
-    return run.run()
-        .observations()
-        .map(Observations::probeReads)
-        .map(
-            reads ->
-                Math.max(0, run.clientRoundTripMs() - (double) reads.minNs() / Units.NS_PER_MS))
-        .orElse(0.0);
   }
 
   /** The resource that is saturated in most runs; empty if there is none. */
@@ -128,7 +112,7 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
     }
     return runs.get(0).concurrent() && limit == Resource.SHARED_MACHINE
         ? Optional.of(
-            "The members would compete for the CPUs of one machine, which the model does not cover; measure that size instead.")
+            "The members would compete for the CPUs of one machine, which the model does not cover; only a measurement of that size can tell.")
         : Optional.empty();
   }
 
@@ -141,12 +125,14 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
    * Predicts an outcome.
    *
    * @param measured the same test at the outcome's size, if the result has it
+   * @param sameCluster see {@link Forecast.Size#sameCluster}
    * @param tail from {@link #tail}
    * @param remedied the writes that a remedy is for; empty to find no causes
    */
   Forecast.Size predict(
       Outcome outcome,
       Optional<ScenarioResult> measured,
+      List<ScenarioResult> sameCluster,
       Optional<TailModel> tail,
       Optional<WriteLatency> remedied,
       Optional<Forecast.Clients> clients) {
@@ -165,7 +151,8 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
           measured,
           assumed,
           Optional.empty(),
-          clients);
+          clients,
+          sameCluster);
     }
     Range latency = latencyMs(outcome, limit);
     // Little's law, scaled to the measured throughput
@@ -186,11 +173,12 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
                 .map(one -> one == Resource.LEADER_CPU ? "leader CPU" : "leader's network link")
                 .orElse(Forecast.NO_LIMIT)),
         outcome.label(),
-        tail.flatMap(model -> p99Ms(model, outcome, latency)),
+        tail.flatMap(model -> model.p99Ms(outcome, latency)),
         measured,
         assumed,
         remedied.map(new OutcomeCauses(WriteLatency.toLeader(this), outcome)::find),
-        clients);
+        clients,
+        sameCluster);
   }
 
   private Range latencyMs(Outcome outcome, Optional<Resource> limit) {
@@ -202,15 +190,19 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
     // the time that the model omits may or may not shrink with the rest
     double residualError =
         Math.max(
-            Math.log1p(mean(run -> run.endedInStepMs(outcome.of(run.timings()))) / predictedMs),
+            Math.log1p(
+                mean(run -> run.endedInStepMs(run.residual(), outcome.of(run.timings())))
+                    / predictedMs),
             Math.log(predictedMs / mean(run -> run.scaledMs(outcome.of(run.timings())))));
     double[] ofRuns =
         runs.stream().mapToDouble(run -> run.predictedMs(outcome.of(run.timings()))).toArray();
-    return range(
-        predictedMs,
+    double logError =
         Math.hypot(
             Math.hypot(Math.log1p(MODEL_ERROR), cpuError),
-            Math.hypot(residualError, runError(ofRuns))));
+            Math.hypot(residualError, runError(ofRuns)));
+    return Minimum.limit(
+        new Range(predictedMs, predictedMs / Math.exp(logError), predictedMs * Math.exp(logError)),
+        mean(run -> new Minimum(run).toLeaderMs(outcome.of(run.timings()))));
   }
 
   /** The model of the p99; empty for concurrent clients, and without a measured p99. */
@@ -218,15 +210,6 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
     return Forecast.p99Ms(test.row()).stream()
         .filter(any -> !runs.get(0).concurrent())
         .mapToObj(measuredMs -> new TailModel(this, measuredMs))
-        .findFirst();
-  }
-
-  /** Empty unless the model reproduces the measured p99. */
-  private static Optional<Range> p99Ms(TailModel tail, Outcome outcome, Range mean) {
-    double logError =
-        Math.max(Math.log1p(TailModel.MODEL_ERROR), Math.log(mean.high() / mean.value()));
-    return tail.p99Ms(outcome).stream()
-        .mapToObj(ms -> range(Math.max(ms, mean.value()), logError))
         .findFirst();
   }
 
@@ -239,9 +222,5 @@ record WriteModel(MeasuredWrites test, List<RunModel> runs, RunModel typical) {
             .map(estimate -> estimate.interval95(ofRuns[0]))
             .map(interval -> Math.log(interval.high() / interval.low()) / 2)
             .orElseThrow();
-  }
-
-  private static Range range(double value, double logError) {
-    return new Range(value, value / Math.exp(logError), value * Math.exp(logError));
   }
 }

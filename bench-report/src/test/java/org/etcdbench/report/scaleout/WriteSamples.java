@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterSnapshot;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MachineUse;
 import org.etcdbench.core.result.MemberMetrics;
 import org.etcdbench.core.result.MemberStatus;
@@ -20,8 +22,9 @@ import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.RoundTrips;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Load;
+import org.etcdbench.core.scenario.OpenLoad;
+import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Builds results of writes to the leader, m1, with ten seconds of synthetic metrics. */
@@ -31,8 +34,9 @@ final class WriteSamples {
 
   private final ResultSamples samples = new ResultSamples();
   private static final double LEADER_CPU_MS = 0.2;
-  private static final double FOLLOWER_CPU_MS = 0.1;
 
+  private double followerCpuMs = 0.1;
+  private double variation;
   private Optional<MachineUse> machine = Optional.empty();
   private List<MetricReading.Bucket> followerBuckets = List.of();
   private int learners;
@@ -42,6 +46,20 @@ final class WriteSamples {
   /** The members of later rows share two CPUs. */
   WriteSamples onOneMachine(double busyPct) {
     machine = Optional.of(new MachineUse(2, busyPct, 0, null));
+    return this;
+  }
+
+  /** Each follower of later rows uses this much CPU time for a write. */
+  WriteSamples followerCpuMs(double ms) {
+    followerCpuMs = ms;
+    return this;
+  }
+
+  /**
+   * In later rows, syncs are longer by up to this share, so that each run ranks them differently.
+   */
+  WriteSamples varying(double share) {
+    variation = share;
     return this;
   }
 
@@ -80,10 +98,21 @@ final class WriteSamples {
     Scenario test = one.with(load, one.warmup(), one.measurement());
     List<RunResult> runs = new ArrayList<>();
     for (int number = 1; number <= 3; number++) {
-      RunResult run = samples.run(load instanceof ClosedLoad ? test : one, number, latencyMs, 0);
+      RunResult run =
+          load instanceof OpenLoad open && open.rate() instanceof Rate.Constant rate
+              ? atRate(samples.run(one, number, latencyMs, 0), rate.perSec())
+              : samples.run(test, number, latencyMs, 0);
+      double[] factors =
+          new SplittableRandom(number)
+              .doubles(syncMs.length)
+              .map(share -> 1 + variation * share)
+              .toArray();
       List<MemberMetrics> members =
           IntStream.range(0, syncMs.length)
-              .mapToObj(i -> metrics(i, i >= syncMs.length - learners, syncMs[i], run.okPerSec()))
+              .mapToObj(
+                  i ->
+                      metrics(
+                          i, i >= syncMs.length - learners, factors[i] * syncMs[i], run.okPerSec()))
               .toList();
       Map<String, Double> trips =
           members.stream()
@@ -120,6 +149,17 @@ final class WriteSamples {
     return this;
   }
 
+  private RunResult atRate(RunResult run, double perSec) {
+    List<IterationResult> iterations = new ArrayList<>();
+    for (IterationResult one : run.iterations()) {
+      long windowNs = Math.round(1e9 * one.ok().count() / perSec);
+      iterations.add(
+          new IterationResult(
+              one.kind(), one.index(), FROM, windowNs, one.outcomes(), Map.of(), 0, null));
+    }
+    return samples.run(run.run(), iterations);
+  }
+
   private String name(int index) {
     return names.isEmpty() ? "m" + (index + 1) : names.get(index);
   }
@@ -152,7 +192,7 @@ final class WriteSamples {
             new MetricReading.Counter(perSec * SECONDS),
             "process_cpu_seconds_total",
             new MetricReading.Counter(
-                perSec * SECONDS * (index == 0 ? LEADER_CPU_MS : FOLLOWER_CPU_MS) / 1e3),
+                perSec * SECONDS * (index == 0 ? LEADER_CPU_MS : followerCpuMs) / 1e3),
             "etcd_disk_wal_fsync_duration_seconds",
             new MetricReading.Histogram(
                 100, 100 * syncMs / 1e3, index == 0 ? List.of() : followerBuckets)));

@@ -49,11 +49,24 @@ final class ClientTable {
     for (Forecast.Size size : test.sizes()) {
       columns.add(predicted(size));
       size.measured()
-          .filter(any -> includesLeader(test.row()) && !size.newMembers().equals("fast"))
-          .ifPresent(row -> columns.add(measured(row, "measured", figure -> NONE)));
+          .filter(any -> includesLeader(test.row()) && isBesideMeasurement(size, test))
+          .ifPresent(row -> columns.add(measured(row, "measured", cells(size))));
     }
     boolean slow = all.stream().anyMatch(clients -> !clients.slowMembers().isEmpty());
     return Optional.of(table(all.get(0), test.row(), slow, columns));
+  }
+
+  /** If a size has two outcomes, this accepts the one that was measured, or else the second. */
+  private static boolean isBesideMeasurement(Forecast.Size size, Forecast.Test test) {
+    return test.sizes().stream()
+        .filter(one -> one.members() == size.members())
+        .reduce((first, second) -> first.sameCluster().isEmpty() ? second : first)
+        .equals(Optional.of(size));
+  }
+
+  private static Function<ClientFigure, String> cells(Forecast.Size size) {
+    Optional<MeasuredClients> clients = MeasuredAnswer.clients(size);
+    return figure -> clients.map(all -> text(all.ms(figure))).orElse(NONE);
   }
 
   /** The predictions of one test beside its outcome; empty unless all clients can be checked. */

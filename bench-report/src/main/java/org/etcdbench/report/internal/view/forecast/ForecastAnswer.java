@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
+import org.etcdbench.core.result.QuorumRun;
 import org.etcdbench.core.result.member.QuorumText;
+import org.etcdbench.core.result.member.SlowMembers;
 import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.scaleout.ForecastHeadline;
@@ -56,7 +58,7 @@ record ForecastAnswer(Forecast forecast) {
       boolean repeated = i > 0 && outcome.writes().equals(outcomes.get(0).writes());
       sentences.add(repeated ? further(outcome) : first(outcome));
     }
-    warning(outcomes).ifPresent(sentences::add);
+    warning(test, outcomes).ifPresent(sentences::add);
     outcomes.stream()
         .filter(one -> !one.causes().remedy().isEmpty())
         .findFirst()
@@ -64,7 +66,7 @@ record ForecastAnswer(Forecast forecast) {
     return sentences;
   }
 
-  private static Optional<String> warning(List<Outcome> outcomes) {
+  private static Optional<String> warning(Forecast.Test test, List<Outcome> outcomes) {
     List<Outcome> slow =
         outcomes.stream().filter(one -> one.causes().slowMemberMs().isPresent()).toList();
     if (slow.isEmpty()) {
@@ -74,9 +76,14 @@ record ForecastAnswer(Forecast forecast) {
       return Optional.of(
           "Every client of a slow member waits for its disk or its round trip. Those writes and linearizable reads are not predicted, and can take much longer.");
     }
+    if (!SlowMembers.in(QuorumRun.of(test.row()).stream().map(QuorumRun::quorum).toList())
+        .isEmpty()) {
+      // the causes of the change do not tell why members that stay are slow
+      return Optional.of("Every client of a slow member waits for its disk or its round trip.");
+    }
     Forecast.Causes causes = slow.get(0).causes();
     return Optional.of(
-        Math.abs(causes.networkMs()) > Math.abs(causes.disksMs())
+        causes.networkMs() > causes.disksMs()
             ? "Every client of a distant member waits for its round trip."
             : "Every client of a slow member waits for its disk.");
   }

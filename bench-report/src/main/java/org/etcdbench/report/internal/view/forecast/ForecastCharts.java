@@ -23,8 +23,44 @@ final class ForecastCharts {
 
   private ForecastCharts() {}
 
-  /** The {@code id} must be unique on the page. */
+  /**
+   * Draws the writes that the answer is about: those over all members, if they are predicted. The
+   * {@code id} must be unique on the page.
+   */
   static Block of(Forecast.Test test, String id) {
+    return test.sizes().stream()
+        .flatMap(size -> size.clients().stream())
+        .findFirst()
+        .map(first -> overAllMembers(test, first, id))
+        .orElseGet(() -> toLeader(test, id));
+  }
+
+  private static Block overAllMembers(Forecast.Test test, Forecast.Clients first, String id) {
+    List<BarChart.Group> groups = new ArrayList<>();
+    groups.add(
+        new BarChart.Group(
+            Units.count(test.row().voters(), "member") + ", now",
+            List.of(new BarChart.Bar("mean", first.writes().currentMs(), null))));
+    for (Forecast.Size size : test.sizes()) {
+      List<BarChart.Bar> bars =
+          bar("mean", size.clients().map(all -> all.writes().predictedMs())).toList();
+      if (!bars.isEmpty()) {
+        groups.add(new BarChart.Group(label(size), bars));
+      }
+    }
+    String load = " (" + ForecastHeadline.load(first) + ")";
+    return graphic(
+        new BarChart(
+            "Latency of writes over all members" + load,
+            Unit.MS,
+            groups,
+            BarChart.Scaling.TOGETHER),
+        TextBars.of(
+            "Mean latency of writes over all members in ms" + load, text(groups, Units::ms)),
+        id);
+  }
+
+  private static Block toLeader(Forecast.Test test, String id) {
     boolean concurrent = ForecastHeadline.concurrent(test.row());
     List<BarChart.Group> groups = new ArrayList<>(List.of(measured(test, concurrent)));
     test.sizes().stream()
@@ -51,6 +87,10 @@ final class ForecastCharts {
             ? TextBars.of("Writes to the leader per second" + load, text(groups, Units::number))
             : TextBars.of(
                 "Mean latency of writes to the leader in ms" + load, text(groups, Units::ms));
+    return graphic(chart, text, id);
+  }
+
+  private static Block graphic(BarChart chart, Block text, String id) {
     return new Block.Graphic(
         () -> List.of(new Block.Plots(List.of(Figure.of(chart, id)))), List.of(text));
   }

@@ -107,9 +107,10 @@ public final class ForecastView {
   }
 
   private List<String> answer() {
-    List<String> lines = new ArrayList<>(new ForecastAnswer(forecast).sentences());
+    List<String> lines = new ArrayList<>(new MeasuredAnswer(forecast).sentences());
+    lines.addAll(new ForecastAnswer(forecast).sentences());
     lines.add(
-        FaultTolerance.change(
+        FaultTolerance.planned(
             Stream.concat(Stream.of(Integer.toString(forecast.members())), sizes().stream())
                 .toList()));
     return lines;
@@ -206,7 +207,8 @@ public final class ForecastView {
             .map(Forecast.Causes::remedy)
             .filter(remedy -> !remedy.isEmpty())
             .toList();
-    return Stream.of(remarks, forecast.remarks(), missing)
+    return Stream.of(
+            new MeasuredAnswer(forecast).otherClusters(), remarks, forecast.remarks(), missing)
         .flatMap(List::stream)
         .filter(remark -> remedies.stream().noneMatch(remark::endsWith))
         .distinct()

@@ -158,6 +158,11 @@ public final class PredictionCheckView {
     }
   }
 
+  /** A clause for each figure that lies outside its predicted interval. */
+  static List<String> missedFigures(PredictionCheck check) {
+    return misses(check).stream().map(Miss::text).toList();
+  }
+
   private static List<Miss> misses(PredictionCheck check) {
     return Stream.concat(
             check.clientChecks().stream()
@@ -182,11 +187,7 @@ public final class PredictionCheckView {
   private static String miss(PredictionCheck.ClientCheck check) {
     return RowWords.uncapitalized(check.figure().subject())
         + " took "
-        + Units.ms(check.measuredMs())
-        + " ms instead of "
-        + QuorumText.number(check.predictedMs().low())
-        + " to "
-        + QuorumText.number(check.predictedMs().high());
+        + outside(check.measuredMs(), " ms", check.predictedMs(), Units::ms, QuorumText::number);
   }
 
   private static String miss(PredictionCheck.Checked figure) {
@@ -195,12 +196,26 @@ public final class PredictionCheckView {
     return "the "
         + figure.metric().title()
         + " of writes to the leader was "
-        + digits.apply(figure.measured())
-        + (throughput ? "/s" : " ms")
-        + " instead of "
-        + digits.apply(figure.predicted().low())
+        + outside(figure.measured(), throughput ? "/s" : " ms", figure.predicted(), digits, digits);
+  }
+
+  /** Such as {@code 9.1 ms instead of 3.0 to 4.4}. Rounding may put the value into the range. */
+  private static String outside(
+      double value,
+      String unit,
+      Forecast.Range range,
+      DoubleFunction<String> digits,
+      DoubleFunction<String> rangeDigits) {
+    boolean narrowly =
+        rangeDigits
+            .apply(value)
+            .equals(rangeDigits.apply(value < range.low() ? range.low() : range.high()));
+    return digits.apply(value)
+        + unit
+        + (narrowly ? ", just outside " : " instead of ")
+        + rangeDigits.apply(range.low())
         + " to "
-        + digits.apply(figure.predicted().high());
+        + rangeDigits.apply(range.high());
   }
 
   /** The assumptions that did not hold. */

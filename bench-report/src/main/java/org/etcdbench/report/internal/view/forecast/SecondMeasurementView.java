@@ -54,7 +54,8 @@ public final class SecondMeasurementView {
     Optional<Duration> limit =
         Stream.concat(
                 higherLimit(result, sizes).stream(),
-                new EarlyStop(result).limitAboveStop().stream())
+                new EarlyStop(result)
+                    .limitAboveStop().stream().filter(any -> !endsSlowness(forecast)))
             .max(Comparator.naturalOrder());
     if (limit.isPresent()) {
       command = command.withoutOverrides("stop-if").with("--stop-if", StopLimits.rule(limit.get()));
@@ -66,7 +67,7 @@ public final class SecondMeasurementView {
     if (sizes.stream()
         .flatMap(size -> size.assumed().stream())
         .anyMatch(members -> !members.leaving().isEmpty())) {
-      notes.add("Remove the URLs of members that have left.");
+      notes.add("Give only the URLs of members that remain.");
     }
     if (command.has("--metrics-urls")) {
       notes.add("Add any new members to --metrics-urls.");
@@ -79,6 +80,18 @@ public final class SecondMeasurementView {
                     "After the change, measure again, and compare the two results:",
                     command.text(program) + "\n" + comparison(result, directory, program)),
                 new Block.Prose(String.join(" ", notes)))));
+  }
+
+  /** Whether every outcome is without the slow members that may have stopped the measurement. */
+  private static boolean endsSlowness(Forecast forecast) {
+    return forecast.tests().get(0).sizes().stream()
+        .allMatch(
+            size ->
+                size.clients()
+                    .filter(clients -> clients.causes().slowMemberMs().isEmpty())
+                    .map(Forecast.Clients::writes)
+                    .filter(writes -> writes.predictedMs().high() < writes.currentMs())
+                    .isPresent());
   }
 
   /** Adds writes over all members if the first measurement lacks them, to check the prediction. */

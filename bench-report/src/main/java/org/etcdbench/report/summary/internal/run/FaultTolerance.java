@@ -63,6 +63,17 @@ public final class FaultTolerance {
     return "Tolerates " + compared(sizes, "member failure");
   }
 
+  /** Like {@link #change}, but stresses a loss, which is the price of a plan for fewer members. */
+  public static String planned(List<String> sizes) {
+    List<Integer> tolerated =
+        sizes.stream().map(size -> tolerated(Integer.parseInt(size))).toList();
+    return tolerated.stream().skip(1).allMatch(count -> count < tolerated.get(0))
+        ? "The cluster would tolerate "
+            + (tolerated.get(1) == 0 ? "" : "only ")
+            + compared(sizes, "member failure")
+        : change(sizes);
+  }
+
   /** Like {@link #change}, to follow a sentence that is about the number of members. */
   public static String conclusion(List<String> sizes) {
     return "The cluster tolerates " + compared(sizes, "failure");
