@@ -155,7 +155,7 @@ record Outcome(
         .collect(Collectors.toSet());
   }
 
-  /** The same for all runs, because the best of similar members is another one in each. */
+  /** All runs get one successor, because similar members rank differently in each run. */
   private String successor(Set<String> alsoLeaving) {
     Quorum typical = departures.typical();
     Set<String> leaving = leaving(typical, alsoLeaving);

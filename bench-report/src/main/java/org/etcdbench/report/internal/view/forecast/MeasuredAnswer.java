@@ -62,7 +62,7 @@ record MeasuredAnswer(Forecast forecast) {
         .toList();
   }
 
-  /** The same load over all members of the predicted cluster; empty if it was not measured. */
+  /** The test over all members of the predicted cluster; empty if the result has none. */
   static Optional<MeasuredClients> clients(Forecast.Size size) {
     return size.sameCluster().stream()
         .skip(1)
