@@ -79,8 +79,7 @@ class FewerMembersTest {
   void theChartShowsTheWritesThatTheAnswerIsAbout() throws IOException {
     predict("back-to-five", "--members 3");
 
-    assertThat(results.resolve("back-to-five/report.html"))
-        .content()
+    assertThat(CliRun.runBare("report", result("back-to-five"), "-o", "html").out())
         .contains("Latency of writes over all members")
         .doesNotContain("Latency of writes to the leader");
   }

@@ -61,11 +61,9 @@ class SavedPredictionTest {
   @Test
   void everyReportLeadsWithTheLatestPrediction() throws IOException {
     run("predict", "--members", "7").endsWith(ExitCode.OK);
-    String meanMs =
-        Units.ms(
-            replaceAFollower()
-                .at("/tests/0/predictions/0/predicted_latency_mean_ms/value")
-                .asDouble());
+    JsonNode latest = replaceAFollower().at("/tests/0/predictions/0");
+    String meanMs = Units.ms(latest.at("/predicted_latency_mean_ms/value").asDouble());
+    String overAllMs = Units.ms(latest.at("/clients/writes/predicted_ms/value").asDouble());
     String markdown = Files.readString(result.resolve("report.md"));
     String page = Files.readString(result.resolve("report.html"));
 
@@ -82,7 +80,7 @@ class SavedPredictionTest {
                     .containsSubsequence("m3 replaced", "PREDICTED", meanMs, "PRELIMINARY"));
     assertThat(page).containsSubsequence("PREDICTED", "<svg", "</article>");
     assertThat(markdown)
-        .contains("# " + meanMs)
+        .contains("# " + overAllMs)
         .isEqualTo(run("report", "-o", "md").out())
         .isEqualTo(EtcdBench.load(result).as("md"));
   }
