@@ -1,15 +1,10 @@
 package org.etcdbench.core.driver;
 
 import io.grpc.ManagedChannel;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.net.InetSocketAddress;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.etcdbench.core.driver.internal.tls.SilentAbort;
 
 /**
  * A closeable event loop for gRPC channels. gRPC's shared threads stay in native code for a second
@@ -27,20 +22,10 @@ public final class GrpcLoop implements AutoCloseable {
 
   /** Opens a channel that connects on first use. Shut it down before closing this loop. */
   public ManagedChannel open(Endpoint endpoint) {
-    ChannelFactory<? extends Channel> sockets =
-        new ReflectiveChannelFactory<>(LeanDriver.channelType());
     return channels
         .builder(endpoint)
         .eventLoopGroup(group)
-        .channelFactory(
-            () -> {
-              Channel socket = sockets.newChannel();
-              if (endpoint.secured()) {
-                socket.pipeline().addFirst(new SilentAbort());
-              }
-              return socket;
-            },
-            InetSocketAddress.class)
+        .channelType(LeanDriver.channelType())
         .build();
   }
 

@@ -19,7 +19,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.etcdbench.core.driver.internal.tls.SilentAbort;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to a host name or IP address, trying each resolved address in turn. */
@@ -152,7 +151,6 @@ public final class TcpDialer implements Dialer {
         if (secured != null) {
           channel
               .pipeline()
-              .addLast(new SilentAbort())
               .addLast(secured.context().newHandler(channel.alloc(), secured.name(), port));
         }
         channel.pipeline().addLast(new OnceConnected(handler));

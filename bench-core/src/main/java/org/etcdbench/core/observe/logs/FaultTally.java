@@ -27,6 +27,12 @@ import org.jspecify.annotations.Nullable;
 final class FaultTally {
   private static final int MAX_CLIENTS = 1000;
   private static final int MAX_EXAMPLES = 20;
+
+  /** A client that gives up may try once more. */
+  private static final int LONE_LINES = 2;
+
+  private static final String ABANDONED_HANDSHAKE =
+      "A client probably gave up its handshake, as when the member was starting or stalled. No action is needed unless it recurs.";
   private static final int CRASH_LOOP = 3;
   private static final Pattern REJECTED_HOST =
       Pattern.compile("rejected connection from \"(\\S{1,100}):");
@@ -202,7 +208,18 @@ final class FaultTally {
         List.copyOf(lines.members.values()),
         lines.members.keySet().stream().allMatch(member -> isOver(fault, lines, member)),
         lines.ending != null,
-        lines.symptom.advice());
+        isAbandonedHandshake(fault, lines) ? ABANDONED_HANDSHAKE : lines.symptom.advice());
+  }
+
+  /**
+   * A Java client that gives up a handshake sends an unencrypted alert, which etcd cannot decrypt.
+   * It does the same if it distrusts the certificate, but then fails on every attempt.
+   */
+  private static boolean isAbandonedHandshake(Fault fault, Lines lines) {
+    return fault == Fault.TLS_REJECTED
+        && lines.members.values().stream().mapToLong(LogFault.Member::lines).sum() <= LONE_LINES
+        && lines.examples.values().stream()
+            .allMatch(one -> LogTexts.inFull(one).contains("tls: bad record MAC"));
   }
 
   private static String ending(Lines lines) {

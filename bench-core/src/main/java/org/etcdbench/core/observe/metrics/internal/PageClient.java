@@ -55,7 +55,7 @@ public final class PageClient {
   public PageClient(Time time, Duration timeout, SSLContext tls) {
     this.time = time;
     this.timeout = timeout;
-    this.sockets = new SilentAbortSockets(tls.getSocketFactory());
+    this.sockets = tls.getSocketFactory();
   }
 
   /** A raw HTTP response. */
