@@ -11,8 +11,8 @@ import org.etcdbench.core.scenario.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latencies of one outcome in one second of a window. A closed load assigns requests by
- * completion time, and an open load by due time.
+ * The latencies of one outcome in one second of a window. A request belongs to the second in which
+ * it started in a closed load, and in which it was due in an open load.
  *
  * @param second the zero-based second within the window
  * @param startDelay how late the generator sent the requests

@@ -1,20 +1,21 @@
 package org.etcdbench.core.run.internal.capacity;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.ControlPlane;
 import org.etcdbench.core.scenario.Scenario;
 
 /** Gives the trials of a search equal conditions, and measures how the machine's speed differed. */
 public final class BetweenTrials {
   private static final Duration REFERENCE = Duration.ofSeconds(1);
 
-  /**
-   * A member reports freed pages up to three commits late, because its readers still hold them.
-   * Each request for a compaction forces one commit, even if nothing is left to remove.
-   */
-  private static final int COMPACT_REQUESTS = 4;
+  /** A member reports freed pages up to three commits late, because its readers still hold them. */
+  private static final int LATE_COMMITS = 3;
+
+  private static final String COMMIT_KEY = "/etcd-bench-commit";
 
   private final Cluster cluster;
   private final Scenario test;
@@ -25,8 +26,8 @@ public final class BetweenTrials {
   /** The most room that the databases have had. */
   private double mostFreeBytes;
 
-  /** An empty store has revision 1. */
-  private long compactedRevision = 1;
+  /** The revision at the end of the last compaction. An empty store has revision 1. */
+  private long tidyRevision = 1;
 
   /** The check of a single rate has no trials to compare, so {@code searching} is false for it. */
   public BetweenTrials(Cluster cluster, Scenario test, RecoveryProbe probe, boolean searching) {
@@ -44,14 +45,26 @@ public final class BetweenTrials {
     }
     if (!needsHistory() || usedHalfOfTheRoom()) {
       long revision = cluster.control().revision();
-      if (revision > compactedRevision) {
-        for (int i = 0; i < COMPACT_REQUESTS; i++) {
-          cluster.control().compact(revision);
-        }
-        compactedRevision = revision;
+      if (revision > tidyRevision) {
+        compact(cluster.control(), revision);
+        tidyRevision = cluster.control().revision();
       }
     }
     return room();
+  }
+
+  /**
+   * A repeated request for a compaction forces a commit, but etcd 3.4 skips one that has no writes
+   * ({@code batchTx.commit}).
+   */
+  private static void compact(ControlPlane control, long revision) throws ClusterException {
+    byte[] key = COMMIT_KEY.getBytes(StandardCharsets.US_ASCII);
+    control.compact(revision);
+    for (int i = 0; i < LATE_COMMITS; i++) {
+      control.prefill(1, index -> key, index -> key);
+      control.compact(revision);
+    }
+    control.clear(COMMIT_KEY);
   }
 
   private DatabaseRoom room() throws InterruptedException {
