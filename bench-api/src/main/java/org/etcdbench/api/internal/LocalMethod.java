@@ -3,6 +3,7 @@ package org.etcdbench.api.internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.result.MemberCpus;
@@ -55,11 +56,9 @@ public record LocalMethod(MemberCpus cpus, PlannedRuns runs) {
 
   private Duration time(List<Scenario> tests, boolean sizesInTurn) {
     int sizes = runs.plan().sizes().size();
+    Function<Scenario, Duration> ofRun = Estimate.ofEachRun(runs.plan());
     return tests.stream()
-        .map(
-            test ->
-                Estimate.ofRun(runs.plan(), test)
-                    .multipliedBy(sizesInTurn && test.saturates() ? sizes : 1))
+        .map(test -> ofRun.apply(test).multipliedBy(sizesInTurn && test.saturates() ? sizes : 1))
         .reduce(Duration.ZERO, Duration::plus);
   }
 }

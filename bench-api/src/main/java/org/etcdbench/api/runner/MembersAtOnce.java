@@ -11,22 +11,26 @@ import org.etcdbench.core.scenario.WhatIf;
  * Counts the local members that run during a test. The exact number depends on the CPU limits that
  * turn out to be available, so there are two bounds.
  *
+ * @param demand that of the job, which takes a pass over all tests to find
  * @param variants the number of compared configurations, including this job's
  * @param cpus the CPUs of this machine
  * @param alone whether this is the only worker
  */
-record MembersAtOnce(Job job, int variants, int cpus, boolean alone) {
+record MembersAtOnce(Job job, CpuDemand demand, int variants, int cpus, boolean alone) {
   /** So many members can have simultaneous quotas even on one CPU. */
   private static final int ALWAYS_TOGETHER = 12;
 
+  MembersAtOnce(Job job, int variants, int cpus, boolean alone) {
+    this(job, job.cpuDemand(), variants, cpus, alone);
+  }
+
   int atLeast(Scenario test) {
     return test.saturates() && sizesRunTogether()
-        ? job.cpuDemand().total()
+        ? demand.total()
         : test.members() * sideBySide(test);
   }
 
   int atMost(Scenario test) {
-    CpuDemand demand = job.cpuDemand();
     return test.saturates() && sizesMayRunTogether()
         ? demand.total()
         : demand.largest() * sideBySide(test);
@@ -37,7 +41,6 @@ record MembersAtOnce(Job job, int variants, int cpus, boolean alone) {
   }
 
   private boolean sizesMayRunTogether() {
-    CpuDemand demand = job.cpuDemand();
     return demand.pairing() == Pairing.SIMULTANEOUS && demand.asked() != CpuShare.Rule.SHARED;
   }
 
@@ -47,7 +50,6 @@ record MembersAtOnce(Job job, int variants, int cpus, boolean alone) {
    */
   private boolean sizesRunTogether() {
     Plan plan = job.plan();
-    CpuDemand demand = job.cpuDemand();
     boolean mayAlternate = plan.sizeRuns() == null && cpus > demand.largest();
     boolean mayEstimate =
         plan.machine().whatIf().equals(WhatIf.NONE)

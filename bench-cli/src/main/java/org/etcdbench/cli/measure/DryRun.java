@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.etcdbench.api.internal.LocalMethod;
 import org.etcdbench.api.runner.RunPreview;
@@ -111,10 +112,12 @@ final class DryRun {
     List<Setting<?>> further = furtherColumns(plan.scenarios());
     List<List<String>> rows = new ArrayList<>();
     rows.add(inserted(HEADER, further.stream().map(Setting::label).toList()));
+    Function<Scenario, Duration> time =
+        existing ? Estimate::ofRunOnExistingCluster : Estimate.ofEachRun(plan);
     for (Scenario test : plan.scenarios()) {
       List<String> values =
           further.stream().map(setting -> setting.valueIn(test).orElse("-")).toList();
-      rows.add(inserted(row(plan, test, existing), values));
+      rows.add(inserted(row(test, time.apply(test)), values));
     }
     printAligned(rows, out);
     printDatabases(plan, out);
@@ -162,7 +165,7 @@ final class DryRun {
     return cells;
   }
 
-  private static List<String> row(Plan plan, Scenario scenario, boolean existing) {
+  private static List<String> row(Scenario scenario, Duration time) {
     return List.of(
         Integer.toString(scenario.members()),
         scenario.driver().label(),
@@ -178,8 +181,7 @@ final class DryRun {
         scenario.data().existing() == null ? scenario.data().valueSizes() : "-",
         text(scenario.warmup()),
         measurement(scenario),
-        Units.clock(
-            existing ? Estimate.ofRunOnExistingCluster(scenario) : Estimate.ofRun(plan, scenario)));
+        Units.clock(time));
   }
 
   private static String text(Iterations iterations) {

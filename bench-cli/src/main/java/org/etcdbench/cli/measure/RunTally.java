@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
@@ -33,6 +34,8 @@ final class RunTally implements RunListener {
   private final int plansAtOnce;
   private final Turn turn;
   private final TimeLeft timeLeft;
+  private final Function<Scenario, Duration> timeWithQuota;
+  private final Function<Scenario, Duration> timeWithoutQuota;
 
   private PlannedRuns planned;
   private Duration plannedTime = Duration.ZERO;
@@ -57,6 +60,8 @@ final class RunTally implements RunListener {
     this.plansAtOnce = plansAtOnce;
     this.turn = turn;
     this.timeLeft = timeLeft;
+    this.timeWithQuota = Estimate.ofEachRun(plan);
+    this.timeWithoutQuota = Estimate.ofEachRunWithoutQuota(plan);
     this.planned = PlannedRuns.only(plan);
   }
 
@@ -109,10 +114,7 @@ final class RunTally implements RunListener {
     if (existing) {
       return Estimate.ofRunOnExistingCluster(test);
     }
-    Duration own =
-        sizesTakeTurns && !extra
-            ? Estimate.ofRunWithoutQuota(plan, test)
-            : Estimate.ofRun(plan, test);
+    Duration own = (sizesTakeTurns && !extra ? timeWithoutQuota : timeWithQuota).apply(test);
     return own.dividedBy(plansAtOnce);
   }
 

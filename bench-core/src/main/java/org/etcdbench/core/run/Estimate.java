@@ -1,8 +1,12 @@
 package org.etcdbench.core.run;
 
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.internal.Units;
@@ -15,6 +19,7 @@ import org.etcdbench.core.run.internal.scenario.CodeWarmup;
 import org.etcdbench.core.scenario.CpuDemand;
 import org.etcdbench.core.scenario.CpuShare;
 import org.etcdbench.core.scenario.Data;
+import org.etcdbench.core.scenario.Database;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Pairing;
@@ -177,7 +182,7 @@ public final class Estimate {
   }
 
   private static Duration ofTests(Plan plan, List<Scenario> tests) {
-    return tests.stream().map(test -> ofRun(plan, test)).reduce(Duration.ZERO, Duration::plus);
+    return tests.stream().map(ofEachRun(plan)).reduce(Duration.ZERO, Duration::plus);
   }
 
   /** Estimates the duration of one run on a dedicated cluster. */
@@ -190,37 +195,51 @@ public final class Estimate {
    * are available, so that cluster sizes can run simultaneously.
    */
   public static Duration ofRun(Plan plan, Scenario scenario) {
-    return ofRun(plan, scenario, plan.cpuDemand().asked() == CpuShare.Rule.EQUAL);
+    return ofEachRun(plan).apply(scenario);
   }
 
   /** Like {@link #ofRun(Plan, Scenario)}, on a machine where cluster sizes must take turns. */
   public static Duration ofRunWithoutQuota(Plan plan, Scenario scenario) {
-    return ofRun(plan, scenario, false);
+    return ofEachRunWithoutQuota(plan).apply(scenario);
   }
 
-  private static Duration ofRun(Plan plan, Scenario scenario, boolean quota) {
+  /** Returns {@link #ofRun(Plan, Scenario)} as a function that takes constant time for a test. */
+  public static Function<Scenario, Duration> ofEachRun(Plan plan) {
+    return ofEachRun(plan, plan.cpuDemand().asked() == CpuShare.Rule.EQUAL);
+  }
+
+  /** Like {@link #ofEachRun(Plan)}, on a machine where cluster sizes must take turns. */
+  public static Function<Scenario, Duration> ofEachRunWithoutQuota(Plan plan) {
+    return ofEachRun(plan, false);
+  }
+
+  private static Function<Scenario, Duration> ofEachRun(Plan plan, boolean quota) {
     CpuDemand demand = plan.cpuDemand();
     boolean split = quota && demand.saturates();
-    Duration own = ofRun(scenario);
-    if (plan.freshMembers() == FreshMembers.REPETITION) {
-      long sharing =
-          plan.scenarios().stream()
-              .filter(
-                  one ->
-                      one.members() == scenario.members() && one.stored().equals(scenario.stored()))
-              .filter(one -> !split || one.saturates() == scenario.saturates())
-              .count();
-      own =
-          CLUSTER
-              .plus(ofRestore(scenario))
-              .minus(BETWEEN)
-              .dividedBy(Math.max(1, sharing))
-              .plus(BETWEEN)
-              .plus(ofLoad(scenario));
-    }
-    boolean simultaneous =
-        split && scenario.saturates() && demand.pairing() == Pairing.SIMULTANEOUS;
-    return simultaneous ? own.plus(THROTTLED).dividedBy(demand.sizes().size()) : own;
+    Function<Scenario, ClusterKey> cluster =
+        test -> new ClusterKey(test.members(), test.stored(), split && test.saturates());
+    Multiset<ClusterKey> sharing =
+        plan.scenarios().stream().map(cluster).collect(ImmutableMultiset.toImmutableMultiset());
+    return test -> {
+      Duration own =
+          plan.freshMembers() == FreshMembers.REPETITION
+              ? ofRunOnSharedCluster(test, sharing.count(cluster.apply(test)))
+              : ofRun(test);
+      boolean simultaneous = split && test.saturates() && demand.pairing() == Pairing.SIMULTANEOUS;
+      return simultaneous ? own.plus(THROTTLED).dividedBy(demand.sizes().size()) : own;
+    };
+  }
+
+  /** Equal for the tests of a repetition that share a cluster. */
+  private record ClusterKey(int members, Optional<Database> database, boolean underQuota) {}
+
+  private static Duration ofRunOnSharedCluster(Scenario scenario, int sharingTests) {
+    return CLUSTER
+        .plus(ofRestore(scenario))
+        .minus(BETWEEN)
+        .dividedBy(Math.max(1, sharingTests))
+        .plus(BETWEEN)
+        .plus(ofLoad(scenario));
   }
 
   private static Duration ofLoad(Scenario scenario) {

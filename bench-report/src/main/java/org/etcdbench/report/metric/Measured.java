@@ -271,7 +271,7 @@ public final class Measured {
                     null));
   }
 
-  private long windowNs() {
+  long windowNs() {
     return sum(IterationResult::windowNs);
   }
 

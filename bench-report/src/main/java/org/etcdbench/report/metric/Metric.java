@@ -16,7 +16,6 @@ import org.etcdbench.core.internal.Median;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.MemberCosts;
-import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.result.Verdict;
@@ -274,15 +273,7 @@ public record Metric(
     if (row.importedRow().isPresent()) {
       return overRuns(row).halfWidth95();
     }
-    List<RunResult> runs = row.measuredRuns();
-    double all = of(Measured.of(row));
-    double[] pseudoValues = new double[runs.size()];
-    for (int left = 0; left < runs.size(); left++) {
-      List<RunResult> others = new ArrayList<>(runs);
-      others.remove(left);
-      pseudoValues[left] = runs.size() * all - others.size() * of(Measured.ofRuns(others));
-    }
-    return Sample.of(pseudoValues).halfWidth95();
+    return Sample.of(Jackknife.pseudoValues(this, row)).halfWidth95();
   }
 
   /** Returns {@link #halfWidth95} as a percentage of the value. */

@@ -39,7 +39,7 @@ public final class Metrics {
               Unit.OPS_PER_SEC,
               Better.HIGHER,
               0,
-              Measured::okPerSec,
+              new WeightedMean(Measured::okPerSec, Measured::windowNs),
               "throughput",
               Aggregation.MEAN,
               ScenarioSummary::successesPerSec));
@@ -52,7 +52,7 @@ public final class Metrics {
               Unit.OPS_PER_SEC,
               Better.NEITHER,
               0,
-              Measured::offeredPerSec,
+              new WeightedMean(Measured::offeredPerSec, Measured::windowNs),
               "offered load",
               Aggregation.MEAN,
               null));
@@ -216,8 +216,9 @@ public final class Metrics {
       @Nullable Function<ScenarioSummary, Optional<LatencySummary>> summarized) {
 
     Metric mean() {
-      return metric(
-          "mean", Aggregation.MEAN, 1, all -> measured.apply(all).meanNs(), LatencySummary::meanNs);
+      WeightedMean mean =
+          new WeightedMean(all -> measured.apply(all).meanNs(), all -> measured.apply(all).count());
+      return metric("mean", Aggregation.MEAN, 1, mean, LatencySummary::meanNs);
     }
 
     Metric max() {

@@ -9,7 +9,7 @@ import org.etcdbench.core.result.RunResult;
 
 /** The members' costs in one run. It does not refer to the run, which is a weak key in caches. */
 record RunCosts(int run, Supplier<MemberCosts> costs) {
-  /** A jackknife combines each run many times. */
+  /** A run is measured alone and as a part of its test. */
   private static final Map<RunResult, RunCosts> CACHE = new MapMaker().weakKeys().makeMap();
 
   static RunCosts of(RunResult run) {
