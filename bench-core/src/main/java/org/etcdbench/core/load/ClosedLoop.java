@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.load.internal.ReleasedWindow;
+import org.etcdbench.core.load.internal.Saving;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecorder;
 import org.etcdbench.core.record.IterationRecording;
@@ -71,6 +72,7 @@ final class ClosedLoop implements WindowedLoop {
   private final InFlightSampler sampler;
   private int sampleOffset;
   private RequestListener listener = RequestListener.NONE;
+  private Saving saving = Saving.DIRECT;
   private volatile boolean abandoned;
   private volatile boolean anyFailed;
 
@@ -150,8 +152,12 @@ final class ClosedLoop implements WindowedLoop {
           edge.serviceNs());
     }
     abandoned = true;
-    List<IterationRecording> kinds = recorders.stream().map(IterationRecorder::finish).toList();
-    IterationRecording all = IterationRecording.merge(kinds);
+    int unanswered = waited ? active.get() : 0;
+    List<IterationRecording> kinds =
+        saving.run(
+            reason != null && reason.kind() == StopReason.Kind.INTERRUPTED,
+            () -> recorders.stream().map(IterationRecorder::finish).toList());
+    IterationRecording all = saving.run(false, () -> IterationRecording.merge(kinds));
     long okOutside = OutsideRequests.merge(outside).okFor(all);
     GeneratorResult generator = generator(cost, ended, okOutside, tallies);
     return List.of(
@@ -160,7 +166,7 @@ final class ClosedLoop implements WindowedLoop {
             measuredNs(tallies),
             all,
             generator,
-            waited ? active.get() : 0,
+            unanswered,
             reason,
             workload.mixed() ? parts(kinds, generator) : List.of()));
   }
@@ -311,6 +317,11 @@ final class ClosedLoop implements WindowedLoop {
   @Override
   public void setListener(RequestListener requestListener) {
     listener = requestListener;
+  }
+
+  @Override
+  public void setSaving(Saving chosen) {
+    saving = chosen;
   }
 
   @Override

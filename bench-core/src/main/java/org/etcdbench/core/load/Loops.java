@@ -11,6 +11,7 @@ import org.etcdbench.core.coordination.BrokenPromises;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.load.internal.ReleasedWindow;
+import org.etcdbench.core.load.internal.Saving;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.IterationLength;
@@ -49,6 +50,7 @@ public final class Loops {
   private volatile @Nullable Duration renewalSpread;
   private volatile @Nullable Duration grantedTtl;
   private RequestListener listener = RequestListener.NONE;
+  private Saving saving = Saving.DIRECT;
   private Duration settling = Duration.ZERO;
   private boolean wholeLoads;
   private @Nullable Consumer<String> phaseListener;
@@ -115,6 +117,11 @@ public final class Loops {
   /** Makes subsequent loops report each measured request to the listener. */
   public void tell(RequestListener told) {
     listener = told;
+  }
+
+  /** Makes subsequent loops build their results in this way. */
+  public void saveWith(Saving chosen) {
+    saving = chosen;
   }
 
   /** A mass expiry renews its leases over these connections, instead of the load's first one. */
@@ -277,11 +284,15 @@ public final class Loops {
   private LoadLoop watched(
       WindowedLoop load, Limits limits, LoadWatch followed, Optional<Duration> rewatchAt) {
     load.setListener(listener);
-    ReleasingLoop loop =
-        watchers == null
-            ? load
-            : new WatchedLoop(
-                time, load, watchers, limits, followed, rewatchAt, this::lastsUntilLastEvent);
+    load.setSaving(saving);
+    ReleasingLoop loop = load;
+    if (watchers != null) {
+      WatchedLoop watched =
+          new WatchedLoop(
+              time, load, watchers, limits, followed, rewatchAt, this::lastsUntilLastEvent);
+      watched.setSaving(saving);
+      loop = watched;
+    }
     newest = loop;
     return loop;
   }

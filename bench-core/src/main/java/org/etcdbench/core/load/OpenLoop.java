@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.driver.Connection;
 import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.load.internal.ReleasedWindow;
+import org.etcdbench.core.load.internal.Saving;
 import org.etcdbench.core.observe.GeneratorProbe;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.record.RequestListener;
@@ -69,6 +70,7 @@ final class OpenLoop implements WindowedLoop {
   private volatile Instant began = Instant.EPOCH;
   private volatile long stopNs = Long.MAX_VALUE;
   private RequestListener listener = RequestListener.NONE;
+  private Saving saving = Saving.DIRECT;
   private volatile boolean abandoned;
   private volatile boolean dropping;
 
@@ -148,7 +150,12 @@ final class OpenLoop implements WindowedLoop {
     } finally {
       collector.close();
     }
-    return results(waited ? reason : StopReason.interrupted(), waited);
+    return saved(waited ? reason : StopReason.interrupted(), waited);
+  }
+
+  private List<LoopResult> saved(@Nullable StopReason reason, boolean waited) {
+    boolean interrupted = reason != null && reason.kind() == StopReason.Kind.INTERRUPTED;
+    return saving.run(interrupted, () -> results(reason, waited));
   }
 
   /**
@@ -378,6 +385,11 @@ final class OpenLoop implements WindowedLoop {
   @Override
   public void setListener(RequestListener requestListener) {
     listener = requestListener;
+  }
+
+  @Override
+  public void setSaving(Saving chosen) {
+    saving = chosen;
   }
 
   @Override

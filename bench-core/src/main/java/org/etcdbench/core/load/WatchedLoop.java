@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.etcdbench.core.internal.SpillFile;
 import org.etcdbench.core.load.internal.ReleasedWindow;
+import org.etcdbench.core.load.internal.Saving;
 import org.etcdbench.core.record.IterationRecording;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.time.Time;
@@ -28,6 +29,7 @@ final class WatchedLoop implements ReleasingLoop {
   private final LoadWatch watch;
   private final List<EventRow> rows;
   private Optional<Duration> rewatchAt;
+  private Saving saving = Saving.DIRECT;
   private volatile boolean ended;
 
   /**
@@ -57,6 +59,11 @@ final class WatchedLoop implements ReleasingLoop {
             .toList();
   }
 
+  /** Sets how the results are built. Must be called before the load runs. */
+  void setSaving(Saving chosen) {
+    saving = chosen;
+  }
+
   @Override
   public List<LoopResult> run() {
     long startedNs = time.nanoTime();
@@ -72,7 +79,10 @@ final class WatchedLoop implements ReleasingLoop {
       collector.close();
       watchers.tell(Events.NONE);
     }
-    List<List<LoopResult.Part>> events = rows.stream().map(row -> row.finish(windows)).toList();
+    List<List<LoopResult.Part>> events =
+        saving.run(
+            stopped.filter(reason -> reason.kind() == StopReason.Kind.INTERRUPTED).isPresent(),
+            () -> rows.stream().map(row -> row.finish(windows)).toList());
     return IntStream.range(0, windows.size())
         .mapToObj(
             i ->

@@ -1,6 +1,7 @@
 package org.etcdbench.core.load;
 
 import java.util.List;
+import org.etcdbench.core.load.internal.Saving;
 import org.etcdbench.core.record.RequestListener;
 
 /** A load that maps a request's intended time to a measurement window, on any thread. */
@@ -22,4 +23,7 @@ interface WindowedLoop extends ReleasingLoop {
 
   /** Sets the listener for measured requests. Must be called before the load runs. */
   void setListener(RequestListener listener);
+
+  /** Sets how the results are built. Must be called before the load runs. */
+  void setSaving(Saving saving);
 }

@@ -16,17 +16,21 @@ import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.SharedHosts;
 import org.etcdbench.core.cluster.connected.ConnectedCluster;
 import org.etcdbench.core.cluster.internal.AwaitsMembers;
+import org.etcdbench.core.cluster.internal.DeletesKeys;
 import org.etcdbench.core.cluster.operate.Snapshots;
 import org.etcdbench.core.driver.Endpoint;
+import org.jspecify.annotations.Nullable;
 
 /** One run's connection to an existing cluster. */
-final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
+final class ExistingCluster extends ConnectedCluster implements AwaitsMembers, DeletesKeys {
   private final ExistingSettings settings;
-  private final Optional<RunLease> lease;
   private final KeyCleanup cleanup;
   private final SpaceReclaimer reclaimer;
   private final Map<String, Long> limitsWithoutQuota;
+  private Optional<RunLease> lease;
   private List<String> down = List.of();
+  private boolean deletedEarly;
+  private @Nullable ClusterException earlyFailure;
 
   ExistingCluster(
       ExistingSettings settings,
@@ -96,6 +100,46 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
   }
 
   @Override
+  public void deleteKeysNow() throws InterruptedException {
+    if (settings.readOnly() || settings.keepData() || deletedEarly) {
+      return;
+    }
+    try {
+      deleteKeys(true);
+      releaseLease();
+    } catch (ClusterException e) {
+      // an interrupted RPC also throws ClusterException
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      earlyFailure = e;
+    }
+    deletedEarly = true;
+  }
+
+  private void deleteKeys(boolean hurry) throws ClusterException, InterruptedException {
+    if (deletedEarly) {
+      // a second wait for a stalled member would use up the time that is left for saving
+      if (earlyFailure != null) {
+        throw earlyFailure;
+      }
+      return;
+    }
+    // after Ctrl-C the command has 60 s, and leaving keys behind is worse than a burst of deletions
+    control().keys().paceDeletions(!hurry);
+    if (down.isEmpty()) {
+      cleanup.run(hurry ? KeyCleanup.MAX_WAIT_AFTER_INTERRUPT : KeyCleanup.MAX_WAIT);
+    } else {
+      cleanup.runWithout(down);
+    }
+  }
+
+  private void releaseLease() {
+    lease.ifPresent(RunLease::close);
+    lease = Optional.empty();
+  }
+
+  @Override
   public List<String> tidy() throws ClusterException, InterruptedException {
     return tidy(false);
   }
@@ -109,19 +153,12 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
       return reclaimer.run(control()::compact);
     }
     try {
-      // after Ctrl-C the command has 60 s, and leaving keys behind is worse than a burst of
-      // deletions
-      control().keys().paceDeletions(!hurry);
-      if (!down.isEmpty()) {
-        cleanup.runWithout(down);
-        return List.of();
-      }
-      cleanup.run(hurry ? KeyCleanup.MAX_WAIT_AFTER_INTERRUPT : KeyCleanup.MAX_WAIT);
+      deleteKeys(hurry);
     } catch (ClusterException e) {
       throw new LeftBehindException(
           leftBehind(e), e, down.isEmpty() ? tryReclaimSpace() : List.of());
     }
-    return reclaimer.run(control()::compact);
+    return down.isEmpty() ? reclaimer.run(control()::compact) : List.of();
   }
 
   /** Reclaims space even after a failed deletion, when a full database needs it most. */
@@ -145,7 +182,7 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers {
 
   @Override
   public void close() throws ClusterException {
-    lease.ifPresent(RunLease::close);
+    releaseLease();
     super.close();
   }
 }

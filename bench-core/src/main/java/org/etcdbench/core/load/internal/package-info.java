@@ -1,4 +1,4 @@
-/** The partial results of a running load. Internal. */
+/** The partial results of a running load, and how its final ones are built. Internal. */
 @NullMarked
 package org.etcdbench.core.load.internal;
 

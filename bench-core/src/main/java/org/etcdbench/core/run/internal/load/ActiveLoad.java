@@ -31,6 +31,7 @@ import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.Loops;
 import org.etcdbench.core.load.internal.ReleasedWindow;
+import org.etcdbench.core.load.internal.Saving;
 import org.etcdbench.core.record.RequestListener;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
@@ -73,6 +74,9 @@ public final class ActiveLoad implements AutoCloseable {
   private Connections connections = Connections.NONE;
   private Connections renewals = Connections.NONE;
   private @Nullable Compactor compactor;
+
+  /** Null unless the load was closed by {@link #end}. */
+  private @Nullable List<Finding> findingsAtEnd;
 
   /** Retries are counted from the first measured iteration. */
   private boolean measuring;
@@ -317,6 +321,11 @@ public final class ActiveLoad implements AutoCloseable {
     loops.tell(listener);
   }
 
+  /** See {@link Loops#saveWith}. */
+  public void saveWith(Saving saving) {
+    loops.saveWith(saving);
+  }
+
   /** See {@link Loops#expectThrottling}. */
   public void expectThrottling(Duration leadIn) {
     loops.expectThrottling(leadIn);
@@ -386,6 +395,9 @@ public final class ActiveLoad implements AutoCloseable {
 
   /** Violated guarantees and other findings of this worker so far. */
   public List<Finding> findings() {
+    if (findingsAtEnd != null) {
+      return findingsAtEnd;
+    }
     List<Finding> found = new ArrayList<>();
     StreamLimitChecks.of(connections.all()).ifPresent(found::add);
     watchers.lost().ifPresent(why -> found.add(new Finding(Finding.Code.RUN_FAILED, why)));
@@ -429,8 +441,18 @@ public final class ActiveLoad implements AutoCloseable {
                 + " after conflicts; latency includes retries");
   }
 
+  /** Closes the load early, which revokes its leases. Closing adds nothing to its findings. */
+  public void end() {
+    List<Finding> found = findings();
+    close();
+    findingsAtEnd = found;
+  }
+
   @Override
   public void close() {
+    if (findingsAtEnd != null) {
+      return;
+    }
     if (compactor != null) {
       compactor.close();
     }

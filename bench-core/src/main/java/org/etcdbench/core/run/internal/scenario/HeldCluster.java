@@ -11,6 +11,7 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.ClusterRequest;
 import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.LeftBehindException;
+import org.etcdbench.core.cluster.internal.DeletesKeys;
 import org.etcdbench.core.cluster.internal.LoadTls;
 import org.etcdbench.core.run.RunListener;
 import org.etcdbench.core.run.Session;
@@ -96,6 +97,28 @@ public record HeldCluster(
       held.prefill().assumeWritten(data.loads());
     }
     return held;
+  }
+
+  /**
+   * After an interrupt, removes what must not stay on an existing cluster. Closing reports any
+   * failure.
+   */
+  void deleteKeysNow() {
+    if (!(cluster instanceof DeletesKeys existing)) {
+      return;
+    }
+    boolean interrupted = Thread.interrupted();
+    try {
+      // custom code may write when it closes
+      states.close();
+      existing.deleteKeysNow();
+    } catch (InterruptedException e) {
+      interrupted = true;
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   @Override

@@ -18,6 +18,7 @@ final class SavePoints {
 
   private final Time time;
   private volatile long nextNs;
+  private volatile boolean saved;
 
   /** A thread that saves. */
   interface Saver {
@@ -51,6 +52,11 @@ final class SavePoints {
     };
   }
 
+  /** Whether the run has lasted long enough to be saved. */
+  boolean isLongRun() {
+    return saved;
+  }
+
   private void saveFrom(long firstNs, Runnable save) {
     try {
       time.sleepUntil(firstNs);
@@ -64,6 +70,7 @@ final class SavePoints {
   }
 
   private void save(Runnable save) {
+    saved = true;
     save.run();
     nextNs = time.nanoTime() + PERIOD.toNanos();
   }

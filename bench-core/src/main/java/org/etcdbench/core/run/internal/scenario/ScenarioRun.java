@@ -22,6 +22,7 @@ import org.etcdbench.core.load.LoadWatch;
 import org.etcdbench.core.load.LoopResult;
 import org.etcdbench.core.load.StopReason;
 import org.etcdbench.core.load.internal.ReleasedWindow;
+import org.etcdbench.core.load.internal.Saving;
 import org.etcdbench.core.observe.ClusterWatch;
 import org.etcdbench.core.observe.Trouble;
 import org.etcdbench.core.observe.metrics.HttpProbe;
@@ -115,6 +116,9 @@ final class ScenarioRun {
   private Lockstep lockstep = Lockstep.alone();
   private List<Endpoint> pinned = List.of();
   private Unfinished unfinished = (running, points) -> {};
+  private SavePoints.Saver saver = () -> {};
+  private CleanupFirst saving = new CleanupFirst(() -> {}, () -> false);
+  private boolean observationEnded;
   private Compactions compactions = new Compactions(List.of());
 
   /** Saves the run, with what the iteration in progress has released. */
@@ -199,6 +203,8 @@ final class ScenarioRun {
     ClusterSnapshot after = edges.after(iterations, findings);
     if (findings.stream().noneMatch(finding -> finding.code() == Code.INTERRUPTED)) {
       observation.findLostHosts(after);
+    } else {
+      held.deleteKeysNow();
     }
     Observations observed = observation.observations().orElse(null);
     if (observed != null && DatabaseChecks.compacted(observed.members())) {
@@ -224,8 +230,8 @@ final class ScenarioRun {
     try {
       held.prefill().prepare(scenario, workload, guards);
       KeysRead keysRead = KeysRead.before(scenario, cluster.control());
-      measure(guards, held.roundTrips(), context.onlyCpuTime());
-      findings.addAll(keysRead.after());
+      measure(guards, held, context.onlyCpuTime());
+      findings.addAll(saving.done() ? List.of() : keysRead.after());
     } catch (PrefillStoppedException e) {
       findings.add(e.protectiveStop().filter(stop -> !isTrial()).orElseThrow(() -> e));
     }
@@ -288,13 +294,13 @@ final class ScenarioRun {
     }
   }
 
-  private void measure(RunGuards guards, RoundTripCache roundTrips, boolean onlyCpuTime)
+  private void measure(RunGuards guards, HeldCluster held, boolean onlyCpuTime)
       throws ClusterException, InterruptedException {
     Leadership leadership = Elections.await(cluster.control(), time, () -> false);
     if (onlyCpuTime) {
       observation.limitToCpuTime();
     }
-    observation.measureRoundTrips(roundTrips, leadership.leader());
+    observation.measureRoundTrips(held.roundTrips(), leadership.leader());
     ActiveLoad.Spec spec =
         new ActiveLoad.Spec(scenario, workload, run, followed, iterationLimit, 0);
     try (GuardMonitor monitor = guards.start();
@@ -303,16 +309,43 @@ final class ScenarioRun {
       if (onlyCpuTime) {
         load.measureWholeLoads();
       }
+      if (!cluster.managed()) {
+        cleanUpFirst(held, load, monitor);
+      }
       connect(load, leadership, guards);
       iterateAll(leadership, load, monitor);
-      LongPredicate measured = sentNs -> measuredNs.contains(sentNs - createdNs);
-      monitor.probeSummary(measured).ifPresent(listener::otherClients);
-      open.end(
-          sent(load, monitor),
-          monitor.probeLatency(measured),
-          monitor.probeLatencyByMember(measured));
+      end(open, load, monitor);
       findings.addAll(clusterFindings.silences(monitor.watch(), iterations));
     }
+  }
+
+  /** Makes an interrupt end the load and delete its keys, before its measurements are saved. */
+  private void cleanUpFirst(HeldCluster held, ActiveLoad load, GuardMonitor monitor) {
+    saving =
+        new CleanupFirst(
+            () -> {
+              saver.stop();
+              end(observation, load, monitor);
+              load.end();
+              held.deleteKeysNow();
+            },
+            savePoints::isLongRun);
+    // other workers send until this one has its results
+    load.saveWith(team.share().workers() == 1 ? saving : Saving.DIRECT);
+  }
+
+  /** The first call counts, so that the members' figures do not include an early cleanup. */
+  private void end(RunObservation open, ActiveLoad load, GuardMonitor monitor) {
+    if (observationEnded) {
+      return;
+    }
+    observationEnded = true;
+    LongPredicate measured = sentNs -> measuredNs.contains(sentNs - createdNs);
+    monitor.probeSummary(measured).ifPresent(listener::otherClients);
+    open.end(
+        sent(load, monitor),
+        monitor.probeLatency(measured),
+        monitor.probeLatencyByMember(measured));
   }
 
   /** All requests so far that members count under the load's gRPC methods. */
@@ -352,6 +385,7 @@ final class ScenarioRun {
         lockstep.await();
         LoopResult result = iterate(step.get(), load, now, monitor.watch());
         steps.done(step.get(), result);
+        endIfCleanedUp(result);
         if (!canContinue(step.get(), result, monitor.watch()) || load.lostWatchers()) {
           break;
         }
@@ -371,6 +405,16 @@ final class ScenarioRun {
           .flatMap(settings -> compactions.finding(settings, iterations))
           .ifPresent(findings::add);
       findings.addAll(team.findings());
+    }
+  }
+
+  /** Consumes an interrupt that arrived while an iteration was being saved. */
+  private void endIfCleanedUp(LoopResult result) throws InterruptedException {
+    if (saving.done()) {
+      Thread.interrupted();
+      if (!result.interrupted()) {
+        throw new InterruptedException();
+      }
     }
   }
 
@@ -428,17 +472,29 @@ final class ScenarioRun {
             && team.share().workers() == 1
             && !scenario.operation().endsLeasesAtOnce();
     List<LoopResult> results;
-    SavePoints.Saver saver = savePoints.duringIteration(() -> release(load, running, complete));
+    saver = savePoints.duringIteration(() -> release(load, running, complete));
     try {
-      long startedNs = time.nanoTime();
-      results = loop.run();
       if (step.kind() == Kind.MEASUREMENT) {
-        measuredNs.add(Range.closed(startedNs - createdNs, time.nanoTime() - createdNs));
+        measuredNs.add(Range.atLeast(time.nanoTime() - createdNs));
       }
+      results = loop.run();
     } finally {
+      measuredNs.remove(Range.greaterThan(time.nanoTime() - createdNs));
       saver.stop();
     }
     compactions = new Compactions(load.compactions());
+    LoopResult last =
+        saving.run(results.stream().anyMatch(LoopResult::interrupted), () -> record(step, results));
+    if (step.kind() == Kind.MEASUREMENT) {
+      clusterFindings
+          .leaderChange(step.index(), before, watch, changesBefore)
+          .ifPresent(findings::add);
+    }
+    return last;
+  }
+
+  /** Records the windows of an iteration, and returns the last. A warm-up has only one. */
+  private LoopResult record(Step step, List<LoopResult> results) {
     if (step.kind() == Kind.WARMUP) {
       recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
       return results.get(0);
@@ -446,9 +502,6 @@ final class ScenarioRun {
     for (int i = 0; i < results.size(); i++) {
       recordIteration(step.kind(), step.index() + i, steadyPart(step.index() + i, results.get(i)));
     }
-    clusterFindings
-        .leaderChange(step.index(), before, watch, changesBefore)
-        .ifPresent(findings::add);
     return results.get(results.size() - 1);
   }
 
