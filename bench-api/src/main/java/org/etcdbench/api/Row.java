@@ -22,6 +22,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -286,6 +287,13 @@ public final class Row {
   }
 
   private ScenarioResult undistorted(ScenarioResult usable, Metric metric) {
+    if (ResumedStops.count(result, usable) > 0) {
+      throw new InconclusiveException(
+          metric.name()
+              + " of "
+              + name()
+              + " may be too good, because the test was resumed after a stop to protect other clients; measure it again from the start");
+    }
     if (metric.withheldBy(usable.verdict())) {
       throw new InconclusiveException(
           metric.name()
@@ -330,7 +338,8 @@ public final class Row {
     return label()
         + ": "
         + (figures.isEmpty() ? "no figures" : String.join(", ", figures))
-        + (details.throttled() ? " (slowed by a CPU quota)" : "");
+        + (details.throttled() ? " (slowed by a CPU quota)" : "")
+        + (ResumedStops.count(result, details) > 0 ? " (resumed after a protective stop)" : "");
   }
 
   /** The settings that identify the test. */
@@ -340,6 +349,6 @@ public final class Row {
 
   /** Whether a run of the result was stopped to protect other clients. */
   boolean isOfStoppedResult() {
-    return CompletedRuns.stoppedRun(result).isPresent();
+    return CompletedRuns.wasStopped(result);
   }
 }

@@ -20,6 +20,7 @@ import org.etcdbench.core.result.store.Baselines;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.ResumedResults;
+import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.stats.StartSpread;
 
@@ -118,6 +119,7 @@ record BaselineSearch(
                 earlier.stream()
                     .map(Earlier::summary)
                     .filter(other -> other.kind() == result.kind())
+                    .filter(other -> other.profile().stops().isEmpty())
                     .distinct()
                     .toList()));
   }
@@ -192,7 +194,7 @@ record BaselineSearch(
       return Optional.of("is " + other.kind().noun() + ", not " + result.kind().noun());
     }
     return other.profile().name().equals(result.profile().name())
-        ? Optional.empty()
+        ? ResumedStops.objection(other.profile())
         : Optional.of("uses profile " + other.profile().name());
   }
 

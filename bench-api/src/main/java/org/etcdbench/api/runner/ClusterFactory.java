@@ -24,6 +24,7 @@ import org.etcdbench.core.cluster.ssh.SshClusters;
 import org.etcdbench.core.cluster.ssh.SshMembers;
 import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
+import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.CpuShare;
@@ -78,7 +79,13 @@ final class ClusterFactory {
     if (job.site() instanceof Site.Hosts hosts) {
       return onHosts(job, hosts, members(plan, hosts, result, listener), listener);
     }
-    Site.Local local = (Site.Local) job.site();
+    return local(job, (Site.Local) job.site(), result, listener);
+  }
+
+  private LocalClusters local(
+      Job job, Site.Local local, ResultDestination result, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    Plan plan = job.plan();
     if (!plan.machine().whatIf().syncDelay().none()) {
       requireSyncDelay();
     }
@@ -90,6 +97,7 @@ final class ClusterFactory {
               + delay.label()
               + " added to each round trip between members, using a relay between their peer ports");
     }
+    Optional<Boolean> withoutSyncs = extraRunsWithoutSyncs(job, etcd);
     LocalClusters clusters =
         LocalClusters.prepare(
             new LocalSettings(
@@ -97,15 +105,32 @@ final class ClusterFactory {
                 etcd.origin(),
                 plan.etcdArgs(),
                 local.etcd().workRoot(options.environment()),
-                failedLogs,
+                result.directory().resolve(FAILED_LOGS),
                 security(plan, local.security(), result),
                 plan.machine(),
                 plan.etcdEnv()),
             limits(job, listener),
             options.time());
-    return HostPlanner.events(plan).anyMatch(event -> event.action() == Action.STALL)
-        ? clusters.allowingStalls()
-        : clusters;
+    LocalClusters provider =
+        HostPlanner.events(plan).anyMatch(event -> event.action() == Action.STALL)
+            ? clusters.allowingStalls()
+            : clusters;
+    withoutSyncs.ifPresent(provider::setOneCpuWithoutSyncs);
+    return provider;
+  }
+
+  /**
+   * Whether the extra runs on one CPU must do without syncs; empty if the disk's speed decides.
+   * Syncs change an estimate, so all runs of a result need the same choice.
+   */
+  private Optional<Boolean> extraRunsWithoutSyncs(Job job, EtcdBinary etcd) {
+    if (etcd.alwaysSyncs()) {
+      return Optional.of(false);
+    }
+    return job.resumed()
+        .map(resumed -> resumed.stored().environment())
+        .or(() -> Fork.of(options.environment()).flatMap(Fork::earlierEnvironment))
+        .map(Environment::extraRunsWithoutSyncs);
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Forks;
@@ -34,12 +35,9 @@ public record Fork(int repetition, Path folder) {
         : Optional.of(new Fork(Integer.parseInt(repetition), Path.of(folder)));
   }
 
-  /**
-   * Creates this fork's benchmark. {@link ForkRunner} saves the parent's checkpoint two levels
-   * above the folder.
-   */
+  /** Creates this fork's benchmark. */
   Benchmark benchmark(Plan plan, Session session) {
-    Path checkpoint = folder.resolve("../..").resolve(ResultStore.RUN_JSON);
+    Path checkpoint = checkpoint();
     try {
       List<BenchResult> earlier =
           plan.maxReplacements() > 0 && Files.exists(checkpoint)
@@ -49,6 +47,22 @@ public record Fork(int repetition, Path folder) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The environment of the forks before this one; empty for the first. */
+  Optional<Environment> earlierEnvironment() {
+    try {
+      return Files.exists(checkpoint())
+          ? Optional.of(ResultStore.loadSummary(checkpoint()).environment())
+          : Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** {@link ForkRunner} saves what the earlier forks measured two levels above the folder. */
+  private Path checkpoint() {
+    return folder.resolve("../..").resolve(ResultStore.RUN_JSON);
   }
 
   /** Interrupts the given thread when the parent process exits. */

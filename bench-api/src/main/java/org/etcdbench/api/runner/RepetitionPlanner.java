@@ -119,6 +119,19 @@ final class RepetitionPlanner {
   }
 
   List<String> warnings() {
+    return Stream.concat(stopWarning().stream(), precisionWarning().stream()).toList();
+  }
+
+  private Optional<String> stopWarning() {
+    return asked
+        .resumed()
+        .filter(resumed -> !resumed.stops(bounds.before()).isEmpty())
+        .map(
+            resumed ->
+                "This benchmark was stopped to protect other clients, so the resumed result will meet no target, and gate will refuse it. To avoid that, start a new run");
+  }
+
+  private List<String> precisionWarning() {
     return asked.goal().flatMap(RunGoal::targetPct).isPresent()
             && bounds.estimated() < StoppingRule.MIN_RUNS
         ? List.of(
@@ -188,6 +201,7 @@ final class RepetitionPlanner {
         source.events(),
         asked.goal().orElse(null),
         resumes,
-        source.invocation());
+        source.invocation(),
+        asked.resumed().map(resumed -> resumed.stops(bounds.before())).orElse(null));
   }
 }

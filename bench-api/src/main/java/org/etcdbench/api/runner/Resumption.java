@@ -13,6 +13,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ResumeLimits;
+import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.LatestLink;
@@ -20,6 +21,7 @@ import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.guard.OutOfMemory;
 import org.etcdbench.core.run.internal.order.PlannedRuns.ExtraRuns;
+import org.etcdbench.report.compare.internal.ResumedStops;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,6 +181,16 @@ public final class Resumption {
       finished++;
     }
     return finished;
+  }
+
+  /**
+   * The protective stops that the new result must keep: those that the stored one inherited, and
+   * its own.
+   */
+  List<ResumedStop> stops(int keptRuns) {
+    return Stream.concat(
+            stored.profile().stops().stream(), ResumedStops.latest(stored, keptRuns).stream())
+        .toList();
   }
 
   private boolean isFinished(Plan plan, int repetition) {

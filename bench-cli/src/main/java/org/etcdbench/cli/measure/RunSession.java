@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.Fork;
 import org.etcdbench.api.runner.ResultFiles;
@@ -119,7 +120,13 @@ record RunSession(
     runner.preview().warnings().forEach(line -> say("WARNING: " + line));
     Plan plan = runner.preview().plan();
     boolean compared = Set.of("run", "benchmark", "predict").contains(command.name());
-    if (cluster.existing() && compared && BEFORE_AND_AFTER.contains(plan.source().name())) {
+    // the plan of a resumed result has only the runs that are added
+    boolean resumes =
+        Stream.ofNullable(command.findOption("--resume")).anyMatch(one -> one.getValue() != null);
+    if (cluster.existing()
+        && compared
+        && !resumes
+        && BEFORE_AND_AFTER.contains(plan.source().name())) {
       say(
           "This measurement cannot be repeated after a change of membership. "
               + adviceForComparison(plan));

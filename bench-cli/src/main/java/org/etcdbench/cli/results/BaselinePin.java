@@ -3,6 +3,7 @@ package org.etcdbench.cli.results;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.ExitCode;
@@ -10,6 +11,7 @@ import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.Baselines;
+import org.etcdbench.report.compare.internal.ResumedStops;
 
 /**
  * Saves results as a named baseline.
@@ -31,10 +33,11 @@ record BaselinePin(String name, List<Path> paths, Consumer<String> messages) {
   int pin() {
     List<BenchResult> results = paths.stream().map(ResultFiles::load).toList();
     List<String> bad =
-        results.stream().filter(result -> !result.valid()).map(BenchResult::id).toList();
+        results.stream()
+            .flatMap(result -> objection(result).map(why -> result.id() + " " + why).stream())
+            .toList();
     if (!bad.isEmpty()) {
-      bad.forEach(
-          id -> messages.accept(id + " is incomplete or invalid, so it cannot be a baseline"));
+      bad.forEach(problem -> messages.accept(problem + ", so it cannot be a baseline"));
       return ExitCode.INVALID;
     }
     if (!Baselines.isName(name)) {
@@ -61,5 +64,11 @@ record BaselinePin(String name, List<Path> paths, Consumer<String> messages) {
     }
     messages.accept("# Baseline \"" + name + "\" set to " + String.join(", ", names));
     return ExitCode.OK;
+  }
+
+  private static Optional<String> objection(BenchResult result) {
+    return result.valid()
+        ? ResumedStops.objection(result.profile())
+        : Optional.of("is incomplete or invalid");
   }
 }

@@ -19,6 +19,7 @@ import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.result.store.ResumedResults;
 import org.etcdbench.core.result.store.Summaries;
+import org.etcdbench.report.compare.internal.ResumedStops;
 
 /**
  * The usable results in a directory.
@@ -112,7 +113,9 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
     try {
       ResultSummary result = summaries.load(path);
       if (result.status() == Status.COMPLETE) {
-        return new Entry(Optional.of(result), Optional.empty());
+        return ResumedStops.objection(result.profile())
+            .map(why -> Entry.of(path + ": skipped, because it " + why))
+            .orElseGet(() -> new Entry(Optional.of(result), Optional.empty()));
       }
       String status = result.status().name().toLowerCase(Locale.ROOT);
       return Entry.of(

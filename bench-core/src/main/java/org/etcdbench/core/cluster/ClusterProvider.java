@@ -57,6 +57,11 @@ public interface ClusterProvider extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Whether {@link #onOneCpu} turns off the members' syncs; empty until that is decided. */
+  default Optional<Boolean> oneCpuWithoutSyncs() {
+    return Optional.empty();
+  }
+
   /**
    * The same as {@link #open(int, String)}, for a provider that places each repetition differently.
    *

@@ -98,7 +98,15 @@ final class PlanReader {
     List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
     return new Plan(
         new ProfileSource(
-            name, Secrets.UNKNOWN.hidden(text), given, slo, events, goal.orElse(null), null, null),
+            name,
+            Secrets.UNKNOWN.hidden(text),
+            given,
+            slo,
+            events,
+            goal.orElse(null),
+            null,
+            null,
+            null),
         scenarios,
         runs,
         version,

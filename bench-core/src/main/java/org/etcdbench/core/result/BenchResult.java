@@ -105,6 +105,8 @@ public record BenchResult(
    * @param goal when to stop adding runs; null if their number was fixed
    * @param resumes IDs of the results that this one continues, oldest first; null if none
    * @param invocation the command line; null for library runs and older results
+   * @param resumedStops the protective stops of the results that this one continues, or null; see
+   *     {@link #stops()}
    */
   public record ProfileSource(
       String name,
@@ -114,7 +116,8 @@ public record BenchResult(
       @Nullable List<String> events,
       @Nullable RunGoal goal,
       @Nullable List<String> resumes,
-      @Nullable Invocation invocation) {
+      @Nullable Invocation invocation,
+      @Nullable List<ResumedStop> resumedStops) {
     public ProfileSource {
       Objects.requireNonNull(name, "name is null");
       Objects.requireNonNull(text, "text is null");
@@ -122,6 +125,21 @@ public record BenchResult(
       slo = slo == null || slo.isEmpty() ? null : List.copyOf(slo);
       events = events == null || events.isEmpty() ? null : List.copyOf(events);
       resumes = resumes == null || resumes.isEmpty() ? null : List.copyOf(resumes);
+      resumedStops =
+          resumedStops == null || resumedStops.isEmpty() ? null : List.copyOf(resumedStops);
+    }
+
+    /** Creates a source that continues no stopped result. */
+    public ProfileSource(
+        String name,
+        String text,
+        List<String> overrides,
+        @Nullable List<Slo> slo,
+        @Nullable List<String> events,
+        @Nullable RunGoal goal,
+        @Nullable List<String> resumes,
+        @Nullable Invocation invocation) {
+      this(name, text, overrides, slo, events, goal, resumes, invocation, null);
     }
 
     /** Creates a source without a command line. */
@@ -170,6 +188,11 @@ public record BenchResult(
     /** Ids of the results that this one continues, oldest first; may be empty. */
     public List<String> resumedIds() {
       return resumes == null ? List.of() : resumes;
+    }
+
+    /** The protective stops after which this result was resumed, oldest first; may be empty. */
+    public List<ResumedStop> stops() {
+      return resumedStops == null ? List.of() : resumedStops;
     }
 
     /** Returns the user's service level objectives; may be empty. */
@@ -247,7 +270,8 @@ public record BenchResult(
             profile.events(),
             profile.goal(),
             profile.resumes(),
-            invocation),
+            invocation,
+            profile.resumedStops()),
         capacities,
         disturbance);
   }

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param whatIf the profile keys that made members unequal, as one line; null if none
  * @param tlsProvider the TLS implementations of the built-in drivers, separated by commas: {@code
  *     boringssl} or {@code jdk}; null if they used no TLS, and in older results
+ * @param extraRunsWithoutSyncs whether etcd-bench turned off the syncs of the members of the extra
+ *     runs on one CPU, because the disk was slow; null without such runs, and in older results
  */
 public record Environment(
     String toolVersion,
@@ -55,7 +57,60 @@ public record Environment(
     @Nullable CpuTopology cpuTopology,
     @Nullable HostSetup hosts,
     @Nullable String whatIf,
-    @Nullable String tlsProvider) {
+    @Nullable String tlsProvider,
+    @Nullable Boolean extraRunsWithoutSyncs) {
+
+  /** Creates an environment without extra runs on one CPU. */
+  public Environment(
+      String toolVersion,
+      String driver,
+      String driverDetail,
+      String cluster,
+      String etcdVersion,
+      String etcdOrigin,
+      String osName,
+      String osVersion,
+      String arch,
+      String cpuModel,
+      int cpus,
+      long memoryBytes,
+      String jvm,
+      List<String> jvmArgs,
+      String dataFileSystem,
+      @Nullable Double cpuLimit,
+      @Nullable MemberCpus memberCpus,
+      @Nullable PeerDelayResult peerDelay,
+      @Nullable ClusterKind clusterKind,
+      @Nullable CpuTopology cpuTopology,
+      @Nullable HostSetup hosts,
+      @Nullable String whatIf,
+      @Nullable String tlsProvider) {
+    this(
+        toolVersion,
+        driver,
+        driverDetail,
+        cluster,
+        etcdVersion,
+        etcdOrigin,
+        osName,
+        osVersion,
+        arch,
+        cpuModel,
+        cpus,
+        memoryBytes,
+        jvm,
+        jvmArgs,
+        dataFileSystem,
+        cpuLimit,
+        memberCpus,
+        peerDelay,
+        clusterKind,
+        cpuTopology,
+        hosts,
+        whatIf,
+        tlsProvider,
+        null);
+  }
 
   /** Creates an environment without a TLS provider. */
   public Environment(

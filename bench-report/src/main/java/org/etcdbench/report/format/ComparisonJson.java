@@ -56,6 +56,7 @@ public final class ComparisonJson {
                       .put("id", test.scenario().id())
                       .put("run", CompletedRuns.stoppedRun(result).orElseThrow().run()));
     }
+    AnswerJson.putResumedStops(object, results);
     List<Optional<OtherWrites>> others =
         OtherWrites.of(
             results.stream().map(CompletedRuns::of).toList(), CompletedRuns.of(compared, results));

@@ -62,12 +62,15 @@ public final class OtavaFiles {
   }
 
   /**
-   * Exports one result. An incomplete one gets no line, which Otava would take for a change.
-   * Members' costs are left out, so that the lines of separate exports have the same columns.
+   * Exports one result. One that is incomplete or was resumed after a stop gets no line, which
+   * Otava would take for a change. Members' costs are left out, so that the lines of separate
+   * exports have the same columns.
    */
   static void write(BenchResult result, Appendable out) throws IOException {
     List<ResultSummary> complete =
-        result.status() == Status.COMPLETE && !result.scenarios().isEmpty()
+        result.status() == Status.COMPLETE
+                && result.profile().stops().isEmpty()
+                && !result.scenarios().isEmpty()
             ? List.of(ResultSummary.of(result))
             : List.of();
     Trend trend = Trend.of(complete, TrendSettings.defaults());

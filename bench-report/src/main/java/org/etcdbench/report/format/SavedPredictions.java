@@ -103,7 +103,7 @@ public final class SavedPredictions {
             tests,
             node.path("remarks").valueStream().map(JsonNode::asText).toList(),
             change,
-            CompletedRuns.stoppedRun(stored).isPresent()),
+            CompletedRuns.wasStopped(stored)),
         node.at("/tests/0/predictions/0/targets")
             .valueStream()
             .map(target -> TargetCheck.predictable(Slo.parse(target.path("target").asText())))

@@ -17,6 +17,7 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.RowPattern;
+import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.LogEstimate;
@@ -99,6 +100,8 @@ public final class Gate {
     if (result.status() != BenchResult.Status.COMPLETE) {
       reasons.add(result.id() + " is not complete");
     }
+    ResumedStops.objection(result.profile())
+        .ifPresent(why -> reasons.add(result.id() + " " + why + "; measure again from the start"));
     for (Comparison.Group group : comparison.groups()) {
       List<Comparison.Row> own = of(group, 1);
       if (own.isEmpty()) {
@@ -118,6 +121,8 @@ public final class Gate {
     if (baseline.status() != BenchResult.Status.COMPLETE) {
       reasons.add("the baseline " + baseline.id() + " is not complete");
     }
+    ResumedStops.objection(baseline.profile())
+        .ifPresent(why -> reasons.add("the baseline " + baseline.id() + " " + why));
     Comparison shared = comparison.shared();
     for (Comparison.Group group : shared.groups()) {
       of(group, 0)

@@ -55,7 +55,7 @@ public final class Forecaster {
 
   private Forecaster(BenchResult stored, MembershipPlan plan) {
     this.result = CompletedRuns.of(stored);
-    this.stopped = CompletedRuns.stoppedRun(stored).isPresent();
+    this.stopped = CompletedRuns.wasStopped(stored);
     this.plan = plan;
     this.current = currentSize(result, plan);
     List<ScenarioResult> rows =

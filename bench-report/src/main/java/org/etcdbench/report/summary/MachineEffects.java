@@ -195,6 +195,11 @@ final class MachineEffects {
     return !local || (spread && test.saturates());
   }
 
+  /** Whether etcd-bench turned off the syncs of the members in a row's extra runs on one CPU. */
+  boolean extraRunsWithoutSyncs(Comparison.Row row) {
+    return Boolean.TRUE.equals(environment(row).extraRunsWithoutSyncs());
+  }
+
   private Environment environment(Comparison.Row row) {
     return results.get(row.source()).environment();
   }

@@ -112,7 +112,7 @@ final class NextRun {
   }
 
   /** Repeating a custom profile needs the recorded command line, which has its path. */
-  private static Optional<ResultCommand> repeat(BenchResult result) {
+  static Optional<ResultCommand> repeat(BenchResult result) {
     boolean known =
         ResultCommand.isRecorded(result)
             || (BuiltInProfiles.names().contains(result.profile().name())

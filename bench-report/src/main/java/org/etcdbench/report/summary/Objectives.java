@@ -8,6 +8,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.GeneratorPauses;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
+import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.internal.AuditRow;
 import org.etcdbench.core.scenario.Slo;
@@ -57,7 +58,8 @@ final class Objectives {
       boolean stopped =
           rows.stream()
               .anyMatch(row -> CompletedRuns.stoppedRun(results.get(row.source())).isPresent());
-      outcomes.add(stopped ? afterStop(outcome) : outcome);
+      Outcome present = stopped ? afterStop(outcome) : outcome;
+      outcomes.add(withResumedStops(slo, present, rows, results, words));
     }
     return new Objective(slo, outcomes, false);
   }
@@ -71,6 +73,37 @@ final class Objectives {
         outcome.test().isEmpty() ? "" : outcome.test() + ", until the load was stopped",
         outcome.skipped(),
         outcome.skippedTests());
+  }
+
+  /** Runs that were added after a stop can neither undo a miss, nor show that a target is met. */
+  private static Outcome withResumedStops(
+      Slo slo,
+      Outcome present,
+      List<Comparison.Row> rows,
+      List<BenchResult> results,
+      RowWords words) {
+    boolean resumed = false;
+    Outcome worst = present;
+    for (Comparison.Row row : rows) {
+      for (ResumedStop stop : results.get(row.source()).profile().stops()) {
+        resumed = true;
+        Outcome then =
+            outcome(slo, present.value(), stop.before(row.result()).stream().toList(), words);
+        boolean missed = then.verdict() == Verdict.MISSED;
+        boolean missedAlready = worst.verdict() == Verdict.MISSED;
+        if (missed == missedAlready ? isWorse(slo, then.worst(), worst.worst()) : missed) {
+          worst = afterStop(then);
+        }
+      }
+    }
+    return resumed && worst.verdict() == Verdict.MET
+        ? Outcome.of(
+            worst.value(), Verdict.UNKNOWN, worst.worst(), worst.test() + ", resumed after a stop")
+        : worst;
+  }
+
+  private static boolean isWorse(Slo slo, double figure, double other) {
+    return slo.figure().atMost() ? figure > other : figure < other;
   }
 
   /**
@@ -130,8 +163,7 @@ final class Objectives {
       // an invalid row can miss a target, but cannot show that it is met
       allKnown &= !Double.isNaN(figure) && row.verdict().valid();
       if (!Double.isNaN(figure)
-          && (Double.isNaN(worst.worst())
-              || (slo.figure().atMost() ? figure > worst.worst() : figure < worst.worst()))) {
+          && (Double.isNaN(worst.worst()) || isWorse(slo, figure, worst.worst()))) {
         worst = Outcome.of(value, slo.isMetBy(figure) ? Verdict.MET : Verdict.MISSED, figure, test);
       }
     }

@@ -8,6 +8,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.summary.internal.run.CpuTimeMethod;
 import org.etcdbench.report.summary.internal.run.MemberResources;
 
 /** Says how the one disk of local members limits a comparison of sizes. */
@@ -33,6 +34,19 @@ record SharedDisk(MachineEffects effects) {
                 "Members with a disk like this one would be limited by it: under load, a WAL sync took "
                     + Units.time(ms)
                     + ".");
+  }
+
+  /** Reads do not sync, so only an estimate of writes is affected. */
+  Optional<String> skippedSyncs(List<KeyFigure> figures) {
+    return figures.stream()
+        .map(KeyFigure::source)
+        .filter(one -> one.method() == CpuTimeMethod.ONE_CPU)
+        .filter(one -> one.row().result().scenario().mayWrite())
+        .filter(one -> effects.extraRunsWithoutSyncs(one.row()))
+        .findFirst()
+        .map(
+            one ->
+                "The members behind the estimate did not sync, because this disk is slow. Syncs can move it by over 10 points.");
   }
 
   /** For the first measured figure that mostly shows the members waiting for their disk. */

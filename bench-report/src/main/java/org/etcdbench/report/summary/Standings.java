@@ -43,13 +43,32 @@ final class Standings {
 
   /** Determines the standing. */
   static Standing of(List<BenchResult> results, List<TestRow> tests, HeadlineRuns headline) {
-    Standing standing = ofAll(results, tests, headline);
+    Standing standing = withResumedStops(ofAll(results, tests, headline), results);
     boolean beforeAndAfter =
         results.size() > 1
             && results.stream().allMatch(result -> result.environment().existingCluster());
     return beforeAndAfter && standing.badge() != Badge.RESULT
         ? repeatingOnlyLatest(standing, results)
         : standing;
+  }
+
+  /** More runs do not make up for a stop, so a finished result needs a new measurement. */
+  private static Standing withResumedStops(Standing standing, List<BenchResult> results) {
+    List<BenchResult> resumed =
+        results.stream().filter(result -> !result.profile().stops().isEmpty()).toList();
+    String stops = sentences(results, result -> new EarlyStop(result).resumedStops());
+    if (stops.isEmpty()) {
+      return standing;
+    }
+    Optional<ResultCommand> fresh = common(resumed, NextRun::repeat);
+    if (standing.badge() == Badge.RESULT) {
+      return Standing.of(Badge.PRELIMINARY, stops, fresh);
+    }
+    return Standing.of(
+        standing.badge(),
+        standing.reason() + " " + stops,
+        Optional.ofNullable(standing.suggestion())
+            .flatMap(command -> command.has("--resume") ? fresh : Optional.of(command)));
   }
 
   /**
@@ -74,6 +93,7 @@ final class Standings {
   private static boolean isReliable(BenchResult result) {
     return result.status() == BenchResult.Status.COMPLETE
         && result.valid()
+        && result.profile().stops().isEmpty()
         && result.scenarios().stream().allMatch(row -> row.runCount() >= ReliableResult.MIN_RUNS);
   }
 
@@ -137,17 +157,23 @@ final class Standings {
 
   /** Sentences on the stopped runs that the figures leave out; may be empty. */
   private static String omissions(List<BenchResult> results) {
+    return sentences(results, result -> new EarlyStop(result).omission());
+  }
+
+  /** Joins what is said about each result, and names it if there are several. */
+  private static String sentences(
+      List<BenchResult> results, Function<BenchResult, Optional<String>> about) {
     return results.stream()
         .flatMap(
             result ->
-                new EarlyStop(result)
-                        .omission()
-                        .map(
-                            text ->
-                                results.size() > 1
-                                    ? "In " + result.id() + ", " + RowWords.uncapitalized(text)
-                                    : text)
-                        .stream())
+                about
+                    .apply(result)
+                    .map(
+                        text ->
+                            results.size() > 1
+                                ? "In " + result.id() + ", " + RowWords.uncapitalized(text)
+                                : text)
+                    .stream())
         .collect(Collectors.joining(" "));
   }
 

@@ -2,6 +2,7 @@ package org.etcdbench.core.cluster.binary;
 
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param notice explains a fallback to another version; null if there was none
  */
 public record EtcdBinary(Path path, String version, String origin, @Nullable String notice) {
+  private static final Pattern ALWAYS_SYNCS = Pattern.compile("3\\.[0-3]\\..*|3\\.4\\.\\d");
 
   public EtcdBinary {
     Objects.requireNonNull(path, "path is null");
@@ -31,5 +33,10 @@ public record EtcdBinary(Path path, String version, String origin, @Nullable Str
   /** Creates a binary without a fallback notice. */
   public EtcdBinary(Path path, String version, String origin) {
     this(path, version, origin, null);
+  }
+
+  /** Whether this release is too old to have {@code --unsafe-no-fsync}. */
+  public boolean alwaysSyncs() {
+    return ALWAYS_SYNCS.matcher(version).matches();
   }
 }

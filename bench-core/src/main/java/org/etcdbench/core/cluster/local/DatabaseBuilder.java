@@ -7,7 +7,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
@@ -20,9 +19,6 @@ import org.etcdbench.core.time.Time;
  * @param failedLogs where the member's log is kept if it does not start
  */
 public record DatabaseBuilder(EtcdBinary etcd, Path failedLogs, Time time) {
-  /** These releases have no {@code --unsafe-no-fsync}. */
-  private static final Pattern ALWAYS_SYNC = Pattern.compile("3\\.[0-3]\\..*|3\\.4\\.\\d");
-
   /**
    * Builds the file.
    *
@@ -38,7 +34,7 @@ public record DatabaseBuilder(EtcdBinary etcd, Path failedLogs, Time time) {
                 "--max-wals=1",
                 LocalSettings.QUOTA_OPTION
                     + (LocalSettings.DEFAULT_QUOTA_BYTES + 2 * expectedBytes)));
-    if (!ALWAYS_SYNC.matcher(etcd.version()).matches()) {
+    if (!etcd.alwaysSyncs()) {
       args.add("--unsafe-no-fsync");
     }
     LocalSettings settings =

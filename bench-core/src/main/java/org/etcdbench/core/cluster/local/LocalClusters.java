@@ -40,7 +40,7 @@ public final class LocalClusters implements ClusterProvider {
   private final WorkDirectory work;
   private final LocalAccess access;
   private final ClusterStarter starter;
-  private @Nullable Boolean slowDisk;
+  private @Nullable Boolean oneCpuWithoutSyncs;
 
   private LocalClusters(
       LocalSettings settings, WorkDirectory work, LocalAccess access, ClusterStarter starter) {
@@ -204,16 +204,27 @@ public final class LocalClusters implements ClusterProvider {
     if (cpu.isEmpty()) {
       return Optional.empty();
     }
-    LocalSettings own = hasSlowDisk() ? settings.withoutSyncs() : settings;
+    LocalSettings own = decideToSkipSyncs() ? settings.withoutSyncs() : settings;
     return Optional.of(new LocalClusters(own, work, access, starter.with(cpu.get()).with(own)));
   }
 
   /** Decided once, so that all repetitions use the same method. */
-  private synchronized boolean hasSlowDisk() throws InterruptedException {
-    if (slowDisk == null) {
-      slowDisk = DiskSpeed.isSlow(work.path(), starter.time());
+  private synchronized boolean decideToSkipSyncs() throws InterruptedException {
+    if (oneCpuWithoutSyncs == null) {
+      boolean leftToUs = !settings.withoutSyncs().equals(settings);
+      oneCpuWithoutSyncs = leftToUs && DiskSpeed.isSlow(work.path(), starter.time());
     }
-    return slowDisk;
+    return oneCpuWithoutSyncs;
+  }
+
+  /** Decides whether {@link #onOneCpu} turns off syncs, instead of timing the disk. */
+  public synchronized void setOneCpuWithoutSyncs(boolean withoutSyncs) {
+    oneCpuWithoutSyncs = withoutSyncs;
+  }
+
+  @Override
+  public synchronized Optional<Boolean> oneCpuWithoutSyncs() {
+    return Optional.ofNullable(oneCpuWithoutSyncs);
   }
 
   @Override

@@ -15,12 +15,16 @@ public final class ResumedResults {
 
   private static final Comparator<ResultSummary> PREFERENCE =
       Comparator.comparing((ResultSummary result) -> result.status() == BenchResult.Status.COMPLETE)
+          .thenComparing(result -> result.profile().stops().isEmpty())
           .thenComparing(result -> result.profile().resumedIds().size())
           .thenComparing(ResultSummary::id);
 
   private ResumedResults() {}
 
-  /** Returns the IDs to skip. Among results that share runs, the last complete one is kept. */
+  /**
+   * Returns the IDs to skip. Among results that share runs, the last complete one is kept, if
+   * possible without a protective stop.
+   */
   public static Set<String> supersededIds(List<ResultSummary> results) {
     Map<String, ResultSummary> preferred =
         results.stream()

@@ -42,7 +42,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** The cache format version. Increment it when a summary gains a field. */
-  private static final int VERSION = 6;
+  private static final int VERSION = 7;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 

@@ -36,7 +36,6 @@ public final class CompletedRuns {
     if (result.kind() != ResultKind.RUN) {
       return Optional.empty();
     }
-    boolean stopsOnElection = result.environment().existingCluster() && isGuarded(result.profile());
     return Results.runs(result)
         .filter(run -> Results.has(run.findings(), Code.PROBE_LATENCY))
         .findFirst()
@@ -44,9 +43,23 @@ public final class CompletedRuns {
             () ->
                 Results.runs(result)
                     .max(Comparator.comparingInt(RunResult::position))
-                    .filter(
-                        last ->
-                            stopsOnElection && Results.has(last.findings(), Code.LEADER_CHANGED)));
+                    .filter(last -> reasonToStop(result, last).isPresent()));
+  }
+
+  /** Whether a run was stopped to protect other clients, also before the result was resumed. */
+  public static boolean wasStopped(BenchResult result) {
+    return !result.profile().stops().isEmpty() || stoppedRun(result).isPresent();
+  }
+
+  /** The finding that would stop the benchmark after this run; empty if there is none. */
+  static Optional<Finding> reasonToStop(BenchResult result, RunResult run) {
+    boolean stopsOnElection = result.environment().existingCluster() && isGuarded(result.profile());
+    return first(run, Code.PROBE_LATENCY)
+        .or(() -> first(run, Code.LEADER_CHANGED).filter(any -> stopsOnElection));
+  }
+
+  private static Optional<Finding> first(RunResult run, Code code) {
+    return run.findings().stream().filter(finding -> finding.code() == code).findFirst();
   }
 
   /** An override takes precedence over the profile's text. */

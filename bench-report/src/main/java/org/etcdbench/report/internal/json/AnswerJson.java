@@ -7,6 +7,8 @@ import static org.etcdbench.report.internal.json.JsonFields.lower;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResumedStop;
+import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.summary.HeadlineChange;
@@ -21,6 +23,22 @@ public final class AnswerJson {
   public static void put(ObjectNode object, BenchResult result, Summary summary) {
     putHeadline(object, Views.headline(result, summary));
     array(object, "targets", summary.objectives(), AnswerJson::put);
+    putResumedStops(object, List.of(result));
+  }
+
+  /** Adds the field {@code resumed_stops}, if a result was resumed after a protective stop. */
+  public static void putResumedStops(ObjectNode object, List<BenchResult> results) {
+    for (BenchResult result : results) {
+      for (ResumedStop stop : result.profile().stops()) {
+        object
+            .withArrayProperty(ResumedStops.FIELD)
+            .addObject()
+            .put("result", result.id())
+            .put("id", stop.test().id())
+            .put("run", stop.run())
+            .put("code", stop.reason().code().name());
+      }
+    }
   }
 
   /** Adds the field {@code headline}. */

@@ -3,6 +3,7 @@ package org.etcdbench.core.run.internal.scenario;
 import com.google.common.base.Strings;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterProvider;
@@ -63,7 +64,26 @@ record Environments(ClusterProvider clusters, List<DriverKind> drivers, String t
         HostProbe.cpuTopology().orElse(null),
         clusters.hosts().orElse(null),
         clusters.whatIf().label().isEmpty() ? null : clusters.whatIf().label(),
-        tlsProvider(rows, parts));
+        tlsProvider(rows, parts),
+        extraRunsWithoutSyncs(rows, parts).orElse(null));
+  }
+
+  /** An older result may have had either kind of run, so runs that sync do not settle it. */
+  private Optional<Boolean> extraRunsWithoutSyncs(
+      List<ScenarioResult> rows, List<BenchResult> parts) {
+    boolean partlyUnknown =
+        parts.stream()
+            .anyMatch(
+                part ->
+                    hasExtraRuns(part.scenarios())
+                        && part.environment().extraRunsWithoutSyncs() == null);
+    return clusters
+        .oneCpuWithoutSyncs()
+        .filter(without -> hasExtraRuns(rows) && (without || !partlyUnknown));
+  }
+
+  private static boolean hasExtraRuns(List<ScenarioResult> rows) {
+    return rows.stream().anyMatch(row -> row.onOneCpu() != null);
   }
 
   private @Nullable String tlsProvider(List<ScenarioResult> rows, List<BenchResult> parts) {

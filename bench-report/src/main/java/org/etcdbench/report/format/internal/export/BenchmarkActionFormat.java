@@ -8,6 +8,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -69,7 +70,8 @@ public final class BenchmarkActionFormat {
             + row.runCount()
             + ", etcd: "
             + result.etcdVersion(row)
-            + (row.throttled() ? ", latency throttled by a CPU quota" : ""));
+            + (row.throttled() ? ", latency throttled by a CPU quota" : "")
+            + (ResumedStops.count(result, row) > 0 ? ", resumed after a protective stop" : ""));
   }
 
   private static int digits(Metric metric) {

@@ -12,6 +12,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.text.SpreadsheetText;
 
 /**
@@ -76,7 +77,8 @@ public final class CsvFormat {
           figure("wal_bytes_per_write"),
           figure("peer_bytes_per_write"),
           figure("full_key_size"),
-          figure("generator_overhead_pct"));
+          figure("generator_overhead_pct"),
+          new Column(ResumedStops.FIELD, line -> Long.toString(line.resumedStops())));
 
   private static final ObjectWriter WRITER =
       CsvMapper.builder()
@@ -96,7 +98,9 @@ public final class CsvFormat {
         .forEach(name -> columns.add(parameter(name)));
     lines.add(columns.stream().map(Column::name).toList());
     for (ScenarioResult row : result.scenarios()) {
-      Line line = new Line(row, RowFigures.of(row), result.etcdVersion(row));
+      Line line =
+          new Line(
+              row, RowFigures.of(row), result.etcdVersion(row), ResumedStops.count(result, row));
       lines.add(columns.stream().map(column -> column.cell().apply(line)).toList());
     }
     writeLines(lines, out);
@@ -111,7 +115,8 @@ public final class CsvFormat {
 
   private record Column(String name, Function<Line, String> cell) {}
 
-  private record Line(ScenarioResult row, RowFigures figures, String etcdVersion) {}
+  private record Line(
+      ScenarioResult row, RowFigures figures, String etcdVersion, long resumedStops) {}
 
   private static Column key(String name, ScenarioKey key) {
     return new Column(name, line -> line.row().key(key).orElse(""));

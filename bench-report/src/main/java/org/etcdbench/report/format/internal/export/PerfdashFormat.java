@@ -8,11 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -56,16 +58,19 @@ public final class PerfdashFormat {
         item.put("unit", "ms");
       }
     }
-    // a file-level label, because an item label would rename the series
-    List<String> throttled =
-        result.scenarios().stream()
-            .filter(ScenarioResult::throttled)
-            .map(row -> row.scenario().id())
-            .toList();
-    if (!throttled.isEmpty()) {
-      object.putObject("labels").put(RowFigures.THROTTLED, String.join(",", throttled));
-    }
+    label(object, RowFigures.THROTTLED, result, ScenarioResult::throttled);
+    label(object, ResumedStops.FIELD, result, row -> ResumedStops.count(result, row) > 0);
     JsonText.write(object, out);
+  }
+
+  /** Lists rows in a label of the file, because a label of an item would rename its series. */
+  private static void label(
+      ObjectNode file, String name, BenchResult result, Predicate<ScenarioResult> listed) {
+    List<String> ids =
+        result.scenarios().stream().filter(listed).map(row -> row.scenario().id()).toList();
+    if (!ids.isEmpty()) {
+      file.withObjectProperty("labels").put(name, String.join(",", ids));
+    }
   }
 
   /**

@@ -21,7 +21,7 @@ import org.etcdbench.report.summary.internal.run.FaultTolerance;
 /** The measured and predicted write figures for each outcome of a plan. */
 public final class ForecastView {
   private static final String STOPPED =
-      "The measurement was stopped to protect other clients. Its last run was a slow one and is left out, so the prediction may be too good.";
+      "The measurement was stopped to protect other clients. The stopped run was a slow one and is left out, so the prediction may be too good.";
 
   private final Forecast forecast;
   private final List<Slo> slos;

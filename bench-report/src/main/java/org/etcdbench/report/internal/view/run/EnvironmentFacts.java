@@ -41,6 +41,8 @@ public final class EnvironmentFacts {
     add(environment.hosts() == null ? "Host" : "Generator host", host(environment));
     add("Member hosts", environment.hostSetup().map(HostSetup::overview).orElse(""));
     add("Member CPUs", environment.sharesOfMembers().map(MemberCpus::sentence).orElse(""));
+    boolean unsynced = Boolean.TRUE.equals(environment.extraRunsWithoutSyncs());
+    add("Extra runs", unsynced ? "Members did not sync, because the disk was slow" : "");
     add("VM version", environment.jvm());
     add("VM options", String.join(" ", environment.jvmArgs()));
     add(result.imported() ? "Imported from" : "Profile", profile(result.profile()));

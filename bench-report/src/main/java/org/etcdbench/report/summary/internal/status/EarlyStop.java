@@ -8,12 +8,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.Observations;
 import org.etcdbench.core.result.ResultKind;
+import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.internal.StopLimits;
@@ -110,19 +112,51 @@ public record EarlyStop(BenchResult result) {
   }
 
   private String omission(ScenarioResult test, RunResult stopped) {
-    List<ScenarioResult> tests =
-        result.scenarios().stream().filter(row -> !row.scenario().partOfAnother()).toList();
-    String run =
-        "Run "
-            + stopped.run()
-            + (tests.size() == 1 ? "" : " of " + RowWords.of(tests, Set.of()).of(test));
-    return run
-        + " was stopped to protect other clients, "
-        + (exceededLimit() ? "whose reads were too slow" : "because the leader changed")
+    return stop(stopped.run(), Optional.of(test), exceededLimit())
         + (CompletedRuns.compacted(stopped) ? " during a compaction" : "")
         + ". That "
         + (exceededLimit() ? "slow " : "")
         + "run is left out, so the figures may be too good.";
+  }
+
+  /** Names the stops after which the result was resumed; empty if there were none. */
+  public Optional<String> resumedStops() {
+    List<ResumedStop> stops =
+        result.profile().stops().stream().filter(stop -> !isNamedAsOmission(stop)).toList();
+    if (stops.isEmpty()) {
+      return Optional.empty();
+    }
+    ResumedStop first = stops.get(0);
+    Optional<ScenarioResult> test = tests().stream().filter(first::concerns).findFirst();
+    String others =
+        stops.size() > 1 ? " and after " + Units.count(stops.size() - 1, "further stop") : "";
+    return Optional.of(
+        stop(first.run(), test, first.reason().code() == Finding.Code.PROBE_LATENCY)
+            + ". The benchmark was resumed after that"
+            + others
+            + ", so the figures may be too good. Measure again from the start.");
+  }
+
+  /** A stop that ended a repetition stays in the result, and {@link #omission} then names it. */
+  private boolean isNamedAsOmission(ResumedStop stop) {
+    return !stop.omitted()
+        && CompletedRuns.shortenedTest(result).filter(stop::concerns).isPresent()
+        && CompletedRuns.stoppedRun(result).orElseThrow().run() == stop.run();
+  }
+
+  private String stop(int run, Optional<ScenarioResult> test, boolean slowReads) {
+    List<ScenarioResult> tests = tests();
+    return "Run "
+        + run
+        + test.filter(any -> tests.size() > 1)
+            .map(row -> " of " + RowWords.of(tests, Set.of()).of(row))
+            .orElse("")
+        + " was stopped to protect other clients, "
+        + (slowReads ? "whose reads were too slow" : "because the leader changed");
+  }
+
+  private List<ScenarioResult> tests() {
+    return result.scenarios().stream().filter(row -> !row.scenario().partOfAnother()).toList();
   }
 
   /** The finding of reads that were too slow before any load; empty if they were not. */
