@@ -14,10 +14,13 @@ import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.core.FreePorts;
 import org.etcdbench.core.load.KnownServer;
 import org.etcdbench.core.load.SimulatedLoad;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberCost;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.Arrival;
@@ -59,6 +62,20 @@ class BenchTest {
 
     assertThat(REFERENCE.headline().get(0).ratio())
         .isCloseTo(seven.against(three).throughput().value(), within(1e-9));
+  }
+
+  @Test
+  void aTestThatWasResumedAfterAStopGivesNoFigure() {
+    Scenario put = ResultSamples.put(3);
+    Finding slow = new Finding(Finding.Code.PROBE_LATENCY, "slow reads");
+    BenchResult resumed =
+        new ResultSamples()
+            .row(put, 5, 2)
+            .resumedAfter(List.of(new ResumedStop("earlier", put, 3, slow, 2, List.of())))
+            .build();
+
+    assertThatThrownBy(new Result(resumed, Optional.empty()).rows().get(0)::p99)
+        .isInstanceOf(InconclusiveException.class);
   }
 
   @Test

@@ -98,6 +98,22 @@ class DiagnoseDelaysTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1, false", "3, true"})
+  void onlyASeriesOfBrokenHandshakesPointsToCertificates(int count, boolean advised)
+      throws IOException {
+    String log =
+        line(0, "info", "saved snapshot", "")
+            + IntStream.range(0, count)
+                .mapToObj(i -> event("handshake", 30 + 60 * i, 0))
+                .collect(Collectors.joining());
+
+    String problem = Diagnoses.json(directory, log).at("/problems/0").toString();
+
+    assertThat(problem).contains("tls-rejected");
+    assertThat(problem.contains("certificate")).isEqualTo(advised);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"list", "heartbeat", "handshake"})
   void anExcerptOfOneEventDoesNotShowThatItWasRare(String kind) throws IOException {
     assertThat(Diagnoses.json(directory, event(kind, 0, 250)).path("status").asText())

@@ -60,7 +60,7 @@ class ImportCommandTest {
                 assertThat(row)
                     .startsWith(
                         "7,range,,serializable,10000,8,256,1,1,4.500,1443.0,,,,,,,,549.35,1,")
-                    .endsWith("LITTLES_LAW,other,3.5,,,,,,,,,,,,,,,,,,,,,,,,,,,,"));
+                    .endsWith("LITTLES_LAW,other,3.5,,,,,,,,,,,,,,,,,,,,,,,,,,,,,0"));
     assertThat(Files.readString(kept.resolve("jmh.json"))).doesNotContain("key_space");
   }
 

@@ -1,6 +1,7 @@
 package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResumedStop;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
@@ -90,6 +92,7 @@ class RunResumeTest {
 
     BenchResult resumed = ResultStore.load(latest());
     assertThat(resumed.valid()).isTrue();
+    assertThat(resumed.profile().stops()).isEmpty();
     assertThat(resumed.scenarios())
         .allSatisfy(
             row -> assertThat(row.runs()).extracting(RunResult::run).containsExactly(1, 2, 3));
@@ -97,6 +100,39 @@ class RunResumeTest {
         .containsAll(intervals(original).stream().filter(line -> !line.contains(":r3:")).toList())
         .doesNotContainAnyElementsOf(
             intervals(original).stream().filter(line -> line.contains(":r3:")).toList());
+  }
+
+  @Test
+  void keepsAProtectiveStopThroughFurtherResumes() throws IOException {
+    Path original = measure();
+    edit(
+        original,
+        json -> {
+          json.put("status", "failed");
+          boolean firstLeads =
+              json.at("/scenarios/0/runs/2/position").asInt()
+                  < json.at("/scenarios/1/runs/2/position").asInt();
+          ((ArrayNode) json.at("/scenarios/" + (firstLeads ? 1 : 0) + "/runs")).remove(2);
+          ((ArrayNode) json.at("/scenarios/" + (firstLeads ? 0 : 1) + "/runs/2/findings"))
+              .addObject()
+              .put("code", "PROBE_LATENCY")
+              .put("message", "slow reads");
+        });
+
+    resume(original).endsWith(ExitCode.OK);
+    Path resumed = latest();
+    resume(resumed, "--runs", "4").endsWith(ExitCode.OK);
+
+    List<ResumedStop> stops = ResultStore.load(latest()).profile().stops();
+    assertThat(stops)
+        .isEqualTo(ResultStore.load(resumed).profile().stops())
+        .extracting(ResumedStop::result, ResumedStop::run, ResumedStop::keptRuns)
+        .containsExactly(tuple(ResultStore.load(original).id(), 3, 2));
+    assertThat(ResultStore.loadSummary(latest()).profile().stops()).hasSize(1);
+    CliRun.runBare("report", latest().toString(), "--slo", "mean<60s")
+        .endsWith(ExitCode.INCONCLUSIVE);
+    CliRun.runBare("gate", latest().toString(), "--baseline", measure().toString())
+        .endsWith(ExitCode.INVALID);
   }
 
   @Test

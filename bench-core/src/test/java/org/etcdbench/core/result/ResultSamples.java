@@ -32,6 +32,7 @@ public final class ResultSamples {
       new Finding(Finding.Code.SHARED_HOST, "All members share one host.");
 
   private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
+  private static final String LOCAL = "local: 3, 7 members";
   private static final double NS_PER_MS = 1e6;
 
   /** Share of a latency that every request takes; the rest is exponentially distributed. */
@@ -44,6 +45,7 @@ public final class ResultSamples {
   private final List<ScenarioResult> rows = new ArrayList<>();
   private BenchResult.Status status = BenchResult.Status.COMPLETE;
   private Environment environment = environment("3.6.4");
+  private List<ResumedStop> stops = List.of();
   private int position;
 
   /** Returns a one-client put test with a 1 s warm-up and three 1500 ms iterations. */
@@ -95,6 +97,12 @@ public final class ResultSamples {
   /** Overrides the default sample environment. */
   public ResultSamples environment(Environment environment) {
     this.environment = environment;
+    return this;
+  }
+
+  /** Makes this the result of resuming after these stops. */
+  public ResultSamples resumedAfter(List<ResumedStop> earlier) {
+    stops = earlier;
     return this;
   }
 
@@ -187,7 +195,8 @@ public final class ResultSamples {
         status,
         START,
         START.plusSeconds(3600),
-        new BenchResult.ProfileSource("quick", "name: quick\n", List.of("runs=3")),
+        new BenchResult.ProfileSource(
+            "quick", "name: quick\n", List.of("runs=3"), null, null, null, null, null, stops),
         environment,
         rows);
   }
@@ -230,22 +239,27 @@ public final class ResultSamples {
         settings);
   }
 
+  /** Returns the sample environment with members that were already running. */
+  public static Environment ofExistingCluster() {
+    return environment("existing members at http://etcd-1.example.org:2379", "3.6.4", "", null);
+  }
+
   /** Returns the sample environment with these CPUs for its members. */
   public static Environment withMemberCpus(MemberCpus cpus) {
-    return environment("3.6.4", "", cpus);
+    return environment(LOCAL, "3.6.4", "", cpus);
   }
 
   private static Environment environment(String etcdVersion, String driverDetail) {
-    return environment(etcdVersion, driverDetail, null);
+    return environment(LOCAL, etcdVersion, driverDetail, null);
   }
 
   private static Environment environment(
-      String etcdVersion, String driverDetail, @Nullable MemberCpus cpus) {
+      String cluster, String etcdVersion, String driverDetail, @Nullable MemberCpus cpus) {
     return new Environment(
         "0.1.0",
         "lean",
         driverDetail,
-        "local: 3, 7 members",
+        cluster,
         etcdVersion,
         "etcd on the PATH",
         "Linux",

@@ -3,6 +3,7 @@ package org.etcdbench.core.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.observe.metrics.FactsFromMetrics;
 import org.etcdbench.core.observe.probe.LatencyLimit;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
@@ -49,6 +51,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks the load on an existing cluster, and the rules that stop it. */
 @SystemTest
@@ -126,6 +130,14 @@ class ExistingClusterLoadIT {
     return end.result().scenarios().get(0).runs().get(0);
   }
 
+  private static long leases(RawEtcd raw) {
+    try {
+      return raw.leases();
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
   private static boolean leads(Endpoint member) {
     try (RawEtcd raw = new RawEtcd(member)) {
       return raw.leads();
@@ -195,6 +207,32 @@ class ExistingClusterLoadIT {
       // the put that opens the window makes a revision too, and so does the deletion of all keys
       assertThat(raw.revision() - before).isEqualTo(shown + 2);
       assertThat(raw.count()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PUT", "LOCK"})
+  void deletesKeysAndLeasesBeforeItSavesAnInterruptedLoad(Operation operation) throws Exception {
+    try (RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
+      long leasesBefore = leases(raw);
+      List<Long> left = new ArrayList<>();
+      DuringTheLoad listener =
+          new DuringTheLoad(Executors.callable(Thread.currentThread()::interrupt)) {
+            @Override
+            public void iterationEnded(Scenario scenario, IterationResult iteration) {
+              left.add(raw.count());
+              left.add(leases(raw) - leasesBefore);
+            }
+          };
+      IterationLength length = new IterationLength.Time(Duration.ofSeconds(50));
+
+      Benchmark.End end =
+          run(scenario(operation, null, length), Duration.ZERO, 1, StopRules.NEVER, listener);
+
+      listener.requireDone();
+      assertThat(left).containsExactly(0L, 0L);
+      assertThat(end.result().status()).isEqualTo(BenchResult.Status.INTERRUPTED);
+      assertThat(onlyRun(end).ok().count()).isPositive();
     }
   }
 

@@ -47,6 +47,7 @@ class HeadlineRunsTest {
   private static final Plan PLAN = plan(test(3, 1), test(7, 1), test(3, 32), test(7, 32));
 
   private final List<FakeCluster> onOneCpu = new CopyOnWriteArrayList<>();
+  private boolean slowDisk;
 
   private static Scenario test(int members, int clients) {
     return Scenarios.put(members, Target.ALL, new ClosedLoad(1, clients), 0, 1, SHORT);
@@ -86,7 +87,7 @@ class HeadlineRunsTest {
   private Session session(MemberCpus cpus, RunListener listener) {
     return new Session(
         "test-id",
-        new Clusters(cpus, new CopyOnWriteArrayList<>(), onOneCpu),
+        new Clusters(cpus, new CopyOnWriteArrayList<>(), onOneCpu, slowDisk),
         "1.2.3",
         Time.SYSTEM,
         listener);
@@ -276,9 +277,21 @@ class HeadlineRunsTest {
   }
 
   @Test
+  void storesThatTheMembersOfExtraRunsDidNotSyncAndStaysComparable() {
+    BenchResult syncing = run(PLAN, UNAVAILABLE);
+    slowDisk = true;
+    BenchResult without = run(PLAN, UNAVAILABLE);
+
+    assertThat(syncing.environment().extraRunsWithoutSyncs()).isFalse();
+    assertThat(without.environment().extraRunsWithoutSyncs()).isTrue();
+    assertThat(run(PLAN.withoutSizeRuns(), QUOTA).environment().extraRunsWithoutSyncs()).isNull();
+    assertThat(Fingerprint.of(without)).isEqualTo(Fingerprint.of(syncing));
+  }
+
+  @Test
   void extraRunsSurviveSavingAndLoading(@TempDir Path folder) throws IOException {
     try (ResultStore store = ResultStore.create(folder, Time.SYSTEM.now(), "sizes")) {
-      Clusters clusters = new Clusters(UNAVAILABLE, new CopyOnWriteArrayList<>(), onOneCpu);
+      Clusters clusters = new Clusters(UNAVAILABLE, new CopyOnWriteArrayList<>(), onOneCpu, false);
       store.finish(
           new Benchmark(PLAN, store.id(), clusters, "1.2.3", Time.SYSTEM, new RunListener() {})
               .run()
@@ -291,7 +304,7 @@ class HeadlineRunsTest {
 
   /** Fake clusters, with a view for one CPU. */
   private record Clusters(
-      MemberCpus cpus, List<FakeCluster> opened, List<FakeCluster> openedOnOneCpu)
+      MemberCpus cpus, List<FakeCluster> opened, List<FakeCluster> openedOnOneCpu, boolean slowDisk)
       implements ClusterProvider {
 
     @Override
@@ -316,7 +329,12 @@ class HeadlineRunsTest {
 
     @Override
     public Optional<ClusterProvider> onOneCpu() {
-      return Optional.of(new Clusters(cpus, openedOnOneCpu, openedOnOneCpu));
+      return Optional.of(new Clusters(cpus, openedOnOneCpu, openedOnOneCpu, slowDisk));
+    }
+
+    @Override
+    public Optional<Boolean> oneCpuWithoutSyncs() {
+      return Optional.of(slowDisk);
     }
 
     @Override

@@ -5,14 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.etcdbench.core.profile.MemberNames;
+import org.etcdbench.core.profile.ProfileException;
+import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Cause;
 import org.etcdbench.core.result.Indicator;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.run.Plan;
+import org.etcdbench.core.run.internal.order.PlannedRuns;
 import org.etcdbench.core.scenario.ClosedLoad;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.text.BuiltInProfiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +99,22 @@ class SharedDiskTest {
 
     assertThat(headline.conclusion()).doesNotContain("expect");
     assertThat(headline.conditions()).noneMatch(text -> text.contains("disk"));
+  }
+
+  @Test
+  void anEstimateFromMembersThatDidNotSyncSaysSo() throws ProfileException {
+    Plan plan =
+        Profiles.parse(
+            "quick", BuiltInProfiles.text("quick").orElseThrow(), List.of(), MemberNames.ours());
+    BenchResult syncing =
+        SizeSamples.of(SizeSamples.QUOTA, PlannedRuns.of(plan, SizeSamples.QUOTA));
+    BenchResult without =
+        SizeSamples.withoutSyncsInExtraRuns(SizeSamples.QUOTA, syncing.scenarios());
+
+    assertThat(Summary.of(without).headline().conditions())
+        .anyMatch(text -> text.contains("did not sync"));
+    assertThat(Summary.of(syncing).headline().conditions())
+        .noneMatch(text -> text.contains("did not sync"));
   }
 
   @Test

@@ -68,11 +68,15 @@ final class SizeSamples {
   }
 
   static BenchResult of(MemberCpus cpus, List<ScenarioResult> rows) {
-    return of(environment(cpus, null), rows);
+    return of(environment(cpus, null, null), rows);
   }
 
   static BenchResult withSlowDisks(MemberCpus cpus, List<ScenarioResult> rows) {
-    return of(environment(cpus, "sync-delay=m4-m7=28ms"), rows);
+    return of(environment(cpus, "sync-delay=m4-m7=28ms", null), rows);
+  }
+
+  static BenchResult withoutSyncsInExtraRuns(MemberCpus cpus, List<ScenarioResult> rows) {
+    return of(environment(cpus, null, true), rows);
   }
 
   private static BenchResult of(Environment environment, List<ScenarioResult> rows) {
@@ -195,7 +199,8 @@ final class SizeSamples {
         Map.of("process_cpu_seconds_total", new MetricReading.Counter(cpus)));
   }
 
-  private static Environment environment(MemberCpus cpus, @Nullable String whatIf) {
+  private static Environment environment(
+      MemberCpus cpus, @Nullable String whatIf, @Nullable Boolean withoutSyncs) {
     Environment usual = ResultSamples.environment("3.6.4");
     return new Environment(
         usual.toolVersion(),
@@ -219,6 +224,8 @@ final class SizeSamples {
         null,
         null,
         null,
-        whatIf);
+        whatIf,
+        null,
+        withoutSyncs);
   }
 }

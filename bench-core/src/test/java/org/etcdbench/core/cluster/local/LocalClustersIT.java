@@ -91,6 +91,22 @@ class LocalClustersIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @EnabledOnOs(OS.LINUX)
+  void membersOnOneCpuSyncAsInAnEarlierResult(boolean withoutSyncs) throws Exception {
+    try (LocalClusters clusters =
+        LocalClusters.prepare(EtcdForTests.syncing(EtcdForTests.any(), workRoot), Time.SYSTEM)) {
+      clusters.setOneCpuWithoutSyncs(withoutSyncs);
+      try (Cluster one = clusters.onOneCpu().orElseThrow().open(1, "one")) {
+        String pid = one.processIds().values().iterator().next().toString();
+
+        assertThat(Files.readString(Path.of("/proc", pid, "environ")).contains("UNSAFE_NO_FSYNC"))
+            .isEqualTo(withoutSyncs);
+      }
+    }
+  }
+
   private static void requireStatuses(Cluster cluster, List<String> names) throws Exception {
     List<MemberStatus> statuses = cluster.control().statuses();
     assertThat(statuses).extracting(MemberStatus::name).isEqualTo(names);

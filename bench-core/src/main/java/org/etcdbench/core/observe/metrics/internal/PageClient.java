@@ -133,10 +133,20 @@ public final class PageClient {
       // Remote members only: compression costs the member more CPU than rendering the page.
       http.setRequestProperty("Accept-Encoding", "gzip");
     }
-    int status = http.getResponseCode();
+    int status = status(http);
     String encoding = http.getContentEncoding();
     byte[] body = body(http, status, startedNs);
     return new Response(time.nanoTime(), status, encoding == null ? "identity" : encoding, body);
+  }
+
+  private static int status(HttpURLConnection http) throws IOException {
+    try {
+      return http.getResponseCode();
+    } catch (IOException e) {
+      // the JDK leaves the socket open if a handshake times out
+      http.disconnect();
+      throw e;
+    }
   }
 
   /** Reads the whole body within the timeout, so that the connection can be reused. */

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.LongPredicate;
@@ -47,9 +46,7 @@ import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.load.ActiveLoad;
 import org.etcdbench.core.run.internal.load.DriverOpener;
 import org.etcdbench.core.run.internal.load.Elections;
-import org.etcdbench.core.run.internal.load.LoadSeries;
 import org.etcdbench.core.run.internal.load.Pinning;
-import org.etcdbench.core.run.internal.load.WatchCreations;
 import org.etcdbench.core.run.internal.prefill.PrefillStoppedException;
 import org.etcdbench.core.run.internal.scenario.IterationSequence.Step;
 import org.etcdbench.core.scenario.DriverKind;
@@ -97,9 +94,7 @@ final class ScenarioRun {
   private final ClusterFindings clusterFindings;
   private final RunObservation observation;
   private final StopRules stopRules;
-  private final List<IterationResult> iterations = new ArrayList<>();
-  private final List<Scenario> parts;
-  private final List<List<IterationResult>> ofParts = new ArrayList<>();
+  private final RunIterations iterations;
   private final List<Finding> findings = new ArrayList<>();
 
   private final long createdNs;
@@ -158,8 +153,6 @@ final class ScenarioRun {
     this.driver = driver;
     this.scenario = scenario;
     this.run = run;
-    this.parts = scenario.parts();
-    parts.forEach(part -> ofParts.add(new ArrayList<>()));
     this.workload = new Workload(scenario, cluster.keyPrefix(), team.share());
 
     this.clusterFindings = new ClusterFindings(cluster);
@@ -167,6 +160,7 @@ final class ScenarioRun {
     this.stopRules = stopRules;
     this.spill = spill;
     this.series = new RunSeries(spill);
+    this.iterations = new RunIterations(scenario, run, listener, series, findings::add);
     this.savePoints = new SavePoints(time);
   }
 
@@ -197,10 +191,10 @@ final class ScenarioRun {
     if (slowAlready.isEmpty()) {
       prefillAndMeasure(held, guards, context);
     }
-    SpaceFindings.of(iterations).ifPresent(findings::add);
+    SpaceFindings.of(iterations.whole()).ifPresent(findings::add);
     findings.addAll(observation.findings(findings));
     listener.observed(scenario, run, series.finish(observation.lastPoints()));
-    ClusterSnapshot after = edges.after(iterations, findings);
+    ClusterSnapshot after = edges.after(iterations.whole(), findings);
     if (findings.stream().noneMatch(finding -> finding.code() == Code.INTERRUPTED)) {
       observation.findLostHosts(after);
     } else {
@@ -211,7 +205,7 @@ final class ScenarioRun {
       findings.addAll(DatabaseChecks.compaction(before, cluster.managed()));
     }
     // another port would not remove the driver's own work
-    if (observed != null && DriverOverhead.of(scenario, iterations).isEmpty()) {
+    if (observed != null && DriverOverhead.of(scenario, iterations.whole()).isEmpty()) {
       EndpointChecks.sharedTlsPort(
               after.members(),
               url -> HttpProbe.servesHttp(url, observed.members(), cluster.access(), time),
@@ -220,8 +214,10 @@ final class ScenarioRun {
     }
     List<CompactionStart> starts = compactions.with(observation.compactions());
     return new MeasuredRun(
-            result(startedAt, before, after, iterations, observed).by(team.results()),
-            ofParts.stream().map(part -> result(startedAt, before, after, part, null)).toList())
+            result(startedAt, before, after, iterations.whole(), observed).by(team.results()),
+            iterations.parts().stream()
+                .map(part -> result(startedAt, before, after, part, null))
+                .toList())
         .each(one -> Disturbances.withCompactions(one, starts));
   }
 
@@ -278,9 +274,9 @@ final class ScenarioRun {
                 Stream.concat(ended.stream(), more.stream()).toList(),
                 null);
     return new MeasuredRun(
-            row.apply(iterations, running.whole()).by(team.results()),
-            IntStream.range(0, parts.size())
-                .mapToObj(i -> row.apply(ofParts.get(i), running.part(i)))
+            row.apply(iterations.whole(), running.whole()).by(team.results()),
+            IntStream.range(0, iterations.parts().size())
+                .mapToObj(i -> row.apply(iterations.parts().get(i), running.part(i)))
                 .toList())
         .with(NOT_FINISHED);
   }
@@ -289,7 +285,7 @@ final class ScenarioRun {
   private void save(ProvisionalIterations running, List<ReleasedWindow> measured) {
     List<SeriesPoint> points = series.release(observation.takePoints(), running.add(measured));
     if (!running.whole().isEmpty()
-        || iterations.stream().anyMatch(one -> one.kind() == Kind.MEASUREMENT)) {
+        || iterations.whole().stream().anyMatch(one -> one.kind() == Kind.MEASUREMENT)) {
       unfinished.save(running, points);
     }
   }
@@ -315,7 +311,7 @@ final class ScenarioRun {
       connect(load, leadership, guards);
       iterateAll(leadership, load, monitor);
       end(open, load, monitor);
-      findings.addAll(clusterFindings.silences(monitor.watch(), iterations));
+      findings.addAll(clusterFindings.silences(monitor.watch(), iterations.whole()));
     }
   }
 
@@ -362,7 +358,7 @@ final class ScenarioRun {
     }
     try {
       warmConnections(load);
-      load.startWatchers(cluster.control()).ifPresent(this::recordCreations);
+      load.startWatchers(cluster.control()).ifPresent(iterations::addCreations);
       load.startApiServers(cluster);
       load.startCompactions(cluster);
       for (Optional<Step> step = steps.next(); step.isPresent(); step = steps.next()) {
@@ -402,7 +398,7 @@ final class ScenarioRun {
       findings.addAll(steps.findings());
       findings.addAll(load.findings());
       Optional.ofNullable(scenario.compaction())
-          .flatMap(settings -> compactions.finding(settings, iterations))
+          .flatMap(settings -> compactions.finding(settings, iterations.whole()))
           .ifPresent(findings::add);
       findings.addAll(team.findings());
     }
@@ -484,25 +480,15 @@ final class ScenarioRun {
     }
     compactions = new Compactions(load.compactions());
     LoopResult last =
-        saving.run(results.stream().anyMatch(LoopResult::interrupted), () -> record(step, results));
+        saving.run(
+            results.stream().anyMatch(LoopResult::interrupted),
+            () -> iterations.add(step, results, compactions, usesSeveralMembers()));
     if (step.kind() == Kind.MEASUREMENT) {
       clusterFindings
           .leaderChange(step.index(), before, watch, changesBefore)
           .ifPresent(findings::add);
     }
     return last;
-  }
-
-  /** Records the windows of an iteration, and returns the last. A warm-up has only one. */
-  private LoopResult record(Step step, List<LoopResult> results) {
-    if (step.kind() == Kind.WARMUP) {
-      recordIteration(step.kind(), step.index(), SteadyPart.whole(results.get(0)));
-      return results.get(0);
-    }
-    for (int i = 0; i < results.size(); i++) {
-      recordIteration(step.kind(), step.index() + i, steadyPart(step.index() + i, results.get(i)));
-    }
-    return results.get(results.size() - 1);
   }
 
   private ProvisionalIterations provisional(int firstIndex) {
@@ -512,63 +498,6 @@ final class ScenarioRun {
   private void release(ActiveLoad load, ProvisionalIterations running, boolean complete) {
     List<ReleasedWindow> released = load.release(spill);
     save(running, complete ? released : List.of());
-  }
-
-  /** Trims an unsteady start, except for phased loads, mass lease expiry and stopped loads. */
-  private SteadyPart steadyPart(int index, LoopResult result) {
-    boolean even = scenario.phases().isEmpty() && !scenario.operation().endsLeasesAtOnce();
-    boolean asked = even && result.stopped().isEmpty();
-    return IterationSequence.rule(scenario)
-        .filter(rule -> asked)
-        .map(rule -> SteadyPart.of(result, index, rule))
-        .orElseGet(() -> SteadyPart.whole(result));
-  }
-
-  private void recordIteration(Kind kind, int index, SteadyPart part) {
-    LoopResult result = part.result();
-    part.unsteady().ifPresent(findings::add);
-    LoopResult.Part all = new LoopResult.Part(result.recording(), result.generator(), null);
-    IterationResult iteration = iteration(kind, index, part, all);
-    iterations.add(iteration);
-    listener.iterationEnded(scenario, iteration);
-    if (kind == Kind.MEASUREMENT) {
-      series.measured(
-          compactions.markedIn(
-              LoadSeries.of(iteration, result.recording().intervals()), iteration));
-      listener.intervals(scenario, run, iteration, result.recording().intervals());
-    }
-    for (int i = 0; i < result.parts().size(); i++) {
-      LoopResult.Part one = result.parts().get(i);
-      IterationResult ofPart = iteration(kind, index, part, one);
-      ofParts.get(i).add(ofPart);
-      if (kind == Kind.MEASUREMENT) {
-        listener.intervals(parts.get(i), run, ofPart, one.recording().intervals());
-      }
-    }
-  }
-
-  /** Watch creations have the last row, which no loop fills. */
-  private void recordCreations(WatchCreations creations) {
-    int last = parts.size() - 1;
-    ofParts.get(last).add(creations.iteration());
-    listener.intervals(parts.get(last), run, creations.iteration(), creations.intervals());
-  }
-
-  private IterationResult iteration(Kind kind, int index, SteadyPart steady, LoopResult.Part part) {
-    long windowNs = Objects.requireNonNullElse(part.windowNs(), steady.result().windowNs());
-    return new IterationResult(
-        kind,
-        index,
-        steady.result().startedAt(),
-        windowNs,
-        part.recording().outcomes(),
-        part.recording().errorTexts(),
-        steady.trimmedNs(),
-        part.generator(),
-        kind == Kind.MEASUREMENT && ThroughputSlices.applyTo(scenario)
-            ? ThroughputSlices.okPerSec(part.recording().intervals(), steady.result().windowNs())
-            : null,
-        kind == Kind.MEASUREMENT && usesSeveralMembers() ? part.recording().okByMember() : null);
   }
 
   /** Custom code may ignore the member that its connection stands for. */
