@@ -17,11 +17,18 @@ record SharedDisk(MachineEffects effects) {
   /** Syncs on a disk that is not contended differ by less than this factor. */
   private static final double CLEARLY_SLOWER = 1.25;
 
+  /** One paragraph on what a slow disk means for the estimate; empty if the disk is not slow. */
+  Optional<String> aboutEstimate(List<KeyFigure> figures) {
+    return Stream.of(limitsEstimate(figures), skippedSyncs(figures))
+        .flatMap(Optional::stream)
+        .reduce((first, second) -> first + " " + second);
+  }
+
   /**
    * Judges by the first estimate of writes. That is the one to the leader, in which a quota does
    * not prolong the followers' syncs.
    */
-  Optional<String> limitsEstimate(List<KeyFigure> figures) {
+  private Optional<String> limitsEstimate(List<KeyFigure> figures) {
     return figures.stream()
         .map(KeyFigure::source)
         .filter(one -> one.modeled() && one.row().result().scenario().writes())
@@ -37,7 +44,7 @@ record SharedDisk(MachineEffects effects) {
   }
 
   /** Reads do not sync, so only an estimate of writes is affected. */
-  Optional<String> skippedSyncs(List<KeyFigure> figures) {
+  private Optional<String> skippedSyncs(List<KeyFigure> figures) {
     return figures.stream()
         .map(KeyFigure::source)
         .filter(one -> one.method() == CpuTimeMethod.ONE_CPU)
@@ -46,7 +53,7 @@ record SharedDisk(MachineEffects effects) {
         .findFirst()
         .map(
             one ->
-                "The members behind the estimate did not sync, because this disk is slow. Syncs can move it by over 10 points.");
+                "The members behind the estimate did not sync, which can move it by over 10 points.");
   }
 
   /** For the first measured figure that mostly shows the members waiting for their disk. */

@@ -25,11 +25,7 @@ record SizeConditions(Comparison comparison, MachineEffects effects, List<KeyFig
             comparison.values().stream().map(Integer::valueOf).toList());
     SharedDisk disk = new SharedDisk(effects);
     return Stream.of(
-            assumption(disk),
-            disk.skippedSyncs(figures),
-            disk.limitsEstimate(figures),
-            disk.distortsMeasurement(figures),
-            link)
+            assumption(disk), disk.aboutEstimate(figures), disk.distortsMeasurement(figures), link)
         .flatMap(Optional::stream)
         .toList();
   }
