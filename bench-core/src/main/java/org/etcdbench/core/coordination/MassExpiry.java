@@ -267,11 +267,13 @@ public final class MassExpiry implements AutoCloseable {
     return unreported.get();
   }
 
-  /** Revokes the remaining leases. */
+  /** Revokes the remaining leases, which then count neither as expired nor as failed. */
   @Override
   public void close() {
-    LongStream leases = held.values().stream().mapToLong(lease -> lease.id);
-    cleanup.await(Revocation.of(coordinator, leases));
+    long[] leases = held.values().stream().mapToLong(lease -> lease.id).toArray();
+    // the watch reports a revoked lease just like one that expired early
+    held.clear();
+    cleanup.await(Revocation.of(coordinator, LongStream.of(leases)));
     renewers.forEach(Coordinator::close);
   }
 }

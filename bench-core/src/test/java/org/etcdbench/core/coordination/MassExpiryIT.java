@@ -182,25 +182,26 @@ class MassExpiryIT {
   }
 
   @Test
-  void revokesUnexpiredLeases() throws Exception {
+  void revokesUnexpiredLeasesWithoutReportingThem() throws Exception {
+    Expirations seen = new Expirations();
+    BrokenPromises broken = new BrokenPromises();
     try (RawEtcd raw = new RawEtcd(leader);
         Driver driver = Drivers.open(DriverKind.LEAN, new DriverSettings(Duration.ofSeconds(10)));
         Connection connection = driver.connect(leader)) {
       long before = raw.leases();
       try (MassExpiry expiry =
           new MassExpiry(
-              connection.coordinator(),
-              Duration.ofHours(1),
-              "/kept/",
-              new Expirations(),
-              new BrokenPromises(),
-              Time.SYSTEM)) {
+              connection.coordinator(), Duration.ofHours(1), "/kept/", seen, broken, Time.SYSTEM)) {
         expiry.holdMore(50);
+        expiry.letGo();
         assertThat(raw.under("/kept/")).hasSize(50);
       }
 
       assertThat(raw.leases()).isEqualTo(before);
       assertThat(raw.under("/kept/")).isEmpty();
     }
+    assertThat(broken.sentence()).isEmpty();
+    assertThat(seen.lateNs).isEmpty();
+    assertThat(seen.failures).isEmpty();
   }
 }
