@@ -59,6 +59,8 @@ sealed interface Column {
     VERDICT,
     /** Whether a CPU quota added to the latencies, in a table that etcd-bench wrote. */
     LATENCY_THROTTLED,
+    /** The stops to protect other clients that were resumed, in a table that etcd-bench wrote. */
+    RESUMED_STOPS,
     ETCD_VERSION,
     /** The label of the column that held the row's figures; see {@link VariantColumns}. */
     FORMER_HEADING,

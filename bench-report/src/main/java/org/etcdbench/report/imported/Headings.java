@@ -68,6 +68,7 @@ final class Headings {
     put(Column.Plain.VERDICT, "verdict");
     put(Column.Plain.FORMER_HEADING, VariantColumns.HEADING);
     put(Column.Plain.LATENCY_THROTTLED, "latency throttled");
+    put(Column.Plain.RESUMED_STOPS, "resumed stops");
     put(Column.Plain.ETCD_VERSION, "etcd version", "version", "etcd", "etcd版本", "版本");
   }
 

@@ -232,6 +232,7 @@ final class RowCells {
           draft.add(new Finding(Finding.Code.THROTTLED_LATENCY, "reported in the imported table"));
         }
       }
+      case RESUMED_STOPS -> resumedStops(text, draft);
       case FORMER_HEADING -> describe(Description.ofCell(text), draft);
       case IGNORED, UNREAD -> {}
     }
@@ -261,6 +262,17 @@ final class RowCells {
     long runs = cells.whole(text, Kind.COUNT);
     if (runs > 0) {
       draft.figures().runs(Math.toIntExact(runs));
+    }
+  }
+
+  /** The table lacks the stopped run, which may have been the slowest. */
+  private void resumedStops(String text, RowDraft draft) {
+    if (cells.whole(text, Kind.COUNT) > 0) {
+      draft.add(
+          new Finding(
+              Finding.Code.PROBE_LATENCY,
+              "the test was resumed after a stop to protect other clients, so its figures may be"
+                  + " too good"));
     }
   }
 

@@ -201,6 +201,16 @@ class TableImportTest {
     assertThat(csv(reimported(again))).isEqualTo(again);
   }
 
+  @Test
+  void aRowOfOurOwnTableIsInvalidAfterAResumedStop() throws Exception {
+    String ours = csv(ResultSamples.twoSizes()).replaceFirst(",0\n", ",1\n");
+
+    List<ScenarioResult> rows = reimported(ours).scenarios();
+
+    assertThat(Fixtures.codes(rows.get(0))).containsExactly(Finding.Code.PROBE_LATENCY);
+    assertThat(rows).filteredOn(row -> !row.verdict().valid()).hasSize(1);
+  }
+
   private static BenchResult reimported(String csv) throws ImportException {
     return ImportedResult.of(
         "id",
