@@ -34,6 +34,7 @@ import org.etcdbench.core.scenario.ShortestLease;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.WhatIf;
 import org.etcdbench.core.scenario.internal.setting.Values;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the top level of a profile's tree. */
 final class PlanReader {
@@ -94,19 +95,8 @@ final class PlanReader {
     WhatIfReader.check(top, whatIf, scenarios, delay, args);
     checkDrivers(scenarios, security, !version.isEmpty() || !args.isEmpty() || !env.isEmpty());
     problems.throwIfAny();
-    // Redact secrets, because the profile text and overrides are saved in the result.
-    List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
     return new Plan(
-        new ProfileSource(
-            name,
-            Secrets.UNKNOWN.hidden(text),
-            given,
-            slo,
-            events,
-            goal.orElse(null),
-            null,
-            null,
-            null),
+        source(name, text, overrides, slo, events, goal.orElse(null)),
         scenarios,
         runs,
         version,
@@ -124,6 +114,19 @@ final class PlanReader {
         env,
         sizeRuns.orElse(null),
         null);
+  }
+
+  /** Redacts secrets, because the profile's text and overrides are saved in the result. */
+  private static ProfileSource source(
+      String name,
+      String text,
+      List<ProfileOverride> overrides,
+      List<Slo> slo,
+      List<String> events,
+      @Nullable RunGoal goal) {
+    List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
+    return new ProfileSource(
+        name, Secrets.UNKNOWN.hidden(text), given, slo, events, goal, null, null, null);
   }
 
   private FreshMembers freshMembers() {

@@ -155,7 +155,7 @@ public class ReportFormatsTest {
     String columns = Resources.read("two-sizes-results.csv").lines().findFirst().orElseThrow();
 
     assertThat(columns.split(",", -1))
-        .hasSize(51)
+        .hasSize(52)
         .allSatisfy(column -> assertThat(reference).contains("`" + column + "`"));
     assertThat(Metrics.all())
         .allSatisfy(metric -> assertThat(reference).contains("`" + metric.name() + "`"));

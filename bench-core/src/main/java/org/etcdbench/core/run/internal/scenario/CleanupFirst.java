@@ -2,6 +2,7 @@ package org.etcdbench.core.run.internal.scenario;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
@@ -59,7 +60,7 @@ final class CleanupFirst implements Saving {
       } catch (InterruptedException e) {
         cleanUp();
         Thread.currentThread().interrupt();
-        return Uninterruptibles.getUninterruptibly(task);
+        return Objects.requireNonNull(Uninterruptibles.getUninterruptibly(task));
       }
     } catch (ExecutionException e) {
       Throwables.throwIfUnchecked(e.getCause() == null ? e : e.getCause());
