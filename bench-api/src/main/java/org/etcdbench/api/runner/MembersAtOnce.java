@@ -11,7 +11,7 @@ import org.etcdbench.core.scenario.WhatIf;
  * Counts the local members that run during a test. The exact number depends on the CPU limits that
  * turn out to be available, so there are two bounds.
  *
- * @param demand that of the job, which takes a pass over all tests to find
+ * @param demand the job's CPU demand, kept here because computing it visits every test
  * @param variants the number of compared configurations, including this job's
  * @param cpus the CPUs of this machine
  * @param alone whether this is the only worker
