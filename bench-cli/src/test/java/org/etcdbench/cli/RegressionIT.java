@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.api.runner.LocalEtcd;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Fingerprint;
+import org.etcdbench.core.result.PairSide;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.result.store.ResultStore;
+import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,14 +69,53 @@ class RegressionIT {
     assertThat(cpu.path("ratio").asDouble()).isGreaterThan(1.2);
   }
 
+  @Test
+  @QuickSystemTest
+  void eachSideRecordsItsPartnerAndItsBuildOutsideTheFingerprint() throws Exception {
+    Path etcd = LocalEtcd.ANY.find("", System.getenv(), line -> {}).path();
+    Path reference = wrapper("reference", etcd, "GitNotFound");
+    Path build = wrapper("build", etcd, "f20bbad");
+    Path results = directory.resolve("results");
+
+    CliRun run = run("--etcd", reference + "," + build, "--runs", "2");
+
+    assertThat(run.code()).as(run.err()).isNotIn(ExitCode.FAILED, ExitCode.USAGE);
+    BenchResult a = ResultStore.load(Repo.list(results).get(0));
+    BenchResult b = ResultStore.load(Repo.list(results).get(1));
+    String checksum = Hashing.sha256().hashBytes(Files.readAllBytes(reference)).toString();
+    assertThat(a.profile().pairSide()).contains(new PairSide(0, b.id(), checksum));
+    assertThat(b.profile().pairSide()).contains(new PairSide(1, a.id(), null));
+    assertThat(a.environment().etcdCommit()).isEmpty();
+    assertThat(b.environment().etcdCommit()).contains("f20bbad");
+    assertThat(Fingerprint.of(a).mismatches(Fingerprint.of(b))).isEmpty();
+  }
+
+  private Path wrapper(String name, Path etcd, String gitSha) throws IOException {
+    Path script =
+        Files.writeString(
+            directory.resolve(name),
+            """
+            #!/bin/sh
+            [ "$1" = --version ] || exec '%1$s' "$@"
+            '%1$s' "$@" | sed 's/^Git SHA: .*/Git SHA: %2$s/'
+            """
+                .formatted(etcd, gitSha));
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    return script;
+  }
+
   private CliRun compare(String variable, String... options) throws IOException {
+    return run(
+        Stream.concat(Stream.of("--against", "etcd.env." + variable), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private CliRun run(String... options) throws IOException {
     Path profile = Files.writeString(directory.resolve("pair.yaml"), PROFILE);
     Stream<String> command =
         Stream.of(
             "run",
             profile.toString(),
-            "--against",
-            "etcd.env." + variable,
             "--out",
             directory.resolve("results").toString(),
             "--work-dir",

@@ -89,7 +89,8 @@ record BaselineSearch(
     if (results.isEmpty()) {
       return Optional.empty();
     }
-    boolean enough = spreadGiven || results.size() >= StartSpread.LEAST_RESULTS;
+    boolean enough =
+        spreadGiven || results.size() >= StartSpread.LEAST_RESULTS || isPartner(results);
     List<BenchResult> others =
         enough
             ? List.of()
@@ -104,6 +105,17 @@ record BaselineSearch(
             results.stream().map(one -> EarlierImports.withTargetsOf(result, one)).toList(),
             others,
             List.of()));
+  }
+
+  /** The sides of a pair are compared by their runs, so a long history need not be read. */
+  private boolean isPartner(List<BenchResult> baseline) {
+    List<String> ids = baseline.stream().map(BenchResult::id).toList();
+    return result
+            .profile()
+            .pairSide()
+            .filter(side -> ids.equals(List.of(side.partner())))
+            .isPresent()
+        && result.scenarios().stream().allMatch(row -> row.runCount() > 1);
   }
 
   private Optional<GateBaseline> ofFolder(Path folder) {

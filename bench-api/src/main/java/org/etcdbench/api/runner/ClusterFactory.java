@@ -211,6 +211,21 @@ final class ClusterFactory {
     return found;
   }
 
+  /**
+   * The file that a job's members run; empty if it is not on this machine. Hosts may get another
+   * build of the same version, unless the user named the file.
+   */
+  Optional<EtcdBinary> ownBinary(Job job, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    Optional<LocalEtcd> etcd =
+        LocalEtcd.of(job.site())
+            .filter(
+                one -> job.site() instanceof Site.Local || one.chosenByPath(options.environment()));
+    return etcd.isEmpty() || job.plan().drivers().contains(DriverKind.LOOPBACK)
+        ? Optional.empty()
+        : Optional.of(binary(etcd.get(), job.plan(), listener::progress));
+  }
+
   /** The binary that an upgrade event installs, whatever binary the members start with. */
   EtcdBinary upgradeTarget(String version, Consumer<String> progress)
       throws ClusterException, InterruptedException {

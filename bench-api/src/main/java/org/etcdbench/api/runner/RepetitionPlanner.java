@@ -202,6 +202,7 @@ final class RepetitionPlanner {
         asked.goal().orElse(null),
         resumes,
         source.invocation(),
-        asked.resumed().map(resumed -> resumed.stops(bounds.before())).orElse(null));
+        asked.resumed().map(resumed -> resumed.stops(bounds.before())).orElse(null),
+        null);
   }
 }

@@ -34,6 +34,7 @@ final class ResultDestination implements Closeable {
   private final Optional<ResultStore> store;
   private final RunOptions options;
   private Optional<ResultCheckpointer> checkpointer = Optional.empty();
+  private Provenance provenance = Provenance.UNKNOWN;
 
   private ResultDestination(
       String id, Path directory, Optional<ResultStore> store, RunOptions options) {
@@ -86,11 +87,18 @@ final class ResultDestination implements Closeable {
     }
   }
 
+  /** Sets what the saved result says about its build and its partner. */
+  void setProvenance(Provenance provenance) {
+    this.provenance = provenance;
+  }
+
+  private BenchResult described(BenchResult result) {
+    return provenance.addTo(options.withInvocation(result));
+  }
+
   RunListener checkpointer(Consumer<String> warnings) {
     checkpointer =
-        store.map(
-            open ->
-                new ResultCheckpointer(open, warnings, options.time(), options::withInvocation));
+        store.map(open -> new ResultCheckpointer(open, warnings, options.time(), this::described));
     return checkpointer.isPresent() ? checkpointer.get() : new RunListener() {};
   }
 
@@ -103,7 +111,7 @@ final class ResultDestination implements Closeable {
             .reduce((first, next) -> first + "; " + next);
     return checkpointer
         .flatMap(ResultCheckpointer::latest)
-        .map(soFar -> notSaved(options.withInvocation(failed(soFar)), cleanupFailures, cause));
+        .map(soFar -> notSaved(described(failed(soFar)), cleanupFailures, cause));
   }
 
   private static BenchResult failed(BenchResult soFar) {
@@ -135,7 +143,7 @@ final class ResultDestination implements Closeable {
 
   /** Saves a result with its reports, and points {@code latest} to it. */
   RunOutcome save(Benchmark.End end, Consumer<String> warnings) {
-    BenchResult result = options.withInvocation(end.result());
+    BenchResult result = described(end.result());
     RunOutcome unsaved = new RunOutcome(result, end.failed(), Optional.empty(), List.of());
     if (store.isEmpty() || !unsaved.measured()) {
       return unsaved;
@@ -158,7 +166,7 @@ final class ResultDestination implements Closeable {
 
   /** Saves only what the parent of a forked repetition reads. */
   RunOutcome handToParent(Benchmark.End end) throws IOException {
-    store().finish(end.result());
+    store().finish(provenance.addTo(end.result()));
     return new RunOutcome(end.result(), end.failed(), Optional.of(directory), List.of());
   }
 

@@ -115,7 +115,7 @@ public final class Runner {
     boolean replaces =
         !(experiment instanceof Experiment.Capacity) && plan.source().script().isEmpty();
     List<String> notice = new ArrayList<>(new HostPlanner(hosts).notice(preview.expected()));
-    if (replaces && plan.maxReplacements() > 0) {
+    if (replaces && plan.maxReplacements() > 0 && plan.source().runGoal().isEmpty()) {
       Duration extra =
           preview.expected().multipliedBy(plan.maxReplacements()).dividedBy(plan.fullRepetitions());
       notice.add("Replacing spoiled runs can add up to " + (extra.toMinutes() + 1) + " min.");
@@ -231,6 +231,7 @@ public final class Runner {
     // closed in reverse order, because later providers borrow the CPU limits of the first
     try (Closer closer = Closer.create()) {
       List<Session> sessions = new ArrayList<>();
+      List<String> ids = destinations.stream().map(ResultDestination::id).toList();
       for (int i = 0; i < destinations.size(); i++) {
         ResultDestination to = destinations.get(i);
         Job job = planned.jobs().get(i);
@@ -239,6 +240,7 @@ public final class Runner {
                 RunListener.both(listener.runs(i), new PrefillNotice(listener::status)),
                 to.checkpointer(listener::warning));
         Session session = open(clusters, job, to, listener, closer);
+        to.setProvenance(Provenance.of(job, clusters.ownBinary(job, listener), ids, i, options));
         sessions.add(Sessions.reportingTo(session, runs).leading(crew));
         if (job.resumed().isPresent()) {
           Resumption resumed = job.resumed().get();

@@ -107,6 +107,8 @@ public record BenchResult(
    * @param invocation the command line; null for library runs and older results
    * @param resumedStops the protective stops of the results that this one continues, or null; see
    *     {@link #stops()}
+   * @param pair the result's place in a comparison; null if it was measured alone, and in older
+   *     results
    */
   public record ProfileSource(
       String name,
@@ -117,7 +119,8 @@ public record BenchResult(
       @Nullable RunGoal goal,
       @Nullable List<String> resumes,
       @Nullable Invocation invocation,
-      @Nullable List<ResumedStop> resumedStops) {
+      @Nullable List<ResumedStop> resumedStops,
+      @Nullable PairSide pair) {
     public ProfileSource {
       Objects.requireNonNull(name, "name is null");
       Objects.requireNonNull(text, "text is null");
@@ -127,6 +130,20 @@ public record BenchResult(
       resumes = resumes == null || resumes.isEmpty() ? null : List.copyOf(resumes);
       resumedStops =
           resumedStops == null || resumedStops.isEmpty() ? null : List.copyOf(resumedStops);
+    }
+
+    /** Creates a source without a partner. */
+    public ProfileSource(
+        String name,
+        String text,
+        List<String> overrides,
+        @Nullable List<Slo> slo,
+        @Nullable List<String> events,
+        @Nullable RunGoal goal,
+        @Nullable List<String> resumes,
+        @Nullable Invocation invocation,
+        @Nullable List<ResumedStop> resumedStops) {
+      this(name, text, overrides, slo, events, goal, resumes, invocation, resumedStops, null);
     }
 
     /** Creates a source that continues no stopped result. */
@@ -195,6 +212,11 @@ public record BenchResult(
       return resumedStops == null ? List.of() : resumedStops;
     }
 
+    /** The result's place in a comparison; empty if none is recorded. */
+    public Optional<PairSide> pairSide() {
+      return Optional.ofNullable(pair);
+    }
+
     /** Returns the user's service level objectives; may be empty. */
     public List<Slo> objectives() {
       return slo == null ? List.of() : slo;
@@ -208,22 +230,44 @@ public record BenchResult(
     if (!objectives.isEmpty()) {
       overrides.add("slo=" + String.join(",", objectives.stream().map(Slo::text).toList()));
     }
-    return with(overrides, objectives, profile.invocation());
+    return with(overrides, objectives, profile.invocation(), profile.pair());
   }
 
   /** Returns a copy that records the command line. */
   public BenchResult withInvocation(Invocation invocation) {
-    return with(profile.overrides(), profile.objectives(), invocation);
+    return with(profile.overrides(), profile.objectives(), invocation, profile.pair());
+  }
+
+  /** Returns a copy that records its place in a comparison. */
+  public BenchResult withPair(PairSide side) {
+    return with(profile.overrides(), profile.objectives(), profile.invocation(), side);
+  }
+
+  /** Returns a copy that records the commit from which etcd was built. */
+  public BenchResult withEtcdGitSha(String gitSha) {
+    return new BenchResult(
+        schemaVersion,
+        id,
+        status,
+        startedAt,
+        endedAt,
+        profile,
+        environment.withEtcdGitSha(gitSha),
+        scenarios,
+        capacities,
+        disturbance);
   }
 
   /** Returns this result's name among interleaved results, such as {@code 3.5.16}, if any. */
   public Optional<String> variant() {
+    return kind() == ResultKind.RUN && !imported() ? variant(id, profile) : Optional.empty();
+  }
+
+  static Optional<String> variant(String id, ProfileSource profile) {
     // A numeric suffix only makes the ID unique and is not a variant name.
     Matcher matcher =
         Pattern.compile("\\w+-" + Pattern.quote(profile.name()) + "-(?!\\d+$)(.+)").matcher(id);
-    return kind() == ResultKind.RUN && !imported() && matcher.matches()
-        ? Optional.of(matcher.group(1))
-        : Optional.empty();
+    return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
   /** Keeps only the first runs of each test. Everything else, including verdicts, is unchanged. */
@@ -260,7 +304,10 @@ public record BenchResult(
   }
 
   private BenchResult with(
-      List<String> overrides, List<Slo> objectives, @Nullable Invocation invocation) {
+      List<String> overrides,
+      List<Slo> objectives,
+      @Nullable Invocation invocation,
+      @Nullable PairSide pair) {
     return with(
         new ProfileSource(
             profile.name(),
@@ -271,7 +318,8 @@ public record BenchResult(
             profile.goal(),
             profile.resumes(),
             invocation,
-            profile.resumedStops()),
+            profile.resumedStops(),
+            pair),
         capacities,
         disturbance);
   }

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *     boringssl} or {@code jdk}; null if they used no TLS, and in older results
  * @param extraRunsWithoutSyncs whether etcd-bench turned off the syncs of the members of the extra
  *     runs on one CPU, because the disk was slow; null without such runs, and in older results
+ * @param etcdGitSha the commit that {@code etcd --version} states; null if it states none, if
+ *     etcd-bench did not choose a binary, and in older results
  */
 public record Environment(
     String toolVersion,
@@ -58,7 +60,62 @@ public record Environment(
     @Nullable HostSetup hosts,
     @Nullable String whatIf,
     @Nullable String tlsProvider,
-    @Nullable Boolean extraRunsWithoutSyncs) {
+    @Nullable Boolean extraRunsWithoutSyncs,
+    @Nullable String etcdGitSha) {
+
+  /** Creates an environment without etcd's commit. */
+  public Environment(
+      String toolVersion,
+      String driver,
+      String driverDetail,
+      String cluster,
+      String etcdVersion,
+      String etcdOrigin,
+      String osName,
+      String osVersion,
+      String arch,
+      String cpuModel,
+      int cpus,
+      long memoryBytes,
+      String jvm,
+      List<String> jvmArgs,
+      String dataFileSystem,
+      @Nullable Double cpuLimit,
+      @Nullable MemberCpus memberCpus,
+      @Nullable PeerDelayResult peerDelay,
+      @Nullable ClusterKind clusterKind,
+      @Nullable CpuTopology cpuTopology,
+      @Nullable HostSetup hosts,
+      @Nullable String whatIf,
+      @Nullable String tlsProvider,
+      @Nullable Boolean extraRunsWithoutSyncs) {
+    this(
+        toolVersion,
+        driver,
+        driverDetail,
+        cluster,
+        etcdVersion,
+        etcdOrigin,
+        osName,
+        osVersion,
+        arch,
+        cpuModel,
+        cpus,
+        memoryBytes,
+        jvm,
+        jvmArgs,
+        dataFileSystem,
+        cpuLimit,
+        memberCpus,
+        peerDelay,
+        clusterKind,
+        cpuTopology,
+        hosts,
+        whatIf,
+        tlsProvider,
+        extraRunsWithoutSyncs,
+        null);
+  }
 
   /** Creates an environment without extra runs on one CPU. */
   public Environment(
@@ -408,5 +465,39 @@ public record Environment(
   public Optional<String> usedTlsProvider() {
     return Optional.ofNullable(tlsProvider)
         .or(() -> kindOfCluster().filter(ClusterKind::tls).map(kind -> "jdk"));
+  }
+
+  /** The {@link #etcdGitSha}; empty if it is unknown. */
+  public Optional<String> etcdCommit() {
+    return Optional.ofNullable(etcdGitSha);
+  }
+
+  Environment withEtcdGitSha(String gitSha) {
+    return new Environment(
+        toolVersion,
+        driver,
+        driverDetail,
+        cluster,
+        etcdVersion,
+        etcdOrigin,
+        osName,
+        osVersion,
+        arch,
+        cpuModel,
+        cpus,
+        memoryBytes,
+        jvm,
+        jvmArgs,
+        dataFileSystem,
+        cpuLimit,
+        memberCpus,
+        peerDelay,
+        clusterKind,
+        cpuTopology,
+        hosts,
+        whatIf,
+        tlsProvider,
+        extraRunsWithoutSyncs,
+        gitSha);
   }
 }

@@ -3,6 +3,7 @@ package org.etcdbench.core.result;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param scenarios the scenarios in profile order, excluding imported rows
  * @param capacities capacity search results, or null; see {@link #searches()}
  * @param disturbance events applied under load, or null
+ * @param comparedRuns null unless the result {@linkplain #isSide is a side of a comparison}, and
+ *     its runs were read
  */
 public record ResultSummary(
     String id,
@@ -23,7 +26,8 @@ public record ResultSummary(
     Environment environment,
     List<ScenarioSummary> scenarios,
     @Nullable List<CapacityResult> capacities,
-    @Nullable DisturbResult disturbance) {
+    @Nullable DisturbResult disturbance,
+    @Nullable ComparedRuns comparedRuns) {
 
   public ResultSummary {
     Objects.requireNonNull(id, "id is null");
@@ -33,6 +37,19 @@ public record ResultSummary(
     Objects.requireNonNull(environment, "environment is null");
     scenarios = List.copyOf(scenarios);
     capacities = capacities == null || capacities.isEmpty() ? null : List.copyOf(capacities);
+  }
+
+  /** Creates a summary without the runs of a comparison. */
+  public ResultSummary(
+      String id,
+      Status status,
+      Instant startedAt,
+      ProfileSource profile,
+      Environment environment,
+      List<ScenarioSummary> scenarios,
+      @Nullable List<CapacityResult> capacities,
+      @Nullable DisturbResult disturbance) {
+    this(id, status, startedAt, profile, environment, scenarios, capacities, disturbance, null);
   }
 
   /** Creates a summary without a disturbance. */
@@ -60,18 +77,36 @@ public record ResultSummary(
 
   /** Summarizes a result, omitting imported rows. */
   public static ResultSummary of(BenchResult result) {
+    List<ScenarioResult> rows =
+        result.scenarios().stream().filter(row -> row.importedRow().isEmpty()).toList();
     return new ResultSummary(
         result.id(),
         result.status(),
         result.startedAt(),
         result.profile(),
         result.environment(),
-        result.scenarios().stream()
-            .filter(row -> row.importedRow().isEmpty())
-            .map(ScenarioSummary::of)
-            .toList(),
+        rows.stream().map(ScenarioSummary::of).toList(),
         result.searches(),
-        result.disturbance());
+        result.disturbance(),
+        !rows.isEmpty() && isSide(result.kind(), result.id(), result.profile())
+            ? ComparedRuns.of(result.endedAt(), rows)
+            : null);
+  }
+
+  /** Whether the result was measured together with another build or setting. */
+  public boolean isSide() {
+    return !scenarios.isEmpty() && isSide(kind(), id, profile);
+  }
+
+  /** A result without a recorded partner shows it only by the suffix of its ID. */
+  private static boolean isSide(ResultKind kind, String id, ProfileSource profile) {
+    return kind == ResultKind.RUN
+        && (profile.pairSide().isPresent() || BenchResult.variant(id, profile).isPresent());
+  }
+
+  /** The result's name among those that were measured together, such as {@code a}, if any. */
+  public Optional<String> variant() {
+    return isSide() ? BenchResult.variant(id, profile) : Optional.empty();
   }
 
   /** Returns the first ID in the chain of resumed results. Equal origins imply shared runs. */

@@ -164,6 +164,11 @@ public final class EtcdBinaries {
         NotFoundMessage.text(wanted, byDefault, reasons, cache.root(), cache.takesBinaries()));
   }
 
+  /** The commit from which a binary was built; empty if it does not state one. */
+  public Optional<String> gitSha(EtcdBinary etcd) throws InterruptedException {
+    return probe.gitSha(etcd.path());
+  }
+
   /** Why a binary does not accept these command-line arguments; empty if it does. */
   public Optional<String> rejection(EtcdBinary etcd, List<String> args)
       throws InterruptedException {

@@ -14,6 +14,9 @@ final class VersionProbe {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Pattern ANSWER = Pattern.compile("etcd Version: (\\S+)");
 
+  /** etcd's build script may append a word, as in {@code 1a2b3c4-FAILPOINTS}. */
+  private static final Pattern GIT_SHA = Pattern.compile("(?m)^Git SHA: ([0-9a-f]{4,64})\\b");
+
   private final Commands commands;
 
   VersionProbe(Commands commands) {
@@ -37,7 +40,7 @@ final class VersionProbe {
       throw new UnavailableException("is not executable");
     }
     Path file = executable.toAbsolutePath();
-    String answer = ask(file);
+    String answer = ask(file).firstLine();
     Matcher matcher = ANSWER.matcher(answer);
     if (!matcher.matches()) {
       throw new UnavailableException("is not an etcd binary: --version printed '" + answer + "'");
@@ -45,6 +48,19 @@ final class VersionProbe {
     return EtcdVersion.parse(matcher.group(1))
         .orElseThrow(
             () -> new UnavailableException("reports an invalid version: '" + answer + "'"));
+  }
+
+  /** Empty for a binary that was not built by etcd's script, or not from a Git checkout. */
+  Optional<String> gitSha(Path executable) throws InterruptedException {
+    try {
+      return GIT_SHA
+          .matcher(ask(executable).stdout())
+          .results()
+          .map(sha -> sha.group(1))
+          .findFirst();
+    } catch (UnavailableException e) {
+      return Optional.empty();
+    }
   }
 
   /** etcd parses all of its flags before it prints its version. */
@@ -60,10 +76,10 @@ final class VersionProbe {
     }
   }
 
-  private String ask(Path file) throws UnavailableException, InterruptedException {
+  private Commands.Output ask(Path file) throws UnavailableException, InterruptedException {
     Path directory = Path.of("/");
     try {
-      return commands.run(LIMIT, directory, List.of(file.toString(), "--version")).firstLine();
+      return commands.run(LIMIT, directory, List.of(file.toString(), "--version"));
     } catch (UnavailableException e) {
       throw new UnavailableException(
           "is not an etcd binary that runs on this machine: " + e.reason(), e);

@@ -22,6 +22,7 @@ import java.util.zip.CRC32;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.ComparedRuns;
 import org.etcdbench.core.result.DisturbResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
@@ -42,7 +43,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** The cache format version. Increment it when a summary gains a field. */
-  private static final int VERSION = 7;
+  private static final int VERSION = 8;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 
@@ -100,9 +101,16 @@ public final class Summaries {
         FastRunJsonReader.skimSummary(directory.resolve(ResultStore.RUN_JSON));
     ResultSummary summary =
         skimmed.isPresent() ? skimmed.get() : ResultStore.loadSummary(directory);
-    return summary.status() == Status.PARTIAL
-        ? summary
-        : decode(ByteBuffer.wrap(writeCache(directory, withCosts(directory, summary))));
+    if (summary.status() == Status.PARTIAL) {
+      return summary;
+    }
+    ResultSummary full = summary.isSide() ? fromRuns(directory) : withCosts(directory, summary);
+    return decode(ByteBuffer.wrap(writeCache(directory, full)));
+  }
+
+  /** A whole result needs much memory, so only one is loaded at a time. */
+  private static synchronized ResultSummary fromRuns(Path directory) throws IOException {
+    return ResultSummary.of(ResultStore.load(directory));
   }
 
   /** Derives members' costs from the runs if {@code run.json} does not state them. */
@@ -112,17 +120,14 @@ public final class Summaries {
         || summary.scenarios().stream().anyMatch(row -> row.recordedCosts().isPresent())) {
       return summary;
     }
-    // A whole result needs much memory, so only one is loaded at a time.
-    synchronized (Summaries.class) {
-      try {
-        ResultSummary derived = ResultSummary.of(ResultStore.load(directory));
-        return derived.scenarios().stream().anyMatch(row -> row.recordedCosts().isPresent())
-            ? derived
-            : summary;
-      } catch (IOException e) {
-        // The other figures do not need the runs.
-        return summary;
-      }
+    try {
+      ResultSummary derived = fromRuns(directory);
+      return derived.scenarios().stream().anyMatch(row -> row.recordedCosts().isPresent())
+          ? derived
+          : summary;
+    } catch (IOException e) {
+      // The other figures do not need the runs.
+      return summary;
     }
   }
 
@@ -176,26 +181,18 @@ public final class Summaries {
     DataOutputStream out = new DataOutputStream(bytes);
     put(out, summary.id().getBytes(StandardCharsets.UTF_8));
     putJson(out, summary.status());
-    Instant startedAt = summary.startedAt();
-    out.writeLong(startedAt.getEpochSecond());
-    out.writeInt(startedAt.getNano());
+    putInstant(out, summary.startedAt());
     putJson(out, summary.profile());
     putJson(out, summary.environment());
     out.writeInt(summary.scenarios().size());
     for (ScenarioSummary row : summary.scenarios()) {
       putJson(out, row.scenario());
-      out.writeDouble(row.successesPerSec());
-      out.writeLong(row.requests());
-      out.writeLong(row.errors());
-      putLatency(out, row.latency());
-      putLatency(out, row.service());
-      putLatency(out, row.startDelay());
       putJson(
           out,
           new Verdict(
               row.verdict().findings().stream().filter(Finding::invalidates).toList(),
               row.verdict().withheld()));
-      putCosts(out, row.memberCosts());
+      putFigures(out, row);
     }
     putJson(out, summary.searches());
     DisturbResult disturbance = summary.disturbance();
@@ -203,39 +200,90 @@ public final class Summaries {
     if (disturbance != null) {
       putJson(out, disturbance);
     }
+    putRuns(out, summary.comparedRuns());
     return bytes.toByteArray();
   }
 
-  private ResultSummary decode(ByteBuffer in) throws IOException {
-    return new ResultSummary(
-        StandardCharsets.UTF_8.decode(next(in)).toString(),
-        json(in, Status.class),
-        Instant.ofEpochSecond(in.getLong(), in.getInt()),
-        json(in, ProfileSource.class),
-        json(in, Environment.class),
-        rows(in),
-        List.of(json(in, CapacityResult[].class)),
-        in.get() == 0 ? null : json(in, DisturbResult.class));
+  private static void putFigures(DataOutputStream out, ScenarioSummary row) throws IOException {
+    out.writeDouble(row.successesPerSec());
+    out.writeLong(row.requests());
+    out.writeLong(row.errors());
+    putLatency(out, row.latency());
+    putLatency(out, row.service());
+    putLatency(out, row.startDelay());
+    putCosts(out, row.memberCosts());
   }
 
-  private List<ScenarioSummary> rows(ByteBuffer in) throws IOException {
+  private static void putRuns(DataOutputStream out, @Nullable ComparedRuns compared)
+      throws IOException {
+    out.writeBoolean(compared != null);
+    if (compared != null) {
+      putInstant(out, compared.endedAt());
+      for (List<ScenarioSummary> runs : compared.byTest()) {
+        out.writeInt(runs.size());
+        for (ScenarioSummary run : runs) {
+          putFigures(out, run);
+        }
+      }
+    }
+  }
+
+  private static void putInstant(DataOutputStream out, Instant time) throws IOException {
+    out.writeLong(time.getEpochSecond());
+    out.writeInt(time.getNano());
+  }
+
+  private ResultSummary decode(ByteBuffer in) throws IOException {
+    String id = StandardCharsets.UTF_8.decode(next(in)).toString();
+    Status status = json(in, Status.class);
+    Instant startedAt = instant(in);
+    ProfileSource profile = json(in, ProfileSource.class);
+    Environment environment = json(in, Environment.class);
     List<ScenarioSummary> rows = new ArrayList<>();
     for (int left = in.getInt(); left > 0; left--) {
-      Scenario scenario = json(in, Scenario.class);
-      double perSec = in.getDouble();
-      rows.add(
-          new ScenarioSummary(
-              scenario,
-              Double.isNaN(perSec) ? null : perSec,
-              in.getLong(),
-              in.getLong(),
-              Objects.requireNonNull(latency(in, true)),
-              latency(in, allTimes),
-              latency(in, allTimes),
-              json(in, Verdict.class),
-              in.get() == 0 ? null : MemberCosts.from(name -> in.getDouble())));
+      rows.add(figures(in, json(in, Scenario.class), json(in, Verdict.class)));
     }
-    return rows;
+    return new ResultSummary(
+        id,
+        status,
+        startedAt,
+        profile,
+        environment,
+        rows,
+        List.of(json(in, CapacityResult[].class)),
+        in.get() == 0 ? null : json(in, DisturbResult.class),
+        in.get() == 0 ? null : runs(in, rows));
+  }
+
+  private ComparedRuns runs(ByteBuffer in, List<ScenarioSummary> rows) {
+    Instant endedAt = instant(in);
+    List<List<ScenarioSummary>> byTest = new ArrayList<>();
+    for (ScenarioSummary row : rows) {
+      List<ScenarioSummary> runs = new ArrayList<>();
+      for (int left = in.getInt(); left > 0; left--) {
+        runs.add(figures(in, row.scenario(), row.verdict()));
+      }
+      byTest.add(runs);
+    }
+    return new ComparedRuns(endedAt, byTest);
+  }
+
+  private ScenarioSummary figures(ByteBuffer in, Scenario scenario, Verdict verdict) {
+    double perSec = in.getDouble();
+    return new ScenarioSummary(
+        scenario,
+        Double.isNaN(perSec) ? null : perSec,
+        in.getLong(),
+        in.getLong(),
+        Objects.requireNonNull(latency(in, true)),
+        latency(in, allTimes),
+        latency(in, allTimes),
+        verdict,
+        in.get() == 0 ? null : MemberCosts.from(name -> in.getDouble()));
+  }
+
+  private static Instant instant(ByteBuffer in) {
+    return Instant.ofEpochSecond(in.getLong(), in.getInt());
   }
 
   private static void putLatency(DataOutputStream out, @Nullable LatencySummary of)

@@ -11,10 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.time.ManualTime;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdBinariesTest {
   private final ManualTime time = new ManualTime();
@@ -36,6 +40,24 @@ class EtcdBinariesTest {
     BinaryRequest nine = new BinaryRequest(null, "9");
     assertThat(binaries(path, dir).resolve(nine).path()).isEqualTo(onPath);
     assertThat(binaries(Map.of(), dir).resolve(nine).path()).isEqualTo(cached);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "f20bbad, f20bbad",
+    "f20bbad-FAILPOINTS, f20bbad",
+    "GitNotFound,",
+    "Not provided (use ./build instead of go build),"
+  })
+  void readsTheCommitIfTheBinaryStatesOne(String stated, @Nullable String commit, @TempDir Path dir)
+      throws Exception {
+    Path etcd =
+        Scripts.script(
+            dir.resolve("etcd"), "echo 'etcd Version: 3.5.16'; echo 'Git SHA: " + stated + "'");
+    EtcdBinaries binaries = binaries(Map.of(), dir);
+
+    assertThat(binaries.gitSha(binaries.resolve(new BinaryRequest(etcd, ""))))
+        .isEqualTo(Optional.ofNullable(commit));
   }
 
   @Test

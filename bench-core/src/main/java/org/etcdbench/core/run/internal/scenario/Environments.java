@@ -65,7 +65,8 @@ record Environments(ClusterProvider clusters, List<DriverKind> drivers, String t
         clusters.hosts().orElse(null),
         clusters.whatIf().label().isEmpty() ? null : clusters.whatIf().label(),
         tlsProvider(rows, parts),
-        extraRunsWithoutSyncs(rows, parts).orElse(null));
+        extraRunsWithoutSyncs(rows, parts).orElse(null),
+        null);
   }
 
   /** An older result may have had either kind of run, so runs that sync do not settle it. */

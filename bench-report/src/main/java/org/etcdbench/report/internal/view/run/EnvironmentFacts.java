@@ -33,6 +33,7 @@ public final class EnvironmentFacts {
     Environment environment = result.environment();
     add("etcd-bench version", environment.toolVersion());
     add("etcd version", join(", ", environment.etcdVersion(), environment.etcdOrigin()));
+    add("etcd commit", environment.etcdCommit().orElse(""));
     addDrivers(environment);
     add("Cluster", environment.cluster());
     add("Key size", environment.existingCluster() ? keySizes(result) : "");
