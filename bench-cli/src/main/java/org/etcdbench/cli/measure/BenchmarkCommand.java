@@ -210,7 +210,12 @@ public final class BenchmarkCommand implements Callable<Integer> {
       note("WARNING: --keep and --remove-leftovers have no effect, because range writes nothing");
     }
     if (dryRun) {
-      DryRun.print(runner.preview(), cluster, surroundings.time(), spec.commandLine().getOut());
+      DryRun.print(
+          runner.preview(),
+          cluster,
+          /* timeLimited= */ false,
+          surroundings.time(),
+          spec.commandLine().getOut());
       return ExitCode.OK;
     }
     return run.execute(session, runner, existing.keep());

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.api.internal.LocalMethod;
 import org.etcdbench.api.runner.RunPreview;
@@ -71,25 +72,33 @@ final class DryRun {
 
   private DryRun() {}
 
-  /** Prints the plan of a single result. Local members get the method that this machine allows. */
-  static void print(RunPreview preview, ClusterOptions cluster, Time time, PrintWriter out)
+  /**
+   * Prints the plan of a single result. Local members get the method that this machine allows.
+   *
+   * @param timeLimited whether an option limits the time, which the plan does not show
+   */
+  static void print(
+      RunPreview preview, ClusterOptions cluster, boolean timeLimited, Time time, PrintWriter out)
       throws InterruptedException {
     Optional<LocalMethod> method =
         cluster.localWithoutWorkers() ? LocalMethod.probe(preview.plan(), time) : Optional.empty();
-    print(preview.plan(), method, preview.expected(), cluster.existing(), out);
+    printTests(preview.plan(), method, preview.expected(), cluster.existing(), out);
+    printAssumptions(preview.plan(), test -> !timeLimited, out);
   }
 
   /** Prints the plan of one of several compared variants, which have no extra runs. */
-  static void printVariant(Plan plan, PrintWriter out) {
-    print(plan, Optional.empty(), Estimate.of(plan), false, out);
+  static void printVariant(Plan plan, boolean sideBySide, PrintWriter out) {
+    printTests(plan, Optional.empty(), Estimate.of(plan), false, out);
+    // tests that run side by side are never replaced
+    printAssumptions(plan, test -> !(sideBySide && test.saturates()), out);
   }
 
   /**
-   * Prints a plan.
+   * Prints a plan's duration and tests.
    *
    * @param expected the duration before the method is known
    */
-  static void print(
+  static void printTests(
       Plan plan,
       Optional<LocalMethod> method,
       Duration expected,
@@ -122,7 +131,6 @@ final class DryRun {
     printAligned(rows, out);
     printDatabases(plan, out);
     printPhases(plan, out);
-    printAssumptions(plan, out);
   }
 
   private static String testsAndRuns(PlannedRuns runs) {
@@ -242,15 +250,21 @@ final class DryRun {
     }
   }
 
-  private static void printAssumptions(Plan plan, PrintWriter out) {
+  private static void printAssumptions(Plan plan, Predicate<Scenario> addsTime, PrintWriter out) {
     List<String> lines = new ArrayList<>();
-    if (plan.maxReplacements() > 0) {
+    Duration replacing =
+        plan.scenarios().stream()
+            .filter(addsTime)
+            .map(Estimate.ofEachRun(plan))
+            .reduce(Duration.ZERO, Duration::plus)
+            .multipliedBy(plan.maxReplacements());
+    // under a time limit, a replacement takes the time of another run
+    if (!replacing.isZero() && plan.source().runGoal().isEmpty()) {
       lines.add(
           "Replacing spoiled runs, at most "
               + plan.maxReplacements()
               + " per test, can add "
-              + Units.clock(
-                  Estimate.ofRuns(plan.withAllReplacements()).minus(Estimate.ofRuns(plan)))
+              + Units.clock(replacing)
               + ".");
     }
     if (plan.scenarios().stream()

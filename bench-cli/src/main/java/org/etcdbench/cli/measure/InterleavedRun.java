@@ -14,6 +14,7 @@ import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.api.runner.RunOutcome;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
+import org.etcdbench.api.runner.Site;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
@@ -24,7 +25,9 @@ import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
+import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.disturb.ScriptKind;
+import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.TurnsJson;
@@ -88,7 +91,11 @@ final class InterleavedRun {
     if (dryRun) {
       for (int i = 0; i < names.size(); i++) {
         out.println("# " + names.get(i));
-        DryRun.printVariant(runner.preview().plans().get(i), out);
+        Plan plan = runner.preview().plans().get(i);
+        boolean sideBySide =
+            plan.machine().pairing() == Pairing.SIDE_BY_SIDE
+                && compared.get(i).site() instanceof Site.Local;
+        DryRun.printVariant(plan, sideBySide, out);
       }
       return ExitCode.OK;
     }

@@ -224,7 +224,12 @@ public final class RunCommand implements Callable<Integer> {
         SweepQuota.possible(runner.preview().plan())
             .ifPresent(text -> session.say("WARNING: " + text));
       }
-      DryRun.print(runner.preview(), cluster, surroundings.time(), spec.commandLine().getOut());
+      DryRun.print(
+          runner.preview(),
+          cluster,
+          experiment.goal().isPresent(),
+          surroundings.time(),
+          spec.commandLine().getOut());
       return ExitCode.OK;
     }
     session.confirm(runner);

@@ -38,7 +38,7 @@ class DryRunTest {
     MemberCpus cpus = new MemberCpus(shareCpus, "by a test", method);
     StringWriter out = new StringWriter();
 
-    DryRun.print(
+    DryRun.printTests(
         plan,
         Optional.of(new LocalMethod(cpus, PlannedRuns.of(plan, cpus))),
         Estimate.of(plan),
