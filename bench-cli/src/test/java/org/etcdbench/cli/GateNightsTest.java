@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +38,8 @@ import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.metric.Metric;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A nightly job on one folder, with the gentle load: 3 runs of 500 writes at 50 writes/s. */
 class GateNightsTest {
@@ -219,8 +222,9 @@ class GateNightsTest {
       JsonNode median = decision.at("/figures/1");
       String verdict = decision.get("verdict").asText();
       boolean unusual =
-          median.get("ratio").asDouble() > 1.05
-              && median.get("value").asDouble() > median.get("usual_max").asDouble();
+          decision.get("suspicious").asBoolean()
+              || (median.get("ratio").asDouble() > 1.05
+                  && median.get("value").asDouble() > median.get("usual_max").asDouble());
       Matcher normal = NORMAL.matcher(text.out());
       boolean calm = normal.find();
       seen.add(calm ? "normal" : verdict);
@@ -241,6 +245,25 @@ class GateNightsTest {
       }
     }
     assertThat(seen).contains("normal", "inconclusive", "regression");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2.0, false", "2.28, false", "2.65, true", "1.4, false"})
+  void aSuspiciousNightExitsWithZeroAndIsMarkedInEveryFormat(double medianMs, boolean suspicious)
+      throws IOException {
+    keep(HEALTHY);
+    Path tonight = keep(medianMs);
+    Path junit = results.resolve("gate.xml");
+
+    CliRun text = gate(tonight, "--junit", junit.toString()).endsWith(ExitCode.OK);
+
+    assertThat(text.out().startsWith("INCONCLUSIVE: suspicious; ")).isEqualTo(suspicious);
+    assertThat(Files.readString(junit).contains("name=\"Suspicious\" value=\"true\""))
+        .isEqualTo(suspicious);
+    JsonNode decision = json(gate(tonight, "--json"));
+    assertThat(decision.get("suspicious").asBoolean()).isEqualTo(suspicious);
+    assertThat(decision.get("suspected_factor").asDouble(medianMs / 1.98))
+        .isCloseTo(medianMs / 1.98, within(0.02));
   }
 
   private List<Integer> codes(double... mediansMs) throws IOException {

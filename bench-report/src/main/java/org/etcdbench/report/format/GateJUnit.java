@@ -16,6 +16,7 @@ import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.GatedRow;
 import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.gate.internal.Suspicion;
 import org.etcdbench.report.internal.view.gate.ExplanationText;
 import org.etcdbench.report.internal.view.gate.GateCells;
 import org.etcdbench.report.internal.view.gate.GateSentences;
@@ -64,6 +65,7 @@ public final class GateJUnit {
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("Result", report.result());
     properties.put("Baseline", report.baseline());
+    Suspicion.of(report).ifPresent(any -> properties.put("Suspicious", "true"));
     suite(report.profile(), startedAt, properties, cases).write(out);
   }
 

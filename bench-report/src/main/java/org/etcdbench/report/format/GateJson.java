@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.etcdbench.report.gate.Candidate;
 import org.etcdbench.report.gate.GateExplanation;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.gate.internal.Suspicion;
 import org.etcdbench.report.internal.view.gate.GateCells;
 import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.metric.Metric;
@@ -55,6 +57,13 @@ public final class GateJson {
     array(object, "explanations", report.explanations(), GateJson::put);
     report.unchecked().forEach(object.putArray("unchecked")::add);
     report.outliers().forEach(object.putArray("outliers")::add);
+    Optional<Suspicion> suspicion = Suspicion.of(report);
+    Optional<Candidate> one = suspicion.flatMap(Suspicion::figure).map(GatedFigure::candidate);
+    object.put("suspicious", suspicion.isPresent());
+    object.put("suspected_factor", suspicion.map(Suspicion::factor).orElse(null));
+    object.put("suspected_row", one.map(figure -> figure.row().label()).orElse(null));
+    object.put(
+        "suspected_metric", one.map(figure -> figure.difference().metric().name()).orElse(null));
     return object;
   }
 

@@ -13,6 +13,7 @@ import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
+import org.etcdbench.report.gate.internal.Suspicion;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -36,10 +37,32 @@ public final class GateSentences {
     String all = Units.count(report.figures().size(), "metric");
     return switch (report.verdict()) {
       case REGRESSION -> failed(report, all);
-      case INCONCLUSIVE -> new Block.Fact("INCONCLUSIVE", unknown(report, all) + ".");
+      case INCONCLUSIVE ->
+          new Block.Fact(
+              "INCONCLUSIVE",
+              Suspicion.of(report)
+                      .map(GateSentences::suspicious)
+                      .orElseGet(() -> unknown(report, all))
+                  + ".");
       case PASS, IMPROVEMENT ->
           new Block.Fact("PASS", "no regression in " + all + skipped(report) + ".");
     };
+  }
+
+  /** Fits 80 columns, because jobs print only the first line. */
+  private static String suspicious(Suspicion suspicion) {
+    String size = Units.share(suspicion.factor() - 1);
+    return "suspicious; "
+        + suspicion
+            .figure()
+            .map(
+                figure ->
+                    figure.candidate().difference().metric().name()
+                        + " of one test is "
+                        + size
+                        + " worse")
+            .orElse("the tests are on average " + size + " slower")
+        + " than usual";
   }
 
   /** Qualifies a pass. The notes below the table name these metrics. */
@@ -110,18 +133,18 @@ public final class GateSentences {
     }
     List<GatedFigure> figures =
         report.figures().stream().filter(GatedFigure::showsSlowdown).toList();
-    DoubleSummaryStatistics visible =
-        figures.stream()
-            .flatMap(figure -> figure.visible().stream())
-            .mapToDouble(change -> change)
-            .summaryStatistics();
-    if (visible.getCount() < figures.size() || visible.getCount() == 0) {
+    if (figures.isEmpty() || figures.stream().anyMatch(figure -> figure.visible().isEmpty())) {
       return report.advice().isPresent() ? "There is too little data to detect a regression." : "";
     }
-    String min = Units.share(visible.getMin());
-    String max = Units.share(visible.getMax());
-    return "The smallest detectable regression is "
-        + (min.equals(max) ? max : min + " to " + max)
+    List<GatedFigure> best = Sensitivity.bestOfEachTest(figures);
+    DoubleSummaryStatistics sizes =
+        best.stream().mapToDouble(Sensitivity::detectable).summaryStatistics();
+    String min = Units.share(sizes.getMin());
+    String max = Units.share(sizes.getMax());
+    return "The smallest detectable "
+        + (Sensitivity.isTime(best.get(0)) ? "slowdown" : "increase")
+        + " is "
+        + (min.equals(max) ? max : min + " to " + max + ", depending on the test")
         + ".";
   }
 
@@ -166,6 +189,10 @@ public final class GateSentences {
   /** Advice for a more conclusive result, and notes on skipped or throttled metrics. */
   public static List<String> actions(GateReport report) {
     List<String> notes = new ArrayList<>();
+    if (report.advice().isEmpty() && Suspicion.of(report).isPresent()) {
+      notes.add(
+          "Fewer than 1 in 10 unchanged results look this bad, but it may still be noise. Measure again to find out.");
+    }
     advice(report).ifPresent(notes::add);
     notes.addAll(notChecked(report));
     if (report.figures().stream().anyMatch(GateCells::throttled)) {

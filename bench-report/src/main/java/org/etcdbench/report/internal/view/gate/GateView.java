@@ -15,6 +15,7 @@ import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.GatedRow;
+import org.etcdbench.report.gate.internal.Suspicion;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
@@ -80,6 +81,7 @@ public final class GateView {
                     .orElseGet(() -> GateSentences.verdict(report)))));
     accepted
         .map(NormalResult::limiting)
+        .or(() -> Suspicion.of(report).flatMap(Suspicion::figure))
         .or(() -> mostUnusual(report))
         .map(UsualRanges::sentence)
         .map(Block.Prose::new)

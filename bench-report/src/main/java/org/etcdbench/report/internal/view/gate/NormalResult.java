@@ -1,7 +1,6 @@
 package org.etcdbench.report.internal.view.gate;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
-import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.gate.Candidate;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.gate.GatedFigure;
+import org.etcdbench.report.gate.internal.Suspicion;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
@@ -27,12 +26,6 @@ import org.etcdbench.report.stats.Interval;
  * @param limiting the figure that sets the slowdown which every test would detect
  */
 record NormalResult(GateReport report, GatedFigure limiting) {
-  /**
-   * The part of a detectable change that raises its chance from 50% to 80%: 0.84 of 2.33 + 0.84
-   * standard errors, or less.
-   */
-  private static final double POWER_SHARE = 0.27;
-
   /**
    * Four of five unchanged results pass a tolerance of this many half-widths of the 95% interval:
    * (1.96 + 0.84) / 1.96.
@@ -57,30 +50,17 @@ record NormalResult(GateReport report, GatedFigure limiting) {
                 .allMatch(figure -> figure.usual().isPresent() && figure.visible().isPresent());
     if (report.verdict() != GateVerdict.INCONCLUSIVE
         || !checked
+        || Suspicion.of(report).isPresent()
         || report.figures().stream().anyMatch(UsualRanges::exceeded)) {
       return Optional.empty();
     }
-    // one metric is enough to detect a slowdown, but a member that waits has no higher costs
-    Comparator<GatedFigure> byLimit = Comparator.comparingDouble(NormalResult::detectable);
-    return Groups.by(figures, figure -> figure.candidate().row()).values().stream()
-        .map(
-            test ->
-                Collections.min(
-                    test, Comparator.comparing(NormalResult::isCost).thenComparing(byLimit)))
-        .max(byLimit)
+    return Sensitivity.bestOfEachTest(figures).stream()
+        .max(Comparator.comparingDouble(Sensitivity::detectable))
         .map(figure -> new NormalResult(report, figure));
   }
 
   private static boolean isCost(GatedFigure figure) {
     return figure.candidate().difference().metric().cost().isPresent();
-  }
-
-  /** The change that fails four times in five, for which it must also exceed the tolerance. */
-  static double detectable(GatedFigure figure) {
-    double significant = figure.visible().orElseThrow();
-    return Math.max(
-        significant,
-        (1 + figure.candidate().tolerance()) * Math.pow(1 + significant, POWER_SHARE) - 1);
   }
 
   /** Fits 80 columns, because jobs print only the first line. */
@@ -89,7 +69,7 @@ record NormalResult(GateReport report, GatedFigure limiting) {
         "INCONCLUSIVE",
         "no regression found; "
             + (isCost(limiting) ? "an increase of " : "a slowdown of ")
-            + Units.share(detectable(limiting))
+            + Units.share(Sensitivity.detectable(limiting))
             + " would be detected.");
   }
 
@@ -106,7 +86,7 @@ record NormalResult(GateReport report, GatedFigure limiting) {
                     "  " + GateCells.name(figure),
                     GateCells.value(figure),
                     UsualRanges.text(figure),
-                    Units.share(detectable(figure))));
+                    Units.share(Sensitivity.detectable(figure))));
     List<Head> heads =
         List.of(
             Head.text("metric"),
