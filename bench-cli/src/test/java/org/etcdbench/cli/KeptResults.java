@@ -3,6 +3,7 @@ package org.etcdbench.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
 
@@ -26,5 +27,18 @@ final class KeptResults {
               result.scenarios()));
       return store.directory();
     }
+  }
+
+  /** Saves results under their own IDs, and returns the directory of the last. */
+  static Path keepAll(Path folder, List<BenchResult> results) throws IOException {
+    Path last = folder;
+    for (BenchResult result : results) {
+      String name = result.id().substring(result.id().indexOf('-') + 1);
+      try (ResultStore store = ResultStore.create(folder, result.startedAt(), name)) {
+        store.finish(result);
+        last = store.directory();
+      }
+    }
+    return last;
   }
 }

@@ -3,6 +3,8 @@ package org.etcdbench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
+import org.etcdbench.core.result.PairSamples;
+import org.etcdbench.report.format.TrendJson;
+import org.etcdbench.report.trend.Trend;
+import org.etcdbench.report.trend.TrendSettings;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -244,5 +251,44 @@ class TrendCommandTest {
         .contains("--otava must name a file that ends in .csv");
     assertThat(trend("--html", directory.toString()).endsWith(ExitCode.USAGE).err())
         .contains("--html: must be a file, but is a directory");
+  }
+
+  @Test
+  void storedPairsGiveTheSameRatiosFromTheirRunsAndFromTheCache() throws IOException {
+    PairSamples nights = new PairSamples().add(4, 1).add(4, 1.2);
+    KeptResults.keepAll(directory, nights.results());
+    StringBuilder expected = new StringBuilder();
+    TrendJson.write(Trend.of(nights.summaries(), TrendSettings.defaults()), expected);
+
+    assertThat(trend("--json").out()).isEqualTo(expected.toString());
+    assertThat(trend("--json").out()).isEqualTo(expected.toString());
+    trend("--fail-on-regression").endsWith(ExitCode.REGRESSION);
+    assertThat(json(trend("--json", "--last", "3")).get("pairs").asInt()).isEqualTo(3);
+  }
+
+  @Test
+  void namesEveryNightThatItCannotRead() throws IOException {
+    KeptResults.keepAll(directory, new PairSamples().add(4, 1).results());
+    List<Path> sides = Repo.list(directory);
+    Files.move(sides.get(0).resolve("run.json"), sides.get(0).resolve("run.json.gz"));
+    Files.move(sides.get(3).resolve("run.json"), sides.get(3).resolve("summary.cache"));
+    Path archive = Files.createFile(directory.resolve("20251231T020000Z-regression-b.tar.gz"));
+    Files.createFile(directory.resolve("20251231T020000Z-regression-b.log"));
+    Files.createDirectory(directory.resolve("notes"));
+    List<String> names =
+        Stream.concat(Stream.of(archive), sides.stream().limit(4))
+            .map(path -> String.valueOf(path.getFileName()))
+            .toList();
+
+    CliRun run = trend("--json").endsWith(ExitCode.OK);
+
+    assertThat(json(run).get("skipped")).extracting(JsonNode::asText).isEqualTo(names);
+    assertThat(json(run).get("pairs").asInt()).isEqualTo(2);
+    assertThat(run.err()).hasLineCount(5).contains(names).contains("run.json.gz");
+    assertThat(trend().out()).contains(names.subList(1, 5));
+  }
+
+  private static JsonNode json(CliRun run) throws IOException {
+    return new ObjectMapper().readTree(run.out());
   }
 }

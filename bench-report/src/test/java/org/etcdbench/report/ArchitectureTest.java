@@ -33,15 +33,17 @@ class ArchitectureTest {
           .importPackages(REPORT);
 
   private static final List<String> STATISTICS =
-      List.of("common.internal", "digits", "stats", "metric", "metric.internal");
+      List.of("common.internal", "digits", "stats", "stats.internal", "metric", "metric.internal");
 
   private static final List<String> DECISIONS =
       List.of(
           "compare.internal.pairing",
           "compare",
           "compare.internal",
+          "trend.internal",
           "trend",
           "gate",
+          "gate.internal",
           "scaleout.internal",
           "scaleout");
 

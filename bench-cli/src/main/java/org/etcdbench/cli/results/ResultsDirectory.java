@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.UsageException;
@@ -26,15 +27,19 @@ import org.etcdbench.report.compare.internal.ResumedStops;
  *
  * @param results the complete results, sorted by directory name
  * @param problems one message for each skipped entry
+ * @param unusable the names of the skipped entries that are missing from a history
  */
-record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
+record ResultsDirectory(List<ResultSummary> results, List<String> problems, List<String> unusable) {
+  private static final Pattern RESULT_NAME = Pattern.compile("\\d{8}T\\d{6}Z-.+");
+  private static final Pattern ARCHIVE_SUFFIX = Pattern.compile("\\.(tar(\\.\\w+)?|tgz|zip|7z)$");
 
   /** A subdirectory's result or the reason to skip it; both are empty for unrelated directories. */
-  private record Entry(Optional<ResultSummary> result, Optional<String> problem) {
-    static final Entry NOTHING = new Entry(Optional.empty(), Optional.empty());
+  private record Entry(
+      Optional<ResultSummary> result, Optional<String> problem, Optional<String> unusable) {
+    static final Entry NOTHING = new Entry(Optional.empty(), Optional.empty(), Optional.empty());
 
-    static Entry of(String problem) {
-      return new Entry(Optional.empty(), Optional.of(problem));
+    static Entry skipped(Path path, String problem) {
+      return new Entry(Optional.empty(), Optional.of(problem), Optional.of(name(path)));
     }
   }
 
@@ -83,30 +88,30 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
               + directory
               + ": contains no complete result");
     }
-    return new ResultsDirectory(results, problems);
+    return new ResultsDirectory(
+        results, problems, entries.stream().flatMap(entry -> entry.unusable().stream()).toList());
   }
 
   private static List<Path> list(Path directory) {
     try {
-      return directories(directory);
+      return entries(directory);
     } catch (IOException e) {
       throw new FailedException("cannot read " + directory + ": " + e.getMessage(), e);
     }
   }
 
-  private static List<Path> directories(Path directory) throws IOException {
+  private static List<Path> entries(Path directory) throws IOException {
     try (Stream<Path> paths = Files.list(directory)) {
-      return paths
-          .filter(Files::isDirectory)
-          .filter(path -> !LatestLink.is(path))
-          .sorted()
-          .toList();
+      return paths.filter(path -> !LatestLink.is(path)).sorted().toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
   }
 
   private static Entry entry(Path path, Summaries summaries) {
+    if (!Files.isDirectory(path)) {
+      return noDirectory(path);
+    }
     if (holdsNothing(path)) {
       return noResult(path);
     }
@@ -114,27 +119,60 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems) {
       ResultSummary result = summaries.load(path);
       if (result.status() == Status.COMPLETE) {
         return ResumedStops.objection(result.profile())
-            .map(why -> Entry.of(path + ": skipped, because it " + why))
-            .orElseGet(() -> new Entry(Optional.of(result), Optional.empty()));
+            .map(why -> Entry.skipped(path, path + ": skipped, because it " + why))
+            .orElseGet(() -> new Entry(Optional.of(result), Optional.empty(), Optional.empty()));
       }
       String status = result.status().name().toLowerCase(Locale.ROOT);
-      return Entry.of(
-          path + ": skipped, because the run did not complete (status: " + status + ")");
+      return Entry.skipped(
+          path, path + ": skipped, because the run did not complete (status: " + status + ")");
     } catch (IOException e) {
-      return Entry.of(String.valueOf(e.getMessage()) + " (skipped)");
+      return Entry.skipped(path, String.valueOf(e.getMessage()) + " (skipped)");
     }
   }
 
   private static Entry noResult(Path path) {
     try {
-      boolean holdsSome =
-          directories(path).stream().anyMatch(p -> Files.exists(p.resolve(ResultStore.RUN_JSON)));
-      return holdsSome
-          ? Entry.of(path + ": skipped, because it is a directory of results and not a result")
+      List<Path> content = entries(path);
+      if (content.stream().anyMatch(inner -> Files.exists(inner.resolve(ResultStore.RUN_JSON)))) {
+        String problem = path + ": skipped, because it is a directory of results and not a result";
+        return new Entry(Optional.empty(), Optional.of(problem), Optional.empty());
+      }
+      Optional<String> packed =
+          content.stream()
+              .map(ResultsDirectory::name)
+              .filter(
+                  name -> name.startsWith(ResultStore.RUN_JSON + ".") && !name.endsWith(".partial"))
+              .findFirst();
+      boolean result =
+          packed.isPresent()
+              || RESULT_NAME.matcher(name(path)).matches()
+              || Files.exists(path.resolve(Summaries.FILE));
+      String remedy = packed.map(name -> "; restore that from " + name).orElse("");
+      return result
+          ? Entry.skipped(
+              path, path + ": skipped, because it has no " + ResultStore.RUN_JSON + remedy)
           : Entry.NOTHING;
     } catch (IOException e) {
-      return Entry.of(path + ": skipped, because it cannot be read");
+      return Entry.skipped(path, path + ": skipped, because it cannot be read");
     }
+  }
+
+  /** Other files, such as the log of a night, can be named after a result too. */
+  private static Entry noDirectory(Path path) {
+    if (!RESULT_NAME.matcher(name(path)).matches()) {
+      return Entry.NOTHING;
+    }
+    if (Files.notExists(path)) {
+      return Entry.skipped(path, path + ": skipped, because it is a broken link");
+    }
+    String unpacked = ARCHIVE_SUFFIX.matcher(name(path)).replaceFirst("");
+    return Files.notExists(path.resolveSibling(unpacked))
+        ? Entry.skipped(path, path + ": skipped, because it is an archive; unpack it")
+        : Entry.NOTHING;
+  }
+
+  private static String name(Path path) {
+    return String.valueOf(path.getFileName());
   }
 
   private static boolean holdsNothing(Path path) {

@@ -3,7 +3,6 @@ package org.etcdbench.cli.results;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.etcdbench.cli.console.ExitCode;
@@ -27,6 +26,7 @@ import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendMetric;
 import org.etcdbench.report.trend.TrendSettings;
+import org.etcdbench.report.trend.internal.Pairs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,7 +70,7 @@ public final class TrendCommand implements Callable<Integer> {
   @Option(
       names = "--last",
       paramLabel = "N",
-      description = "Analyze only the last N results. Default: all results.")
+      description = "Analyze only the last N results. A pair counts as one. Default: all results.")
   private @Nullable Integer last;
 
   @Option(
@@ -123,22 +123,24 @@ public final class TrendCommand implements Callable<Integer> {
     ResultsDirectory read =
         ResultsDirectory.read(directory, service ? new Summaries() : Summaries.ofResponseTimes());
     PrintWriter err = spec.commandLine().getErr();
-    read.problems().forEach(err::println);
-    List<ResultSummary> results = lastOf(read.results());
+    Pairs pairs = new Pairs(read.results());
+    List<String> skipped = reportSkipped(read, pairs);
+    List<ResultSummary> results = pairs.last(last == null ? read.results().size() : last);
     if (results.stream().allMatch(result -> result.scenarios().isEmpty())) {
       throw new UsageException(
           directory
               + ": contains no tests measured by etcd-bench; imported results cannot be used for a trend");
     }
     Trend trend = Options.read(RowFilterOption.ROWS, () -> Trend.of(results, settings));
-    print(trend);
+    print(trend, skipped);
     SideFiles side = new SideFiles(err);
     if (otava != null) {
       writeOtava(trend, otava, side);
     }
     if (html != null) {
-      Document page = TrendView.of(trend).titled(TrendView.pageTitle(trend));
-      side.replace(HTML, html, CommandOutput.page(page, out -> TrendJson.write(trend, out)));
+      Document page = TrendView.of(trend, skipped).titled(TrendView.pageTitle(trend));
+      side.replace(
+          HTML, html, CommandOutput.page(page, out -> TrendJson.write(trend, skipped, out)));
     }
     boolean worse = failOnRegression && !trend.regressions().isEmpty();
     return side.code(worse ? ExitCode.REGRESSION : ExitCode.OK);
@@ -157,19 +159,24 @@ public final class TrendCommand implements Callable<Integer> {
     }
   }
 
-  private List<ResultSummary> lastOf(List<ResultSummary> results) {
-    List<ResultSummary> inOrder =
-        results.stream().sorted(Comparator.comparing(ResultSummary::startedAt)).toList();
-    int most = last == null ? inOrder.size() : Math.min(last, inOrder.size());
-    return inOrder.subList(inOrder.size() - most, inOrder.size());
+  /** Prints why each result is left out, and returns their names. */
+  private List<String> reportSkipped(ResultsDirectory read, Pairs pairs) {
+    PrintWriter err = spec.commandLine().getErr();
+    read.problems().forEach(err::println);
+    List<String> names = new ArrayList<>(read.unusable());
+    for (ResultSummary side : pairs.withoutPartner()) {
+      err.println(side.id() + ": skipped, because the other side of its pair is missing");
+      names.add(side.id());
+    }
+    return names.stream().sorted().toList();
   }
 
-  private void print(Trend trend) {
+  private void print(Trend trend, List<String> skipped) {
     if (json.asked()) {
-      CommandOutput.print(spec, out -> TrendJson.write(trend, out));
+      CommandOutput.print(spec, out -> TrendJson.write(trend, skipped, out));
     } else {
       DocumentPrinter.plain(detail.full(), TerminalWriter.USUAL_WIDTH)
-          .print(TrendView.of(trend), spec.commandLine().getOut());
+          .print(TrendView.of(trend, skipped), spec.commandLine().getOut());
     }
   }
 

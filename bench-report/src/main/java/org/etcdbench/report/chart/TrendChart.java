@@ -3,10 +3,12 @@ package org.etcdbench.report.chart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.report.stats.Interval;
 
 /**
  * Plots a series of scores, such as nightly results, with segment means, change points and spikes.
@@ -14,9 +16,15 @@ import java.util.stream.Stream;
  * @param scores in chronological order, drawn evenly spaced; may be empty
  * @param segments ordered by first score
  * @param changes in any order
+ * @param newReferences the indices of the first scores that are relative to a new reference
  */
 public record TrendChart(
-    String title, Unit unit, List<Score> scores, List<Segment> segments, List<Change> changes)
+    String title,
+    Unit unit,
+    List<Score> scores,
+    List<Segment> segments,
+    List<Change> changes,
+    List<Integer> newReferences)
     implements Chart {
 
   private static final int LANES = 3;
@@ -31,8 +39,15 @@ public record TrendChart(
    * @param date the label, which the caller must format independently of the locale
    * @param value NaN for a gap
    * @param spike whether the score is an outlier among its neighbors
+   * @param interval95 empty if it is unknown
    */
-  public record Score(String date, double value, boolean spike) {}
+  public record Score(String date, double value, boolean spike, Optional<Interval> interval95) {
+
+    /** Creates a score without an interval. */
+    public Score(String date, double value, boolean spike) {
+      this(date, value, spike, Optional.empty());
+    }
+  }
 
   /**
    * The scores between two change points.
@@ -69,6 +84,7 @@ public record TrendChart(
     scores = List.copyOf(scores);
     segments = List.copyOf(segments);
     changes = List.copyOf(changes);
+    newReferences = List.copyOf(newReferences);
     int last =
         IntStream.concat(
                 segments.stream().mapToInt(Segment::last), changes.stream().mapToInt(Change::at))
@@ -78,6 +94,12 @@ public record TrendChart(
       throw new IllegalArgumentException(
           "score index must be below %s, got: %s".formatted(scores.size(), last));
     }
+  }
+
+  /** Creates a chart of scores that have no reference. */
+  public TrendChart(
+      String title, Unit unit, List<Score> scores, List<Segment> segments, List<Change> changes) {
+    this(title, unit, scores, segments, changes, List.of());
   }
 
   @Override
@@ -101,7 +123,8 @@ public record TrendChart(
         scores.stream()
             .filter(Score::spike)
             .map(s -> "Spike on %s: %s.".formatted(s.date(), unit.text(s.value())));
-    return Stream.of(Stream.of(range), changed, spikes)
+    Stream<String> moved = newReferences.stream().map(at -> "New reference on " + date(at) + ".");
+    return Stream.of(Stream.of(range), changed, moved, spikes)
         .flatMap(s -> s)
         .collect(Collectors.joining(" "));
   }
@@ -141,6 +164,8 @@ public record TrendChart(
     for (int i = 0; i < places.size(); i++) {
       draw(svg, sorted().get(i), places.get(i), bottom);
     }
+    newReferences.forEach(at -> newReference(svg, at, xs, frame));
+    intervals(svg, xs, ys);
     line(svg, xs, ys);
     segments(svg, xs, ys);
     scores(svg, xs, ys);
@@ -150,13 +175,19 @@ public record TrendChart(
 
   private Scale ys(double bottom, double top) {
     DoubleStream means = segments.stream().mapToDouble(Segment::mean);
-    return Scale.around(DoubleStream.concat(finite(), means), bottom, top, 7);
+    DoubleStream bounds =
+        scores.stream()
+            .flatMap(score -> score.interval95().stream())
+            .flatMapToDouble(interval -> DoubleStream.of(interval.low(), interval.high()));
+    return Scale.around(Stream.of(finite(), means, bounds).flatMapToDouble(s -> s), bottom, top, 7);
   }
 
   private Legend legend() {
     List<Legend.Entry> entries = new ArrayList<>();
+    boolean intervals = scores.stream().anyMatch(score -> score.interval95().isPresent());
+    String result = intervals ? "result, with 95% interval" : "result";
     entries.add(
-        new Legend.Entry("result", new LineStyle(Ink.S1, "", Marker.CIRCLE), Legend.Kind.MARK));
+        new Legend.Entry(result, new LineStyle(Ink.S1, "", Marker.CIRCLE), Legend.Kind.MARK));
     if (!segments.isEmpty()) {
       LineStyle style = new LineStyle(Ink.LABEL, "", Marker.BAR);
       entries.add(new Legend.Entry("mean between changes", style, Legend.Kind.STEP));
@@ -166,6 +197,10 @@ public record TrendChart(
         .distinct()
         .forEach(
             call -> entries.add(new Legend.Entry(call.word(), call.style(), Legend.Kind.MARK)));
+    if (!newReferences.isEmpty()) {
+      LineStyle style = new LineStyle(Ink.UNSURE, "", Marker.SQUARE);
+      entries.add(new Legend.Entry("new reference", style, Legend.Kind.MARK));
+    }
     if (scores.stream().anyMatch(Score::spike)) {
       entries.add(
           new Legend.Entry("spike", new LineStyle(Ink.LABEL, "", Marker.CIRCLE), Legend.Kind.RING));
@@ -198,6 +233,28 @@ public record TrendChart(
     change.call().drawSign(svg, place.x(), y);
     place.draw(svg, y);
     svg.end();
+  }
+
+  private void newReference(Svg svg, int at, Scale xs, Frame frame) {
+    double x = xs.at(at - 0.5);
+    svg.groupWithTip(date(at) + ": new reference");
+    svg.path(Svg.vertical(x, frame.top(), frame.bottom())).ink(Ink.UNSURE).stroked(1.5).end();
+    svg.path(Marker.SQUARE.path(x, frame.top(), 4)).ink(Ink.UNSURE).end();
+    svg.end();
+  }
+
+  private void intervals(Svg svg, Scale xs, Scale ys) {
+    StringBuilder path = new StringBuilder();
+    for (int i = 0; i < scores.size(); i++) {
+      double x = xs.at(i);
+      scores
+          .get(i)
+          .interval95()
+          .ifPresent(of -> path.append(Svg.vertical(x, ys.at(of.high()), ys.at(of.low()))));
+    }
+    if (!path.isEmpty()) {
+      svg.path(path.toString()).ink(Ink.S1).stroked(1.5).attr("stroke-opacity", 0.45).end();
+    }
   }
 
   private void line(Svg svg, Scale xs, Scale ys) {

@@ -20,6 +20,7 @@ import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendPoint;
 import org.etcdbench.report.trend.TrendSeries;
 import org.etcdbench.report.trend.TrendSettings;
+import org.etcdbench.report.trend.internal.Pairs;
 
 /**
  * Exports a trend for Apache Otava: a CSV file with one line per result and one column per series,
@@ -56,7 +57,7 @@ public final class OtavaFiles {
             .distinct()
             .toList();
     List<Map<String, Double>> values = columns.stream().map(OtavaFiles::values).toList();
-    for (ResultSummary result : trend.results()) {
+    for (ResultSummary result : new Pairs(trend.results()).followed()) {
       addLine(result, values);
     }
   }
@@ -93,7 +94,7 @@ public final class OtavaFiles {
 
   private static Map<String, Double> values(TrendSeries series) {
     Map<String, Double> values = new HashMap<>();
-    series.points().forEach(point -> values.put(point.resultId(), point.value()));
+    series.points().forEach(point -> values.put(point.resultId(), point.score()));
     return values;
   }
 
@@ -157,6 +158,9 @@ public final class OtavaFiles {
 
   private record ColumnUnit(String suffix, double divisor) {
     static ColumnUnit of(TrendSeries series) {
+      if (series.paired()) {
+        return new ColumnUnit("_ratio", 1);
+      }
       return switch (series.metric().unit()) {
         case NS -> new ColumnUnit("_ms", Units.NS_PER_MS);
         case CPU_NS -> new ColumnUnit("_us", Units.NS_PER_US);

@@ -5,46 +5,25 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.metric.internal.SideBySide;
 
 /**
  * Selects the metrics and tolerances for each test of a result, according to how it was measured.
- * The tolerances are derived in {@code docs/reference/method.md}.
  */
 record Checks(GateRules rules, BenchResult result) {
 
-  /** Builds that compete for a CPU have no throughput of their own. */
-  private static final List<Metric> SIDE_BY_SIDE_METRICS =
-      List.of(Metrics.LATENCY_P50, Metrics.CPU, Metrics.MEMORY_RESIDENT);
-
-  /** Below 5%, because the estimate of a loss of 5% is smaller than that half of the time. */
-  private static final double SAME_CPU_TOLERANCE = 0.04;
-
-  /** For members that do not share a CPU, and for lists, whose cost differs between processes. */
-  private static final double WIDE_CPU_TOLERANCE = 0.10;
-
-  /** Short runs in turn show large changes only, such as an additional sync. */
-  private static final double IN_TURN_TOLERANCE = 0.30;
-
-  /** The metrics to check. Tests that ran side by side prefer costs, and the others the rest. */
+  /** The metrics to check. */
   List<Metric> metrics(ScenarioResult row) {
-    if (sideBySide().isEmpty()) {
-      return rules.metrics();
-    }
-    boolean together = together(row);
-    if (together && row.scenario().partOfAnother()) {
-      return List.of();
-    }
-    List<Metric> asked = defaults() ? SIDE_BY_SIDE_METRICS : rules.metrics();
-    List<Metric> suitable =
-        asked.stream().filter(metric -> metric.cost().isPresent() == together).toList();
-    return suitable.isEmpty() ? asked : suitable;
+    List<Metric> asked = defaults() ? SideBySide.DEFAULT_METRICS : rules.metrics();
+    return sideBySide()
+        .map(builds -> builds.metrics(row.scenario(), asked))
+        .orElse(rules.metrics());
   }
 
   /**
@@ -122,16 +101,10 @@ record Checks(GateRules rules, BenchResult result) {
     if (sideBySide().isEmpty() || metric.unit() == Metric.Unit.BYTES) {
       return tolerances.of(metric);
     }
-    if (!together(row)) {
-      return tolerances.of(metric, IN_TURN_TOLERANCE);
-    }
     if (watchesMedian(row) && metric.equals(Metrics.LATENCY_P50)) {
       return Math.max(LargeChanges.FACTOR - 1, tolerances.of(metric));
     }
-    boolean precise =
-        sideBySide().orElseThrow().appliesTo(row.scenario())
-            && row.scenario().operation() != Operation.LIST;
-    return tolerances.of(metric, precise ? SAME_CPU_TOLERANCE : WIDE_CPU_TOLERANCE);
+    return tolerances.of(metric, sideBySide().orElseThrow().tolerance(row.scenario()));
   }
 
   /**
@@ -144,7 +117,7 @@ record Checks(GateRules rules, BenchResult result) {
         (test.operation() == Operation.PUT || test.operation() == Operation.RANGE)
             && test.watchers() == 0;
     return sideBySide()
-        .filter(cpus -> !(plain && together(row) && cpus.appliesTo(test)))
+        .filter(builds -> !(plain && together(row) && builds.cpus().appliesTo(test)))
         .isPresent();
   }
 
@@ -161,10 +134,10 @@ record Checks(GateRules rules, BenchResult result) {
   }
 
   private boolean together(ScenarioResult row) {
-    return sideBySide().filter(cpus -> cpus.sideBySide(row.scenario())).isPresent();
+    return sideBySide().filter(builds -> builds.together(row.scenario())).isPresent();
   }
 
-  private Optional<MemberCpus> sideBySide() {
-    return result.environment().sharesOfMembers().filter(MemberCpus::sideBySide);
+  private Optional<SideBySide> sideBySide() {
+    return SideBySide.of(result.environment());
   }
 }

@@ -7,6 +7,7 @@ import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
 import org.etcdbench.report.stats.RunsNeeded;
+import org.etcdbench.report.stats.internal.Holm;
 
 /**
  * Judges metrics whose runs are compared in pairs, by a trimmed t-test on the logarithms of the
@@ -31,7 +32,9 @@ record PairedFamily(List<Candidate> candidates) {
   }
 
   GatedFigure judge(Candidate candidate) {
-    double p = adjustedP(candidate.estimate().p());
+    double p =
+        Holm.adjusted(
+            candidate.estimate().p(), candidates.stream().mapToDouble(one -> one.estimate().p()));
     double alpha = GateRules.ALPHA / candidates.size();
     Decision decision = Decision.on(candidate, p, "too few runs");
     RunsAdvice advice = null;
@@ -44,15 +47,6 @@ record PairedFamily(List<Candidate> candidates) {
         estimate(candidate.scores()).detectable(alpha, RunsNeeded.POWER, 1 + candidate.tolerance());
     return new GatedFigure(
         candidate, p, decision.verdict(), decision.reason(), advice, visible - 1, null);
-  }
-
-  private double adjustedP(double p) {
-    double[] sorted = candidates.stream().mapToDouble(one -> one.estimate().p()).sorted().toArray();
-    double adjusted = 0;
-    for (int i = 0; i < sorted.length && sorted[i] <= p; i++) {
-      adjusted = Math.max(adjusted, (sorted.length - i) * sorted[i]);
-    }
-    return Math.min(1, adjusted);
   }
 
   private static LogEstimate estimate(RunScores scores) {

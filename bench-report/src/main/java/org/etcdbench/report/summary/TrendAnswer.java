@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,11 +24,13 @@ import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.summary.internal.trend.TrendFinding;
+import org.etcdbench.report.summary.internal.trend.WindowText;
 import org.etcdbench.report.trend.TestBed;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
 import org.etcdbench.report.trend.TrendEvent;
 import org.etcdbench.report.trend.TrendSeries;
+import org.etcdbench.report.trend.internal.ChangeWindow;
 
 /**
  * The summary of a trend: confirmed and possible changes, with their dates and sizes.
@@ -44,7 +47,7 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     rows = List.copyOf(rows);
   }
 
-  /** The status of a remark, from most to least urgent. */
+  /** The status of a remark. */
   public enum Badge {
     /** A metric has a lasting regression. */
     WORSE,
@@ -55,7 +58,9 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     /** A metric has a lasting improvement. */
     BETTER,
     /** No metric has a lasting change. */
-    NOT_WORSE;
+    NOT_WORSE,
+    /** The latest build is worse than its reference, but no change shows since when. */
+    BEHIND;
 
     /** The status as it is displayed. */
     public String word() {
@@ -68,13 +73,23 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
 
   public static TrendAnswer of(Trend trend) {
     List<TrendRow> rows = rows(trend);
-    List<Remark> remarks =
-        TrendFinding.grouped(trend, rows).stream()
-            .map(group -> new Remark(group.get(0).badge(), text(group, rows)))
-            .collect(Collectors.toCollection(ArrayList::new));
+    List<Remark> remarks = new ArrayList<>();
+    boolean afterLoss = false;
+    for (List<TrendFinding> group : TrendFinding.grouped(trend, rows)) {
+      TrendFinding first = group.get(0);
+      String text =
+          first.badge() == Badge.BEHIND ? behind(group, rows, afterLoss) : text(group, rows);
+      remarks.add(new Remark(first.badge(), text));
+      afterLoss |= first.worse();
+    }
     if (remarks.isEmpty()) {
       String tests = Units.count(rows.size(), "test");
-      remarks.add(new Remark(Badge.NOT_WORSE, "No lasting change in " + tests + "."));
+      boolean moved =
+          rows.stream()
+              .flatMap(row -> row.series().stream())
+              .anyMatch(one -> one.referenceSince() > 0);
+      String since = moved ? " since the reference changed" : "";
+      remarks.add(new Remark(Badge.NOT_WORSE, "No lasting change in " + tests + since + "."));
     }
     return new TrendAnswer(remarks, rows);
   }
@@ -89,28 +104,47 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
         .orElse(series.row());
   }
 
+  /** Metrics whose loss an earlier remark dates are not among the parts. */
+  private static String behind(List<TrendFinding> parts, List<TrendRow> all, boolean afterLoss) {
+    return "On %s, %s were %sworse than the reference: %s."
+        .formatted(
+            DAY.format(parts.get(0).startedAt()),
+            subject(parts, all),
+            afterLoss ? "also " : "",
+            by(parts));
+  }
+
   private static String text(List<TrendFinding> parts, List<TrendRow> all) {
     TrendFinding first = parts.get(0);
-    Set<TrendRow> changed =
-        parts.stream().map(TrendFinding::row).collect(Collectors.toCollection(LinkedHashSet::new));
     String since = "Since " + DAY.format(first.startedAt()) + ", ";
     String how = first.worse() ? "worse" : "better";
-    String what = since + subject(changed, all);
+    String what = since + subject(parts, all);
     String by = ": " + by(parts) + ".";
     if (first.badge() == Badge.WAIT) {
       int missing =
           TrendChange.POINTS_TO_CONFIRM
               - parts.stream().mapToInt(TrendFinding::pointsAfter).min().orElseThrow();
       String more = Units.count(missing, "more result");
-      return what + " may be " + how + by + " " + more + " needed to confirm.";
+      return what + " may be " + how + by + " " + more + " needed to confirm." + began(parts);
     }
     String still =
         first.badge() == Badge.NOT_RECOVERED ? ", but not back to their earlier best" : "";
-    return what + " are " + how + still + by + events(parts);
+    return what + " are " + how + still + by + began(parts) + events(parts);
+  }
+
+  private static String began(List<TrendFinding> parts) {
+    return " "
+        + WindowText.sentence(
+            parts.stream()
+                .map(part -> part.series().window(part.index()))
+                .reduce(ChangeWindow::within)
+                .orElseThrow());
   }
 
   /** Names the changed tests, such as {@code all writes} or {@code 2 of 7 tests}. */
-  private static String subject(Set<TrendRow> changed, List<TrendRow> all) {
+  private static String subject(List<TrendFinding> parts, List<TrendRow> all) {
+    Set<TrendRow> changed =
+        parts.stream().map(TrendFinding::row).collect(Collectors.toCollection(LinkedHashSet::new));
     if (changed.size() == 1) {
       return changed.iterator().next().fullName();
     }
@@ -180,8 +214,9 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
   }
 
   private static Optional<MemberCpus> quota(Trend trend, TestBed bed) {
+    TestBed alone = new TestBed(bed.profile(), bed.where(), OptionalInt.empty());
     return trend.results().stream()
-        .filter(result -> TestBed.of(result).equals(bed))
+        .filter(result -> TestBed.of(result).equals(alone))
         .findFirst()
         .flatMap(result -> result.environment().sharesOfMembers())
         .filter(MemberCpus::throttles);

@@ -46,6 +46,8 @@ public record TrendRow(TestBed bed, String name, String members, List<TrendSerie
 
   /** The name, with the cluster size if sizes differ. */
   String fullName() {
-    return members.isEmpty() ? name : name + ", " + members + " members";
+    return members.isEmpty()
+        ? name
+        : name + ", " + members + (members.equals("1") ? " member" : " members");
   }
 }

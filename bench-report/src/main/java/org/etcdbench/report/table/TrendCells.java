@@ -19,17 +19,25 @@ public final class TrendCells {
 
   /** The name of the first row's latency metric, without a unit. */
   public static Optional<String> latencyHeading(List<TrendRow> rows) {
-    return rows.get(0).latency().map(series -> TrendAnswer.name(series.metric()));
+    return rows.get(0)
+        .latency()
+        .filter(series -> !series.paired())
+        .map(series -> TrendAnswer.name(series.metric()));
   }
 
   /** The latest throughput level; empty if the row has none. */
   public static String throughput(TrendRow row) {
-    return row.throughput().map(series -> Units.number(series.latestLevel())).orElse("");
+    return row.throughput()
+        .filter(series -> !series.paired())
+        .map(series -> Units.number(series.latestLevel()))
+        .orElse("");
   }
 
   /** The latest latency level in milliseconds. */
   public static Optional<Double> latencyMs(TrendRow row) {
-    return row.latency().map(series -> series.latestLevel() / Units.NS_PER_MS);
+    return row.latency()
+        .filter(series -> !series.paired())
+        .map(series -> series.latestLevel() / Units.NS_PER_MS);
   }
 
   /** The size of a change, followed by {@code ?} while it awaits confirmation. */
@@ -41,7 +49,7 @@ public final class TrendCells {
   public static double[] history(TrendRow row) {
     return row.throughput().or(row::latency).stream()
         .flatMap(series -> series.points().stream())
-        .mapToDouble(TrendPoint::value)
+        .mapToDouble(TrendPoint::score)
         .toArray();
   }
 }

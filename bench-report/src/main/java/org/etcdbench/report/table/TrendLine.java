@@ -43,7 +43,7 @@ public record TrendLine<T>(
     for (TrendSeries series : trend.series()) {
       for (TrendSpike spike : series.spikes()) {
         TrendPoint point = series.points().get(spike.index());
-        lines.add(new TrendLine<>(series, point, spike.usual(), point.value(), spike));
+        lines.add(new TrendLine<>(series, point, spike.usual(), point.score(), spike));
       }
     }
     return lines.stream().sorted(Comparator.comparing(TrendLine::point, LATEST_FIRST)).toList();

@@ -1,6 +1,7 @@
 package org.etcdbench.report.trend;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.report.metric.Metric;
@@ -14,10 +15,22 @@ import org.etcdbench.report.trend.TrendChange.Meaning;
  */
 record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
 
+  /** Ratios to different references cannot be compared, so each stretch is analyzed alone. */
   static SeriesAnalysis of(List<TrendPoint> points, Metric metric, Limits limits) {
-    double[] logs = points.stream().mapToDouble(point -> Math.log(point.value())).toArray();
-    List<ChangePoint> found = LastingChanges.find(logs, limits);
-    return new SeriesAnalysis(changes(logs, found, metric.better()), spikes(logs, found));
+    double[] all = points.stream().mapToDouble(point -> Math.log(point.score())).toArray();
+    List<Integer> ends = new ArrayList<>(TrendSeries.referenceChanges(points));
+    ends.add(all.length);
+    List<TrendChange> changes = new ArrayList<>();
+    List<TrendSpike> spikes = new ArrayList<>();
+    int start = 0;
+    for (int end : ends) {
+      double[] logs = Arrays.copyOfRange(all, start, end);
+      List<ChangePoint> found = LastingChanges.find(logs, limits);
+      changes.addAll(changes(logs, found, metric.better(), start));
+      spikes.addAll(spikes(logs, found, start, all.length - 1));
+      start = end;
+    }
+    return new SeriesAnalysis(changes, spikes);
   }
 
   /** The values of a segment, excluding outliers. */
@@ -25,7 +38,8 @@ record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
     return IntStream.range(from, to).filter(i -> !outlier[i]).mapToDouble(i -> logs[i]).toArray();
   }
 
-  private static List<TrendChange> changes(double[] logs, List<ChangePoint> found, Better better) {
+  private static List<TrendChange> changes(
+      double[] logs, List<ChangePoint> found, Better better, int offset) {
     boolean[] outlier = Outliers.in(logs);
     List<TrendChange> changes = new ArrayList<>();
     for (int i = 0; i < found.size(); i++) {
@@ -39,7 +53,7 @@ record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
       boolean good = (better == Better.HIGHER) == (after > before);
       changes.add(
           new TrendChange(
-              index,
+              offset + index,
               before,
               after,
               found.get(i).shift().pValue(),
@@ -50,15 +64,16 @@ record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
     return changes;
   }
 
-  private static List<TrendSpike> spikes(double[] logs, List<ChangePoint> found) {
+  private static List<TrendSpike> spikes(
+      double[] logs, List<ChangePoint> found, int offset, int lastIndex) {
     return Spikes.find(logs, found).stream()
         .map(
             spike ->
                 new TrendSpike(
-                    spike.index(),
+                    offset + spike.index(),
                     Math.exp(spike.usual()),
                     100 * (Math.exp(logs[spike.index()] - spike.usual()) - 1),
-                    spike.index() == logs.length - 1))
+                    offset + spike.index() == lastIndex))
         .toList();
   }
 }

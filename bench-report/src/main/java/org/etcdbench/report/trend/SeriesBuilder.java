@@ -6,11 +6,9 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
@@ -19,7 +17,11 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.internal.SideBySide;
 import org.etcdbench.report.metric.internal.WalCounter;
+import org.etcdbench.report.trend.internal.PairRatio;
+import org.etcdbench.report.trend.internal.Pairs;
+import org.etcdbench.report.trend.internal.ReferenceBuild;
 
 /** Groups the rows of results into series, and analyzes each series. */
 final class SeriesBuilder {
@@ -27,36 +29,13 @@ final class SeriesBuilder {
   /** Identifies a row across results. */
   private record RowKey(TestBed bed, List<Optional<String>> keys, String targets) {}
 
-  /**
-   * One row as measured in one result.
-   *
-   * @param summary empty for a capacity search
-   * @param value returns a metric's value; empty if it is missing or based on too few requests
-   */
-  private record Measured(
-      ResultSummary result,
-      Scenario scenario,
-      boolean valid,
-      Optional<ScenarioSummary> summary,
-      Function<TrendMetric, OptionalDouble> value) {
-    List<String> changesTo(Measured next) {
-      boolean same =
-          Objects.equals(scenario, next.scenario)
-              && Objects.equals(result.environment(), next.result.environment());
-      return same
-          ? List.of()
-          : RunConditions.of(result.environment(), scenario)
-              .changesTo(RunConditions.of(next.result.environment(), next.scenario));
-    }
-  }
-
-  private record Labelled(TestBed bed, String label, List<Measured> row, boolean capacity) {}
+  private record Labelled(TestBed bed, String label, List<MeasuredRow> row, boolean capacity) {}
 
   private final TrendSettings settings;
-  private final Map<RowKey, List<Measured>> rows = new LinkedHashMap<>();
+  private final Map<RowKey, List<MeasuredRow>> rows = new LinkedHashMap<>();
 
   /** Caches rows by scenario, because keys are slow to build and most results share scenarios. */
-  private final Map<TestBed, IdentityHashMap<Scenario, List<Measured>>> byScenario =
+  private final Map<TestBed, IdentityHashMap<Scenario, List<MeasuredRow>>> byScenario =
       new HashMap<>();
 
   /** The newest result per test bed, so that a result from elsewhere cannot hide a regression. */
@@ -69,45 +48,53 @@ final class SeriesBuilder {
   /** Builds the series from results in chronological order. */
   static List<TrendSeries> build(List<ResultSummary> results, TrendSettings settings) {
     SeriesBuilder builder = new SeriesBuilder(settings);
-    results.forEach(builder::add);
+    Pairs pairs = new Pairs(results);
+    pairs.followed().forEach(result -> builder.add(result, pairs.of(result)));
     return builder.series();
   }
 
-  private void add(ResultSummary result) {
-    TestBed bed = TestBed.of(result);
+  private void add(ResultSummary result, Optional<Pairs.Pair> pair) {
+    TestBed bed = pair.map(TestBed::of).orElseGet(() -> TestBed.of(result));
     newest.put(bed, result);
     if (!result.searches().isEmpty()) {
       // the rows of a capacity search are trial rates, which differ between searches
       SearchedCapacity.of(result).forEach(test -> add(bed, result, test));
       return;
     }
-    IdentityHashMap<Scenario, List<Measured>> ofBed =
+    IdentityHashMap<Scenario, List<MeasuredRow>> ofBed =
         byScenario.computeIfAbsent(bed, first -> new IdentityHashMap<>());
-    for (ScenarioSummary row : result.scenarios()) {
+    Optional<ReferenceBuild> reference = pair.map(both -> ReferenceBuild.of(both.reference()));
+    for (int i = 0; i < result.scenarios().size(); i++) {
+      ScenarioSummary row = result.scenarios().get(i);
+      int index = i;
+      Optional<PairedRow> paired =
+          pair.map(both -> new PairedRow(both, reference.orElseThrow(), index));
       ofBed
           .computeIfAbsent(row.scenario(), first -> row(new RowKey(bed, keys(first, Set.of()), "")))
           .add(
-              new Measured(
+              new MeasuredRow(
                   result,
                   row.scenario(),
-                  row.verdict().valid(),
+                  row.verdict().valid() && paired.map(PairedRow::validReference).orElse(true),
                   Optional.of(row),
-                  metric -> metric.of(row)));
+                  metric -> metric.of(row),
+                  paired));
     }
   }
 
   private void add(TestBed bed, ResultSummary result, SearchedCapacity test) {
     row(new RowKey(bed, keys(test.scenario(), Set.of(ScenarioKey.RATE)), test.targets()))
         .add(
-            new Measured(
+            new MeasuredRow(
                 result,
                 test.scenario(),
                 test.ended(),
                 Optional.empty(),
-                metric -> test.holdsPerSec()));
+                metric -> test.holdsPerSec(),
+                Optional.empty()));
   }
 
-  private List<Measured> row(RowKey key) {
+  private List<MeasuredRow> row(RowKey key) {
     return rows.computeIfAbsent(key, k -> new ArrayList<>());
   }
 
@@ -120,7 +107,7 @@ final class SeriesBuilder {
   }
 
   private List<TrendSeries> series() {
-    Map<TestBed, Map<RowKey, List<Measured>>> ofBeds = new LinkedHashMap<>();
+    Map<TestBed, Map<RowKey, List<MeasuredRow>>> ofBeds = new LinkedHashMap<>();
     rows.forEach(
         (key, row) ->
             ofBeds.computeIfAbsent(key.bed(), bed -> new LinkedHashMap<>()).put(key, row));
@@ -141,10 +128,21 @@ final class SeriesBuilder {
             .anyMatch(metric -> metric.metric().unit() == Metric.Unit.OPS_PER_SEC);
     return row.capacity()
         ? Stream.of(SearchedCapacity.CAPACITY).filter(metric -> throughput)
-        : settings.metrics().stream();
+        : settings.metrics().stream().filter(metric -> suits(metric, row));
   }
 
-  private static List<Labelled> labelled(TestBed bed, Map<RowKey, List<Measured>> ofBed) {
+  /** By default, builds that were loaded side by side get the metrics that the gate checks. */
+  private boolean suits(TrendMetric metric, Labelled row) {
+    MeasuredRow last = row.row().get(row.row().size() - 1);
+    return last.paired().isEmpty()
+        || !settings.metrics().equals(TrendMetric.defaults())
+        || SideBySide.of(last.result().environment())
+            .map(builds -> builds.metrics(last.scenario(), SideBySide.DEFAULT_METRICS))
+            .map(suitable -> suitable.contains(metric.metric()))
+            .orElse(true);
+  }
+
+  private static List<Labelled> labelled(TestBed bed, Map<RowKey, List<MeasuredRow>> ofBed) {
     boolean capacity = ofBed.keySet().stream().anyMatch(key -> !key.targets().isEmpty());
     RowLabels labels =
         RowLabels.ofScenarios(
@@ -159,46 +157,52 @@ final class SeriesBuilder {
     return labelled;
   }
 
-  private static Scenario last(List<Measured> row) {
+  private static Scenario last(List<MeasuredRow> row) {
     return row.get(row.size() - 1).scenario();
   }
 
   private TrendSeries series(Labelled labelled, TrendMetric metric) {
-    List<Measured> row = labelled.row();
+    List<MeasuredRow> row = labelled.row();
     TestBed bed = labelled.bed();
-    Measured last = row.get(row.size() - 1);
+    MeasuredRow last = row.get(row.size() - 1);
+    boolean paired = bed.side().isPresent();
     TrendMetric scored =
-        metric.atEqualWork(
-            row.stream().filter(Measured::valid).flatMap(measured -> measured.summary().stream()));
+        paired
+            ? metric
+            : metric.atEqualWork(
+                row.stream()
+                    .filter(MeasuredRow::valid)
+                    .flatMap(measured -> measured.summary().stream()));
     List<ResultSummary> results = new ArrayList<>();
     double[] values = new double[row.size()];
+    List<PairRatio> ratios = new ArrayList<>();
     List<TrendEvent> events = new ArrayList<>();
     int invalid = 0;
     int unsupported = 0;
-    Measured before = null;
+    MeasuredRow before = null;
     boolean doubled = WalCounter.doubled(metric.metric(), last.result().environment());
-    for (Measured measured : row) {
+    for (MeasuredRow measured : row) {
       OptionalDouble value = measured.value().apply(scored);
+      Optional<PairRatio> ratio =
+          measured.paired().filter(both -> measured.valid()).flatMap(both -> both.ratio(metric));
       if (!measured.valid()) {
         invalid++;
       } else if (value.isEmpty()
+          || (paired && ratio.isEmpty())
           || WalCounter.doubled(metric.metric(), measured.result().environment()) != doubled) {
         unsupported++;
       } else {
-        if (before != null) {
-          for (String text : before.changesTo(measured)) {
-            events.add(new TrendEvent(results.size(), text));
-          }
-        }
+        List<String> changes = before == null ? List.of() : before.changesTo(measured);
+        changes.forEach(text -> events.add(new TrendEvent(results.size(), text)));
+        ratio.ifPresent(ratios::add);
         values[results.size()] = value.getAsDouble();
         results.add(measured.result());
         before = measured;
       }
     }
-    List<TrendPoint> points = new SeriesPoints(results, values);
+    List<TrendPoint> points = new SeriesPoints(results, values, ratios);
     SeriesAnalysis analysis = SeriesAnalysis.of(points, metric.metric(), settings.limits());
-    ResultSummary newestThere = newest.getOrDefault(bed, last.result());
-    boolean current = last.result().id().equals(newestThere.id());
+    boolean current = last.result().id().equals(newest.getOrDefault(bed, last.result()).id());
     return new TrendSeries(
         labelled.label(),
         last.scenario(),

@@ -4,10 +4,12 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.report.trend.internal.Pairs;
 
 /**
  * The profile and environment of a measurement. Points from different test beds are never compared.
@@ -16,11 +18,23 @@ import org.etcdbench.core.result.ResultSummary;
  *
  * @param profile the profile name
  * @param where the environment values that must match
+ * @param side the index of the build in each comparison, from 1; empty for results measured alone
  */
-public record TestBed(String profile, Map<EnvironmentKey, String> where) {
+public record TestBed(String profile, Map<EnvironmentKey, String> where, OptionalInt side) {
   public TestBed {
     Objects.requireNonNull(profile, "profile is null");
     where = Map.copyOf(where);
+  }
+
+  /** Creates the test bed of results that were measured alone. */
+  public TestBed(String profile, Map<EnvironmentKey, String> where) {
+    this(profile, where, OptionalInt.empty());
+  }
+
+  /** The test bed of a build that was measured together with a reference. */
+  static TestBed of(Pairs.Pair pair) {
+    TestBed alone = of(pair.build());
+    return new TestBed(alone.profile, alone.where, OptionalInt.of(pair.side()));
   }
 
   public static TestBed of(ResultSummary result) {
@@ -35,7 +49,8 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
           case CAPACITY -> "capacity of " + profile;
           case DISTURBANCE -> "disturbance of " + profile;
         },
-        where);
+        where,
+        OptionalInt.empty());
   }
 
   /** Whether a key is part of the test bed. Changes to other keys are reported as events. */
@@ -100,6 +115,12 @@ public record TestBed(String profile, Map<EnvironmentKey, String> where) {
 
   /** Describes the profile, machine and cluster. */
   public String label() {
-    return profile + " on " + machine() + ", " + cluster();
+    String number = side.orElse(1) == 1 ? "" : " (side " + (side.getAsInt() + 1) + ")";
+    return profile
+        + (side.isPresent() ? " in pairs" + number : "")
+        + " on "
+        + machine()
+        + ", "
+        + cluster();
   }
 }

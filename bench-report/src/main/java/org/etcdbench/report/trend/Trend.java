@@ -25,7 +25,8 @@ public record Trend(List<ResultSummary> results, TrendSettings settings, List<Tr
   }
 
   /**
-   * Detects changes in complete results, which may be in any order.
+   * Detects changes in complete results, which may be in any order. Of two results that were
+   * measured together, it follows the ratio.
    *
    * @throws IllegalArgumentException if a result is incomplete or a row pattern matches nothing
    */

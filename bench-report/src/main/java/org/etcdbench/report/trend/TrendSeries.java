@@ -1,5 +1,6 @@
 package org.etcdbench.report.trend;
 
+import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,12 +10,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Sample;
+import org.etcdbench.report.trend.internal.ChangeWindow;
+import org.etcdbench.report.trend.internal.PairRatio;
+import org.etcdbench.report.trend.internal.ReferenceBuild;
 
 /**
- * One metric of one row over time, on one test bed. All lists are chronological.
+ * One metric of one row over time, on one test bed. All lists are chronological. In a series of
+ * pairs, the levels of changes and spikes are {@linkplain TrendPoint#score ratios}.
  *
  * @param row the row label
  * @param scenario the most recently measured scenario of the row
@@ -50,14 +56,73 @@ public record TrendSeries(
     events = List.copyOf(events);
   }
 
-  /** The latest change; empty if there is none. */
-  public Optional<TrendChange> latestChange() {
-    return changes.isEmpty() ? Optional.empty() : Optional.of(changes.get(changes.size() - 1));
+  /** Whether the series follows the ratio of a build to its reference. */
+  public boolean paired() {
+    return bed.side().isPresent();
   }
 
-  /** The latest confirmed change; empty if there is none. */
+  /** The indices of the first points with a new reference. */
+  public List<Integer> referenceChanges() {
+    return paired() ? referenceChanges(points) : List.of();
+  }
+
+  static List<Integer> referenceChanges(List<TrendPoint> points) {
+    List<ReferenceBuild> references =
+        points.stream().flatMap(point -> point.pair().stream()).map(PairRatio::reference).toList();
+    return IntStream.range(1, references.size())
+        .filter(i -> !references.get(i).sameAs(references.get(i - 1)))
+        .boxed()
+        .toList();
+  }
+
+  /** The index of the first point with the latest reference; 0 if that never changed. */
+  public int referenceSince() {
+    return referenceChanges().stream().reduce(0, Math::max);
+  }
+
+  /** Moving the reference accepts the changes before it. */
+  private List<TrendChange> openChanges() {
+    int since = referenceSince();
+    return changes.stream().filter(change -> change.index() >= since).toList();
+  }
+
+  /** The latest change; empty if there is none since the reference last changed. */
+  public Optional<TrendChange> latestChange() {
+    return openChanges().stream().reduce((a, b) -> b);
+  }
+
+  /** Like {@link #latestChange}, among the confirmed changes. */
   public Optional<TrendChange> latestConfirmed() {
-    return changes.stream().filter(TrendChange::confirmed).reduce((a, b) -> b);
+    return openChanges().stream().filter(TrendChange::confirmed).reduce((a, b) -> b);
+  }
+
+  /** The index of the first point of each level: at the start, a change or a new reference. */
+  public List<Integer> levelStarts() {
+    return Stream.of(
+            Stream.of(0), changes.stream().map(TrendChange::index), referenceChanges().stream())
+        .flatMap(indices -> indices)
+        .sorted()
+        .toList();
+  }
+
+  /** The results between which the change or final spike at this index began. */
+  public ChangeWindow window(int index) {
+    List<Integer> starts = levelStarts();
+    int from = starts.stream().filter(start -> start < index).reduce(0, Math::max);
+    int to = starts.stream().filter(start -> start > index).reduce(points.size(), Math::min);
+    int[] earlier = usual(from, index);
+    int[] later = usual(index, to);
+    if (earlier.length == 0 || later.length == 0) {
+      return new ChangeWindow(end(index - 1), end(index));
+    }
+    int[] both = Ints.concat(earlier, later);
+    PlausibleStarts range = PlausibleStarts.of(logs(both), earlier.length);
+    return new ChangeWindow(end(both[range.lastBefore()]), end(both[range.firstAfter()]));
+  }
+
+  private ChangeWindow.End end(int index) {
+    TrendPoint point = points.get(index);
+    return new ChangeWindow.End(point.resultId(), point.startedAt(), point.gitSha());
   }
 
   /**
@@ -75,8 +140,8 @@ public record TrendSeries(
 
   private List<double[]> levels() {
     List<double[]> levels = new ArrayList<>();
-    int from = 0;
-    for (TrendChange change : changes) {
+    int from = referenceSince();
+    for (TrendChange change : openChanges()) {
       levels.add(logs(from, change.index()));
       from = change.index();
     }
@@ -92,17 +157,22 @@ public record TrendSeries(
     return !better && limits.accept(shift);
   }
 
-  /** The logarithms in a range, without spikes. A final spike is kept: it may start a level. */
   private double[] logs(int from, int to) {
+    return logs(usual(from, to));
+  }
+
+  private double[] logs(int[] indices) {
+    return Arrays.stream(indices).mapToDouble(i -> Math.log(points.get(i).score())).toArray();
+  }
+
+  /** The indices in a range, without spikes. A final spike is kept: it may start a level. */
+  private int[] usual(int from, int to) {
     Set<Integer> outlier =
         spikes.stream()
             .filter(spike -> !spike.last())
             .map(TrendSpike::index)
             .collect(Collectors.toSet());
-    return IntStream.range(from, to)
-        .filter(i -> !outlier.contains(i))
-        .mapToDouble(i -> Math.log(points.get(i).value()))
-        .toArray();
+    return IntStream.range(from, to).filter(i -> !outlier.contains(i)).toArray();
   }
 
   /** The geometric mean since the latest change, excluding spikes; NaN without points. */
@@ -119,7 +189,9 @@ public record TrendSeries(
   }
 
   private Sample latestLogs() {
-    return Sample.of(logs(latestChange().map(TrendChange::index).orElse(0), points.size()));
+    return Sample.of(
+        logs(
+            latestChange().map(TrendChange::index).orElseGet(this::referenceSince), points.size()));
   }
 
   /** The events close enough to a change to be its possible cause. */

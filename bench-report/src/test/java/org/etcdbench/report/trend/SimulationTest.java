@@ -2,6 +2,7 @@ package org.etcdbench.report.trend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -37,6 +38,57 @@ class SimulationTest {
             .count();
 
     assertThat(100.0 * wrong / SERIES).isLessThanOrEqualTo(2.5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1.2, 99", "2, 2.6, 94", "3, 4.3, 87"})
+  void thePlausibleStartsIncludeTheTrueOne(double noisePct, double mostNights, double leastPct) {
+    int found = 0;
+    int included = 0;
+    int width = 0;
+    for (int i = 0; i < SERIES; i++) {
+      double[] nights = nights(30, noisePct / 100);
+      shift(nights, 16, 1.05);
+      List<ChangePoint> changes = LastingChanges.find(nights, LIMITS);
+      if (changes.size() == 1) {
+        PlausibleStarts starts = PlausibleStarts.of(nights, changes.get(0).index());
+        found++;
+        included += starts.lastBefore() < 16 && starts.firstAfter() >= 16 ? 1 : 0;
+        width += starts.firstAfter() - starts.lastBefore();
+      }
+    }
+    assertThat(100.0 * included / found).isGreaterThanOrEqualTo(leastPct);
+    assertThat((double) width / found).isLessThanOrEqualTo(mostNights);
+  }
+
+  /**
+   * The sample jobs report a confirmed loss of 10% within the last 14 results. The 14 tests have
+   * three timed metrics each, and drift by 10% together and by 5% apart.
+   */
+  @Test
+  void theSampleJobsSeldomReportALastingLossWhereThereIsNone() {
+    Limits limits = new Limits(Limits.WINDOW_LENGTH, 0.0001, 0.1);
+    int jobs = SERIES / 4;
+    int reported = 0;
+    for (int job = 0; job < jobs; job++) {
+      double[] machine = nights(14, 0.1);
+      boolean worse = false;
+      for (int test = 0; test < 14; test++) {
+        double[] own = plusNoise(machine, 0.05);
+        for (int metric = 0; metric < 3; metric++) {
+          worse |=
+              LastingChanges.find(plusNoise(own, 0.02), limits).stream()
+                  .filter(point -> point.index() >= 3 && point.index() <= 11)
+                  .anyMatch(point -> point.shift().ratio() > 1);
+        }
+      }
+      reported += worse ? 1 : 0;
+    }
+    assertThat(100.0 * reported / jobs).isLessThanOrEqualTo(2);
+  }
+
+  private double[] plusNoise(double[] nights, double noise) {
+    return Arrays.stream(nights).map(log -> log + noise * random.nextGaussian()).toArray();
   }
 
   /**

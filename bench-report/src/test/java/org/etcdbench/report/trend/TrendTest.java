@@ -361,7 +361,8 @@ class TrendTest {
     // nights that measured something else do not end a series
     assertThat(trend.measured()).isEqualTo(trend.series().size());
     assertThat(TrendAnswer.of(trend).remarks().get(0).text())
-        .matches("Since 2026-02-10, writes to the leader are worse: capacity -2[45]%\\.");
+        .matches(
+            "Since 2026-02-10, writes to the leader are worse: capacity -2[45]%\\. It began .*");
   }
 
   @Test

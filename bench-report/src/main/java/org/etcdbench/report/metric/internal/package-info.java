@@ -1,4 +1,4 @@
-/** Knows where versions of etcd count a metric differently. Internal. */
+/** Knows under which conditions a metric can be compared. Internal. */
 @NullMarked
 package org.etcdbench.report.metric.internal;
 

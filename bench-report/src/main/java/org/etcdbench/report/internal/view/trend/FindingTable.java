@@ -47,8 +47,8 @@ final class FindingTable {
         false,
         List.of(
             Table.Cell.of("  " + TrendAnswer.name(metric)),
-            Table.Cell.of(TrendHistory.text(metric, finding.before())),
-            Table.Cell.of(TrendHistory.text(metric, finding.after())),
+            Table.Cell.of(TrendHistory.text(finding.series(), finding.before())),
+            Table.Cell.of(TrendHistory.text(finding.series(), finding.after())),
             change(finding),
             Table.Cell.of(Sparkline.of(history(finding), SPARKLINE_POINTS))));
   }
@@ -72,7 +72,7 @@ final class FindingTable {
     int first = Math.max(0, points.size() - wanted);
     int steps = Math.min(SPARKLINE_POINTS - 1, last - first);
     return IntStream.rangeClosed(0, steps)
-        .mapToDouble(step -> points.get(first + step * (last - first) / steps).value())
+        .mapToDouble(step -> points.get(first + step * (last - first) / Math.max(1, steps)).score())
         .toArray();
   }
 }

@@ -16,11 +16,13 @@ import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.summary.TrendAnswer;
+import org.etcdbench.report.summary.internal.trend.WindowText;
 import org.etcdbench.report.table.TrendLine;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendChange;
 import org.etcdbench.report.trend.TrendChange.Meaning;
 import org.etcdbench.report.trend.TrendSpike;
+import org.etcdbench.report.trend.internal.ChangeWindow;
 
 /** Lists the changes and spikes of a trend, newest first. */
 final class TrendChanges {
@@ -55,6 +57,7 @@ final class TrendChanges {
             changes,
             line -> MINUTE.format(line.point().startedAt()) + ", " + line.point().resultId(),
             (result, lines) -> changes(result, lines, answer)));
+    blocks.addAll(TrendReferences.changes(trend));
     List<TrendLine<TrendSpike>> spikes = TrendLine.spikes(trend);
     if (!spikes.isEmpty()) {
       blocks.add(
@@ -67,8 +70,17 @@ final class TrendChanges {
 
   private static Table changes(
       String result, List<TrendLine<TrendChange>> lines, TrendAnswer answer) {
+    ChangeWindow window =
+        lines.stream()
+            .map(line -> line.series().window(line.finding().index()))
+            .reduce(ChangeWindow::within)
+            .orElseThrow();
     String events =
-        lines.stream().flatMap(TrendChanges::events).distinct().collect(Collectors.joining(" "));
+        Stream.concat(
+                Stream.of(WindowText.sentence(window)),
+                lines.stream().flatMap(TrendChanges::events))
+            .distinct()
+            .collect(Collectors.joining(" "));
     List<Table.Body> tests =
         Table.bodies(lines, line -> answer.nameOf(line.series()), TrendChanges::change);
     return new Table(result, events, HEADS, tests);
@@ -129,8 +141,8 @@ final class TrendChanges {
         false,
         List.of(
             Table.Cell.of("  " + metric.name()),
-            Table.Cell.of(TrendHistory.text(metric, line.before())),
-            Table.Cell.of(TrendHistory.text(metric, line.after())),
+            Table.Cell.of(TrendHistory.text(line.series(), line.before())),
+            Table.Cell.of(TrendHistory.text(line.series(), line.after())),
             new Table.Cell(line.change(), "", tone),
             Table.Cell.of(status)));
   }

@@ -34,7 +34,11 @@ final class TrendOverview {
     List<Line> lines = rows.stream().flatMap(row -> line(row, findings).stream()).toList();
     List<BarTable> tables = new ArrayList<>();
     Groups.by(
-            lines, line -> new Heading(line.row().bed(), TrendAnswer.name(line.series().metric())))
+            lines,
+            line ->
+                new Heading(
+                    line.row().bed(),
+                    TrendCharts.title(TrendAnswer.name(line.series().metric()), line.series())))
         .forEach(
             (heading, own) ->
                 tables.add(table(severalBeds ? heading.bed().label() : "", heading.metric(), own)));
@@ -76,12 +80,12 @@ final class TrendOverview {
 
   private static BarTable.Line bar(Line line, boolean withLatency) {
     TrendSeries series = line.series();
-    double[] values = series.points().stream().mapToDouble(TrendPoint::value).toArray();
+    double[] values = series.points().stream().mapToDouble(TrendPoint::score).toArray();
     double level = line.finding().map(TrendFinding::after).orElseGet(series::latestLevel);
     return new BarTable.Line(
         line.row().members(),
         values.length == 0 ? "" : Spark.svg(values),
-        values.length == 0 ? "" : TrendHistory.text(series.metric(), level),
+        values.length == 0 ? "" : TrendHistory.text(series, level),
         line.finding().map(FindingTable::change).orElse(Table.Cell.EMPTY),
         withLatency ? TrendCells.latencyMs(line.row()).map(Units::time).orElse("") : "");
   }

@@ -1,5 +1,6 @@
 package org.etcdbench.report.internal.view.trend;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -16,6 +17,7 @@ import org.etcdbench.report.summary.TrendRow;
 import org.etcdbench.report.summary.internal.trend.TrendFinding;
 import org.etcdbench.report.trend.Trend;
 import org.etcdbench.report.trend.TrendSeries;
+import org.etcdbench.report.trend.internal.Pairs;
 
 /** The changes across many results, and the history of each test. */
 public final class TrendView {
@@ -29,6 +31,9 @@ public final class TrendView {
 
   /** With fewer than four points on each side, only large changes are detected. */
   private static final int MIN_RELIABLE_POINTS = 8;
+
+  /** JSON and the warnings name all. */
+  private static final int MAX_SKIPPED_NAMES = 4;
 
   private final TrendAnswer answer;
   private final String headline;
@@ -44,11 +49,36 @@ public final class TrendView {
   }
 
   public static Document of(Trend trend) {
-    return of(trend, TrendAnswer.of(trend).remarks().get(0).text(), basis(trend));
+    return of(trend, List.of());
+  }
+
+  /** Builds the document, and names the results that could not be used, oldest first. */
+  public static Document of(Trend trend, List<String> skipped) {
+    String headline = TrendAnswer.of(trend).remarks().get(0).text();
+    return of(trend, headline, Texts.join(" ", basis(trend), skipped(skipped)));
+  }
+
+  private static String skipped(List<String> names) {
+    int earlier = Math.max(0, names.size() - MAX_SKIPPED_NAMES);
+    return names.isEmpty()
+        ? ""
+        : "Skipped: "
+            + String.join(", ", names.subList(earlier, names.size()))
+            + (earlier == 0 ? "." : ", and " + earlier + " more.");
+  }
+
+  /** The number of results, in which the two sides of a pair count as one. */
+  private static String counted(Trend trend) {
+    Pairs pairs = new Pairs(trend.results());
+    int alone = pairs.followed().size() - pairs.count();
+    return Texts.join(
+        " and ",
+        pairs.count() == 0 ? "" : Units.count(pairs.count(), "pair"),
+        alone == 0 && pairs.count() > 0 ? "" : Units.count(alone, "result"));
   }
 
   public static String pageTitle(Trend trend) {
-    return "Trend of " + Units.count(trend.results().size(), "result");
+    return "Trend of " + counted(trend);
   }
 
   /** Builds the document with a custom headline and description of the data. */
@@ -56,10 +86,11 @@ public final class TrendView {
     TrendAnswer answer = TrendAnswer.of(trend);
     TrendView view = new TrendView(trend, answer, headline);
     Block full = new Block.Graphic(view::firstScreen, view.remarks(answer.remarks().size()));
+    List<Block.Fact> facts = new ArrayList<>(TrendReferences.current(trend));
+    facts.add(new Block.Fact("Based on", basis));
     List<Block> summary =
         List.of(
-            new Block.Fitted(List.of(full), SUMMARY_ROWS + 1, view::brief),
-            new Block.Facts(List.of(new Block.Fact("Based on", basis))));
+            new Block.Fitted(List.of(full), SUMMARY_ROWS + 1, view::brief), new Block.Facts(facts));
     return Document.of("", summary)
         .plus(() -> List.of(TrendChanges.of(trend, answer), TrendHistory.of(trend, answer)));
   }
@@ -83,7 +114,7 @@ public final class TrendView {
   private static Tone tone(TrendAnswer.Badge badge) {
     return switch (badge) {
       case WORSE -> Tone.BAD;
-      case WAIT, NOT_RECOVERED -> Tone.WARN;
+      case WAIT, NOT_RECOVERED, BEHIND -> Tone.WARN;
       case BETTER, NOT_WORSE -> Tone.GOOD;
     };
   }
@@ -104,7 +135,7 @@ public final class TrendView {
     if (!findings.isEmpty()) {
       TrendFinding first = findings.get(0);
       blocks.add(
-          1, new Block.Plots(List.of(TrendHistory.figure(first, answer.nameOf(first.series())))));
+          1, new Block.Plots(List.of(TrendCharts.figure(first, answer.nameOf(first.series())))));
     }
     // the chart takes half of a printed page
     List<TrendRow> shown =
@@ -124,12 +155,13 @@ public final class TrendView {
         trend.results().stream().map(result -> TrendHistory.day(result.startedAt())).toList();
     TreeSet<String> profiles = new TreeSet<>();
     trend.results().forEach(result -> profiles.add(result.profile().name()));
-    StringBuilder text = new StringBuilder(Units.count(days.size(), "result"));
+    StringBuilder text = new StringBuilder(counted(trend));
     text.append(" of ").append(String.join(", ", profiles));
     if (!days.isEmpty()) {
       text.append(", ").append(days.get(0)).append(" to ").append(days.get(days.size() - 1));
     }
-    text.append(" (UTC). A change must have p < ").append(trend.settings().pValue());
+    text.append(" (UTC). A change must have p < ")
+        .append(BigDecimal.valueOf(trend.settings().pValue()).stripTrailingZeros().toPlainString());
     text.append(" and exceed ").append(trend.settings().minChangePct()).append("%.");
     int invalid = trend.series().stream().mapToInt(TrendSeries::invalid).sum();
     if (invalid > 0) {
@@ -150,7 +182,10 @@ public final class TrendView {
       text.append(" for the same profile and machine");
       text.append(changed == 0 ? "." : ", of which " + changed + " changed.");
     }
-    long few = trend.series().stream().filter(s -> s.points().size() < MIN_RELIABLE_POINTS).count();
+    long few =
+        trend.series().stream()
+            .filter(s -> s.points().size() - s.referenceSince() < MIN_RELIABLE_POINTS)
+            .count();
     if (few > 0) {
       text.append(" " + few + (few == 1 ? " series has" : " series have") + " fewer than ");
       text.append(MIN_RELIABLE_POINTS + " points, too few for a reliable trend.");

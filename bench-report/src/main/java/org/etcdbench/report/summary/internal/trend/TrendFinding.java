@@ -55,11 +55,33 @@ public record TrendFinding(
             .forEach(all::add);
       }
     }
+    all.addAll(behind(trend, rows, all));
     all.sort(
-        Comparator.comparing(TrendFinding::badge)
+        Comparator.comparingInt(TrendFinding::rank)
             .thenComparing(TrendFinding::startedAt, Comparator.reverseOrder()));
     return List.copyOf(
         Groups.by(all, one -> new Group(one.badge(), one.startedAt(), one.worse())).values());
+  }
+
+  /** The metrics that are behind their reference, unless a change for the worse explains it. */
+  private static List<TrendFinding> behind(
+      Trend trend, List<TrendRow> rows, List<TrendFinding> changes) {
+    List<TrendSeries> unexplained = new ArrayList<>(BehindReference.of(trend));
+    changes.stream()
+        .filter(TrendFinding::worse)
+        .map(TrendFinding::series)
+        .forEach(unexplained::remove);
+    List<TrendFinding> behind = new ArrayList<>();
+    for (TrendRow row : rows) {
+      for (TrendSeries series : row.series()) {
+        if (unexplained.contains(series)) {
+          int last = series.points().size() - 1;
+          double ratio = series.points().get(last).score();
+          behind.add(new TrendFinding(Badge.BEHIND, row, series, last, 1, ratio, 1));
+        }
+      }
+    }
+    return behind;
   }
 
   private static Badge confirmed(
@@ -83,8 +105,19 @@ public record TrendFinding(
         series,
         spike.index(),
         spike.usual(),
-        series.points().get(spike.index()).value(),
+        series.points().get(spike.index()).score(),
         1);
+  }
+
+  /** 0 is the most urgent. A possible loss comes before a lag, because it says where to look. */
+  private int rank() {
+    return switch (badge) {
+      case WORSE -> 0;
+      case WAIT -> worse() ? 1 : 3;
+      case BEHIND -> 2;
+      case NOT_RECOVERED -> 4;
+      case BETTER, NOT_WORSE -> 5;
+    };
   }
 
   public Instant startedAt() {

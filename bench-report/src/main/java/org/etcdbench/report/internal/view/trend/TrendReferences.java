@@ -1,0 +1,77 @@
+package org.etcdbench.report.internal.view.trend;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.trend.Trend;
+import org.etcdbench.report.trend.TrendPoint;
+import org.etcdbench.report.trend.TrendSeries;
+
+/** Names the builds that the pairs of a trend had as their reference. */
+final class TrendReferences {
+  private TrendReferences() {}
+
+  /** The current reference of each test bed with pairs. */
+  static List<Block.Fact> current(Trend trend) {
+    List<Block.Fact> facts = new ArrayList<>();
+    for (TrendSeries series : longestOfEachBed(trend)) {
+      int since = series.referenceSince();
+      String moved =
+          since == 0
+              ? ""
+              : " since "
+                  + TrendHistory.day(series.points().get(since).startedAt())
+                  + "; earlier changes do not count";
+      facts.add(
+          new Block.Fact(
+              "Reference",
+              label(series, series.points().size() - 1)
+                  + moved
+                  + ". Each figure is the build's difference from it."));
+    }
+    return facts.stream().distinct().toList();
+  }
+
+  /** A table of the changes of the reference, newest first; nothing if there were none. */
+  static List<Block> changes(Trend trend) {
+    List<List<String>> rows = new ArrayList<>();
+    for (TrendSeries series : longestOfEachBed(trend)) {
+      for (int index : series.referenceChanges()) {
+        rows.add(
+            0,
+            List.of(
+                series.points().get(index).resultId(),
+                label(series, index - 1),
+                label(series, index)));
+      }
+    }
+    String note =
+        "A new reference is no change of the build. Ratios are compared only while the reference stays the same.";
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(
+            Table.of(
+                "Changes of the reference", note, List.of("result", "before", "after"), 3, rows));
+  }
+
+  /** Other series may lack the points of invalid tests. */
+  private static List<TrendSeries> longestOfEachBed(Trend trend) {
+    List<TrendSeries> paired =
+        trend.series().stream()
+            .filter(one -> one.paired() && one.current() && !one.points().isEmpty())
+            .toList();
+    Comparator<TrendSeries> byLength = Comparator.comparingInt(one -> one.points().size());
+    return Groups.by(paired, TrendSeries::bed).values().stream()
+        .map(ofBed -> Collections.max(ofBed, byLength))
+        .toList();
+  }
+
+  private static String label(TrendSeries series, int index) {
+    TrendPoint point = series.points().get(index);
+    return point.pair().orElseThrow().reference().label();
+  }
+}
