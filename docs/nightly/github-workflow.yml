@@ -1,9 +1,15 @@
-# Builds etcd from your repository, measures it, and compares the result with earlier nights.
+# Builds etcd from your repository, and compares it with a reference build that is loaded at the
+# same time. Without a reference, it compares the result with earlier nights.
 #
 # 1. Install etcd-bench on the runner, and whatever your build needs. The job keeps the results in
 #    ~/etcd-bench/results, so back that directory up.
 # 2. Copy this file to .github/workflows/ in your repository, and set env and runs-on.
-# 3. Create the branch for the charts:
+# 3. Tag the reference. To accept a change later, move the tag with the same commands:
+#
+#      git tag --force bench-reference COMMIT
+#      git push --force origin bench-reference
+#
+#    Without a reference, create the branch for the charts instead:
 #
 #      git switch --orphan gh-pages
 #      git commit --allow-empty -m "Create the charts branch"
@@ -14,13 +20,16 @@ name: etcd-bench nightly
 env:
   # The launcher on the runner.
   BENCH: /opt/etcd-bench/etcd-bench
-  # The options that select the etcd under test: --etcd PATH, --etcd-version VERSION, or
-  # --endpoints URL,... with the profile writes.
+  # The Git tag or commit to compare with; "" to compare with earlier nights.
+  REFERENCE: bench-reference
+  # The options that select the etcd under test: --etcd PATH, with a path in the repository. Without
+  # a reference, also --etcd-version VERSION, or --endpoints URL,... with the profile writes.
   UNDER_TEST: --etcd bin/etcd
   # The command that creates that binary; "" if there is nothing to build.
   BUILD: make build
-  PROFILE: cluster-size
-  RUN_OPTIONS: --runs 7
+  # "" selects regression with a reference, and otherwise cluster-size with --runs 7.
+  PROFILE: ""
+  RUN_OPTIONS: ""
 
 on:
   schedule:
@@ -34,12 +43,14 @@ concurrency: etcd-bench  # Concurrent runs would distort the results.
 
 jobs:
   measure:
-    # Set this to one dedicated runner. GitHub-hosted runners vary, and gate refuses to compare
-    # results from different machines (exit code 12).
+    # Set this to one runner that keeps its files. Without a reference it must be dedicated, because
+    # gate refuses to compare results from different machines (exit code 12).
     runs-on: [self-hosted, bench]
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0   # The reference is an earlier commit.
 
       - uses: actions/setup-java@v5
         with:
@@ -48,50 +59,117 @@ jobs:
 
       - name: Build
         run: |
-          rm -rf tonight gate.xml action
+          rm -rf tonight gate.xml action trend.html trend.txt
+          if [ -n "$REFERENCE" ]; then
+            if ! commit=$(git rev-parse --verify --quiet "$REFERENCE^{commit}"); then
+              echo "::error::REFERENCE is $REFERENCE, which is no tag or commit of this repository. Create or fetch it, or set REFERENCE to nothing."
+              exit 2
+            fi
+            # etcd's build script would choose the Go version of each commit.
+            if [ -f .go-version ] && [ "${GOTOOLCHAIN:-auto}" = auto ]; then
+              GOTOOLCHAIN=go$(cat .go-version)
+              export GOTOOLCHAIN
+            fi
+            # Inside the workspace, Go would use tonight's go.work for the reference too.
+            reference=$HOME/etcd-bench/reference
+            rm -rf "$reference"
+            git clone --quiet --shared --no-checkout . "$reference"
+            git -C "$reference" checkout --quiet --detach "$commit"
+            (cd "$reference" && sh -c "$BUILD")
+          fi
           sh -c "$BUILD"
 
       - name: Measure
         id: measure
         run: |
+          binary=${UNDER_TEST#--etcd }
           # The options are unquoted so that they split into words.
           # shellcheck disable=SC2086
-          "$BENCH" run "$PROFILE" $UNDER_TEST $RUN_OPTIONS --out tonight
+          case ${REFERENCE:+paired}:$UNDER_TEST in
+            :*) set -- "${PROFILE:-cluster-size}" $UNDER_TEST ${RUN_OPTIONS:---runs 7} ;;
+            paired:--etcd" "[!/]*) set -- "${PROFILE:-regression}" --etcd "$HOME/etcd-bench/reference/"${binary%% *},$binary $RUN_OPTIONS ;;
+            *) echo "::error::With a REFERENCE, UNDER_TEST must be --etcd and a path in the repository."; exit 2 ;;
+          esac
+          code=0
+          "$BENCH" run "$@" --out tonight || code=$?
+          # gate reports an invalid result or the verdict on a pair, and also writes the summary.
+          case ${REFERENCE:+paired}:$code in
+            *:0 | *:13 | paired:10 | paired:11) ;;
+            *) exit "$code" ;;
+          esac
 
       # Save invalid and interrupted results too, because their reports explain what happened.
       # The workspace is wiped and caches are evicted, so the history is kept outside both.
-      - name: Save the result
+      - name: Save the results
         if: always() && steps.measure.outcome != 'skipped'
         run: |
-          results=$HOME/etcd-bench/results
-          result=$(readlink tonight/latest)
+          results=$HOME/etcd-bench/results${REFERENCE:+/pairs}
           mkdir -p "$results"
-          cp -R "tonight/$result" "$results/"
           echo "RESULTS=$results" >>"$GITHUB_ENV"
-          echo "RESULT=tonight/$result" >>"$GITHUB_ENV"
+          if [ -L tonight/latest ]; then
+            echo "RESULT=tonight/$(readlink tonight/latest)" >>"$GITHUB_ENV"
+            rm tonight/latest
+          fi
+          for file in tonight/*/run.json; do
+            if [ -f "$file" ]; then cp -R "${file%/*}" "$results/"; fi
+          done
 
-      # A regression or an invalid result fails the job. A night without a decision gets a warning.
+      - name: Draw the trend
+        run: |
+          "$BENCH" trend "$RESULTS" --html trend.html >trend.txt 2>&1 || echo "::warning::There is no trend page."
+          cat trend.txt
+
+      # A regression or an invalid result fails the job. A night without a decision gets a warning,
+      # and so do a suspicious night and a lasting loss.
       - name: Decide
         run: |
+          if [ -n "$REFERENCE" ]; then
+            set -- --baseline tonight/*-a
+          else
+            set -- --baseline "$RESULTS" --benchmark-action action
+          fi
           code=0
-          "$BENCH" gate --baseline "$RESULTS" --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" --benchmark-action action "$RESULT" || code=$?
+          "$BENCH" gate "$@" --junit gate.xml --markdown "$GITHUB_STEP_SUMMARY" "$RESULT" || code=$?
+          { printf '\n## Trend\n\n'; sed 's/^/    /' trend.txt || true; } >>"$GITHUB_STEP_SUMMARY"
+          # A new etcd version restarts the baseline, so only trend finds a loss that arrives with
+          # it. While gate has a baseline, a lower p-value keeps false alarms rare.
+          if [ -z "$REFERENCE" ]; then
+            case $code in 11 | 12) p=0.001 ;; *) p=0.0001 ;; esac
+            lasting=0
+            "$BENCH" trend "$RESULTS" --last 14 --p-value "$p" --min-change 10 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression || lasting=$?
+            if [ "$lasting" -eq 10 ]; then
+              echo "::warning title=Lasting loss::A figure became at least 10% worse within the last 14 results. See the trend."
+            fi
+          fi
           case $code in
-            11) message="There are fewer than five earlier results, or a figure doubled but is too noisy to confirm (exit code 11)." ;;
+            0)
+              grep -qs 'name="Suspicious" value="true"' gate.xml || exit 0
+              message="The result is suspicious: it is slower than usual, but may be noise. Run the job again."
+              ;;
+            11) message="There are too few runs or earlier results, or a figure doubled but is too noisy to confirm (exit code 11)." ;;
             12) message="There is no comparable baseline in $RESULTS (exit code 12)." ;;
             *) exit "$code" ;;
           esac
           echo "::warning title=A regression is not ruled out::$message"
           printf '\n> [!WARNING]\n> A regression is not ruled out. %s\n' "$message" >>"$GITHUB_STEP_SUMMARY"
 
+      # If a build did not start, its log is in tonight/*/members.
       - uses: actions/upload-artifact@v7
-        if: always() && env.RESULT != ''
+        if: always() && steps.measure.outcome != 'skipped'
         with:
           name: etcd-bench
           path: |
-            ${{ env.RESULT }}
+            tonight
             gate.xml
 
-      # Use this action only for charts. It compares single values, so leave alerts to gate.
+      - uses: actions/upload-artifact@v7
+        if: always() && hashFiles('trend.html') != ''
+        with:
+          path: trend.html
+          archive: false
+
+      # Use this action only for charts of nights without a reference. It compares single values, so
+      # leave alerts to gate.
       - uses: benchmark-action/github-action-benchmark@v1
         if: always() && hashFiles('action/benchmark-action-bigger.json') != ''
         with:

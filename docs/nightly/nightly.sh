@@ -1,33 +1,46 @@
 #!/bin/sh
-# Runs a profile, compares the result with the last ten, and reports the decision by mail and exit
-# code. The first five results only establish the baseline. Example crontab entry:
+# Measures etcd, and reports the decision by mail and exit code. Example crontab entry:
 #
-#   30 2 * * *  UNDER_TEST='--etcd /opt/mine/etcd' MAIL_TO=team@example.org /opt/etcd-bench/docs/nightly/nightly.sh
+#   30 2 * * *  REFERENCE=/opt/released/etcd UNDER_TEST='--etcd /opt/mine/etcd' MAIL_TO=team@example.org /opt/etcd-bench/docs/nightly/nightly.sh
+#
+# With a reference, both builds are loaded at the same time, and the first night decides. Without
+# one, the result is compared with the last ten, and the first five only establish the baseline.
 #
 # These variables change the defaults below:
 #
 #   BENCH                      the launcher
-#   UNDER_TEST                 the options that select the etcd under test: --etcd PATH,
-#                              --etcd-version VERSION, or --endpoints URL,... with the profile
-#                              writes. Without them, the job measures a stock release of etcd.
+#   REFERENCE                  the etcd binary to compare with; replace it to accept a change
+#   UNDER_TEST                 the options that select the etcd under test. With a reference, they
+#                              begin with --etcd PATH. Otherwise they can also be --etcd-version
+#                              VERSION, or --endpoints URL,... with the profile writes; without
+#                              any, the job measures a stock release of etcd.
 #   PROFILE                    the profile to run
-#   RESULTS, REPORTS           the directories for the results and for the latest report
+#   RESULTS, REPORTS           the directories for the results and for the latest reports. Pairs
+#                              are kept in RESULTS/pairs.
 #   RUN_OPTIONS, GATE_OPTIONS  additional options
 #   MAIL_TO                    the recipient of notifications, which need `mail`
 set -u
 
 BENCH=${BENCH:-$(dirname "$(readlink -f "$0")")/../../etcd-bench}
+REFERENCE=${REFERENCE:-}
 UNDER_TEST=${UNDER_TEST:-}
-PROFILE=${PROFILE:-cluster-size}
 # Service managers may not set HOME.
 export HOME="${HOME:-$(getent passwd "$(id -u)" | cut -d : -f 6)}"
 RESULTS=${RESULTS:-$HOME/etcd-bench/results}
 REPORTS=${REPORTS:-$HOME/etcd-bench/reports}
-RUN_OPTIONS=${RUN_OPTIONS:---runs 7}
 GATE_OPTIONS=${GATE_OPTIONS:-}
 MAIL_TO=${MAIL_TO:-}
+if [ -n "$REFERENCE" ]; then
+  PROFILE=${PROFILE:-regression}
+  RUN_OPTIONS=${RUN_OPTIONS:-}
+  history=$RESULTS/pairs
+else
+  PROFILE=${PROFILE:-cluster-size}
+  RUN_OPTIONS=${RUN_OPTIONS:---runs 7}
+  history=$RESULTS
+fi
 
-mkdir -p "$RESULTS" "$REPORTS" || exit 1
+mkdir -p "$history" "$REPORTS" || exit 1
 
 # Concurrent runs would distort the results. Exit instead of queuing behind a run that hangs.
 exec 9>"$RESULTS/.lock"
@@ -46,40 +59,86 @@ notify() {
   fi
 }
 
+# Reports a run that left nothing to judge, with the end of each log of a member that did not start.
+fail() {
+  cat "$REPORTS/last.err" >>"$REPORTS/last.txt"
+  find -H "$history" -newer "$RESULTS/.started" -type f -path '*Z-*/members/*' -exec tail -v -n 40 {} + >>"$REPORTS/last.txt"
+  notify "the run failed with exit code $1"
+  exit "$1"
+}
+
 # Some tools copy a link as a directory. Runs cannot move that, so gate would check an old result.
-if [ -e "$RESULTS/latest" ] && [ ! -L "$RESULTS/latest" ]; then
-  echo "Remove $RESULTS/latest, so that the next run can create it as a link." >"$REPORTS/last.txt"
-  notify "$RESULTS/latest is not a link"
+if [ -e "$history/latest" ] && [ ! -L "$history/latest" ]; then
+  echo "Remove $history/latest, so that the next run can create it as a link." >"$REPORTS/last.txt"
+  notify "$history/latest is not a link"
   exit 1
 fi
 
 # The options are unquoted so that they split into words.
 # shellcheck disable=SC2086
-"$BENCH" run "$PROFILE" $UNDER_TEST --out "$RESULTS" $RUN_OPTIONS >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
-code=$?
-case $code in
-  0) ;;
-  13) notify "the result is invalid"; exit 13 ;;
-  *) cat "$REPORTS/last.err" >>"$REPORTS/last.txt"; notify "the run failed with exit code $code"; exit $code ;;
+case ${REFERENCE:+paired}:$UNDER_TEST in
+  :*) set -- $UNDER_TEST ;;
+  paired:--etcd[\ =]*) set -- --etcd "$REFERENCE",${UNDER_TEST#--etcd?} ;;
+  *)
+    echo "Name tonight's binary, as in UNDER_TEST='--etcd /opt/mine/etcd', or unset REFERENCE." >"$REPORTS/last.txt"
+    notify "REFERENCE needs a binary to compare with"
+    exit 2
+    ;;
 esac
 
+touch "$RESULTS/.started"
+# shellcheck disable=SC2086
+"$BENCH" run "$PROFILE" "$@" --out "$history" $RUN_OPTIONS >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
+code=$?
+case ${REFERENCE:+paired}:$code in
+  # run judges a pair too, but gate has the last word, and writes the JUnit file.
+  *:0 | paired:10 | paired:11 | paired:13) ;;
+  :13) notify "the result is invalid"; exit 13 ;;
+  *) fail $code ;;
+esac
+
+# The baseline of a pair is its own side a, so a new version number restarts nothing.
+baseline=$RESULTS
+if [ -n "$REFERENCE" ]; then
+  baseline=$history/$(sed -n 's/^ *"partner": "\([^"]*\)".*/\1/p' "$history/latest/run.json")
+  [ -f "$baseline/run.json" ] || fail 1
+fi
+
+"$BENCH" trend "$history" --html "$REPORTS/trend.html" >"$REPORTS/trend.txt" 2>&1
+
 nights=$(find -H "$RESULTS" -mindepth 2 -maxdepth 2 -name run.json | wc -l)
-if [ "$nights" -le 5 ]; then
+if [ -z "$REFERENCE" ] && [ "$nights" -le 5 ]; then
   echo "collected $nights of 5 baseline results"
   exit 0
 fi
 
 # shellcheck disable=SC2086
-"$BENCH" gate --baseline "$RESULTS" $GATE_OPTIONS --junit "$REPORTS/gate.xml" "$RESULTS/latest" \
+"$BENCH" gate --baseline "$baseline" $GATE_OPTIONS --junit "$REPORTS/gate.xml" "$history/latest" \
   >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
 code=$?
-cat "$REPORTS/last.err" >>"$REPORTS/last.txt"
+{ cat "$REPORTS/last.err"; printf '\nThe trend (%s):\n' "$REPORTS/trend.html"; cat "$REPORTS/trend.txt"; } >>"$REPORTS/last.txt"
 case $code in
-  0) head -n 1 "$REPORTS/last.txt" ;;
-  10) notify "performance regression or too many errors" ;;
-  11) notify "inconclusive" ;;
-  12) notify "not comparable with the baseline" ;;
-  13) notify "the result is invalid" ;;
-  *) notify "gate failed with exit code $code" ;;
+  0) head -n 1 "$REPORTS/last.txt"; problem= ;;
+  10) problem="performance regression or too many errors" ;;
+  11) problem="inconclusive" ;;
+  12) problem="not comparable with the baseline" ;;
+  13) problem="the result is invalid" ;;
+  *) problem="gate failed with exit code $code" ;;
 esac
+if [ $code -eq 0 ] && grep -qs 'name="Suspicious" value="true"' "$REPORTS/gate.xml"; then
+  problem="suspicious result"
+fi
+
+# A new etcd version restarts the baseline, so only trend finds a loss that arrives with it.
+# While gate has a baseline, a lower p-value keeps false alarms rare.
+if [ -z "$REFERENCE" ]; then
+  case $code in 11 | 12) p=0.001 ;; *) p=0.0001 ;; esac
+  "$BENCH" trend "$RESULTS" --last 14 --p-value $p --min-change 10 --metrics qps,latency.p50,cpu,memory.resident --fail-on-regression >"$REPORTS/recent.txt" 2>&1
+  if [ $? -eq 10 ]; then
+    problem="${problem:+$problem; }lasting loss in the last 14 results"
+    { printf '\nThe last 14 results:\n'; cat "$REPORTS/recent.txt"; } >>"$REPORTS/last.txt"
+  fi
+fi
+
+[ -z "$problem" ] || notify "$problem"
 exit $code
