@@ -62,7 +62,7 @@ jobs:
           rm -rf tonight gate.xml action trend.html trend.txt
           if [ -n "$REFERENCE" ]; then
             if ! commit=$(git rev-parse --verify --quiet "$REFERENCE^{commit}"); then
-              echo "::error::REFERENCE is $REFERENCE, which is no tag or commit of this repository. Create or fetch it, or set REFERENCE to nothing."
+              echo "::error::REFERENCE is $REFERENCE, which is not a tag or commit of this repository. Create or fetch it, or set REFERENCE to nothing."
               exit 2
             fi
             # etcd's build script would choose the Go version of each commit.

@@ -18,7 +18,7 @@ final class SeriesPoints extends AbstractList<TrendPoint> implements RandomAcces
    * Copies the points.
    *
    * @param values one for each result
-   * @param ratios one for each result, or none if they are no pairs
+   * @param ratios one for each result, or none for results that were measured alone
    */
   SeriesPoints(List<ResultSummary> results, double[] values, List<PairRatio> ratios) {
     this.ratios = List.copyOf(ratios);

@@ -29,8 +29,8 @@ public record ReferenceBuild(
   }
 
   /**
-   * Decides by the best evidence that both have. A commit can be built anew each night, and a
-   * binary can be moved.
+   * Decides by the best evidence that both have. A commit can be rebuilt each night, and a binary
+   * can be moved.
    */
   public boolean sameAs(ReferenceBuild other) {
     if (!version.equals(other.version)) {

@@ -50,7 +50,7 @@ final class TrendReferences {
       }
     }
     String note =
-        "A new reference is no change of the build. Ratios are compared only while the reference stays the same.";
+        "A new reference does not count as a change of the build. Ratios are compared only while the reference stays the same.";
     return rows.isEmpty()
         ? List.of()
         : List.of(
