@@ -62,8 +62,8 @@ public record Suspicion(double factor, Optional<GatedFigure> figure) {
   }
 
   /**
-   * Compares the mean slowdown of all tests with that of each earlier result (O'Brien 1984). This
-   * is one test, so it needs no correction for the number of metrics.
+   * Compares the mean slowdown of all tests with that of each earlier result. This is one test, so
+   * it needs no correction for the number of metrics.
    */
   private static Optional<Suspicion> ofMean(List<GatedFigure> figures) {
     List<Candidate> speeds =
