@@ -95,14 +95,22 @@ class ArchitectureTest {
             "driver.coordination",
             "driver.http2",
             "driver.internal.calls",
+            "driver.internal.libraries",
             "access..",
             "affinity..",
             "workload..",
             "scenario.."),
         knows("driver.coordination"),
-        knows("driver.http2"),
+        knows("driver.http2", "driver.internal.libraries"),
+        knows("driver.internal.libraries", "time.."),
         knows("driver.internal.calls", "driver.coordination", "scenario.."),
-        knows("driver.internal", "driver", "driver.http2", "access.."),
+        knows(
+            "driver.internal",
+            "driver",
+            "driver.http2",
+            "driver.internal.libraries",
+            "access..",
+            "scenario.."),
         knows(
             "observe.probe..",
             "cluster",
@@ -308,7 +316,7 @@ class ArchitectureTest {
         knows("quota..", "cluster", "observe", "result", "scenario..", "time.."),
         knows("cluster.binary..", "time.."),
         knows("cluster", "access..", "driver..", "result", "time..", "scenario.."),
-        knows("cluster.relay..", "time..", "scenario.."),
+        knows("cluster.relay..", "driver.internal.libraries", "time..", "scenario.."),
         knows(
             "cluster.local..",
             "cluster",
@@ -465,6 +473,27 @@ class ArchitectureTest {
     rule.check(PRODUCTION);
   }
 
+  /** A user's project may have jetcd 0.7.7 and Netty 4.1. */
+  @Test
+  void usesNothingThatOlderClientLibrariesLack() {
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("io\\.netty\\..*(IoHandler|IoEventLoop).*")
+        .orShould()
+        .accessTargetWhere(
+            describe(
+                "is new in jetcd 0.8.6",
+                access ->
+                    access
+                        .getTarget()
+                        .getFullName()
+                        .matches(
+                            ".*(StatusResponse\\.get(IsLearner|RaftAppliedIndex|DbSizeInUse|Errors)"
+                                + "|MemberLink\\.promote\\().*")))
+        .check(PRODUCTION);
+  }
+
   @Test
   void choosesTheDirectoryOfNativeLibrariesBeforeNettyCanLoadOne() {
     classes()
@@ -582,6 +611,7 @@ class ArchitectureTest {
           ".driver.http2",
           ".driver.internal",
           ".driver.internal.calls",
+          ".driver.internal.libraries",
           ".cluster",
           ".affinity",
           ".cluster.binary",
@@ -634,7 +664,8 @@ class ArchitectureTest {
             "schedule.. knows nothing else of core than [scenario..]",
             "workload.. knows nothing else of core than [scenario..]",
             "driver knows nothing else of core than [driver.coordination, driver.http2,"
-                + " driver.internal.calls, access.., affinity.., workload.., scenario..]",
+                + " driver.internal.calls, driver.internal.libraries, access.., affinity..,"
+                + " workload.., scenario..]",
             "cluster.binary.. knows nothing else of core than [time..]",
             "record.. knows nothing else of core than [result, result.internal, result.internal.histogram, scenario..]",
             "result knows nothing else of core than [result.internal.histogram, result.member.., scenario..]",

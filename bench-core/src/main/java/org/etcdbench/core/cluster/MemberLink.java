@@ -40,8 +40,10 @@ import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Map;
@@ -259,6 +261,24 @@ public final class MemberLink implements AutoCloseable {
   }
 
   /** Promotes a learner to a voter. Fails until the learner has caught up. */
+  public CompletableFuture<Answer<ResponseHeader>> promoteLearner(long id) {
+    // jetcd before 0.8.6 lacks this call, whose messages have the same fields as a removal's
+    MethodDescriptor<MemberRemoveRequest, MemberRemoveResponse> method =
+        ClusterGrpc.getMemberRemoveMethod().toBuilder()
+            .setFullMethodName(ClusterGrpc.SERVICE_NAME + "/MemberPromote")
+            .build();
+    MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(id).build();
+    return timed(
+        () ->
+            Futures.transform(
+                ClientCalls.futureUnaryCall(
+                    channel.newCall(method, cluster().getCallOptions()), request),
+                MemberRemoveResponse::getHeader,
+                MoreExecutors.directExecutor()),
+        Function.identity());
+  }
+
+  /** Like {@link #promoteLearner}, with the whole response. Needs jetcd 0.8.6 or later. */
   public CompletableFuture<Answer<MemberPromoteResponse>> promote(long id) {
     MemberPromoteRequest request = MemberPromoteRequest.newBuilder().setID(id).build();
     return timed(() -> cluster().memberPromote(request), MemberPromoteResponse::getHeader);

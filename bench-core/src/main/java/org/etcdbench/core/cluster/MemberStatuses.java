@@ -2,14 +2,11 @@ package org.etcdbench.core.cluster;
 
 import io.etcd.jetcd.api.StatusResponse;
 import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.driver.internal.libraries.StatusFields;
 import org.etcdbench.core.result.MemberStatus;
-import org.jspecify.annotations.Nullable;
 
 /** Converts etcd status responses to {@link MemberStatus}. */
 public final class MemberStatuses {
-  /** Number of the field {@code dbSizeQuota}. */
-  private static final int DB_SIZE_QUOTA = 12;
-
   private MemberStatuses() {}
 
   /** Converts the outcome of a status request, successful or not. */
@@ -22,29 +19,22 @@ public final class MemberStatuses {
 
   public static MemberStatus answered(Endpoint endpoint, StatusResponse status) {
     long id = status.getHeader().getMemberId();
+    StatusFields fields = new StatusFields(status);
     return new MemberStatus(
         endpoint.member(),
         endpoint.uri().toString(),
         Long.toHexString(id),
         status.getVersion(),
         status.getLeader() == id,
-        status.getIsLearner(),
+        fields.learner(),
         status.getRaftTerm(),
         status.getRaftIndex(),
-        status.getRaftAppliedIndex(),
+        fields.raftAppliedIndex(),
         status.getDbSize(),
-        status.getDbSizeInUse(),
-        status.getErrorsList(),
+        fields.dbSizeInUseBytes(),
+        fields.errors(),
         status.getHeader().getRevision(),
-        quotaBytes(status));
-  }
-
-  /** etcd 3.6 and later report the quota in a field that jetcd does not define yet. */
-  private static @Nullable Long quotaBytes(StatusResponse status) {
-    return status.getUnknownFields().getField(DB_SIZE_QUOTA).getVarintList().stream()
-        .filter(quota -> quota > 0)
-        .findFirst()
-        .orElse(null);
+        fields.quotaBytes().orElse(null));
   }
 
   /** Returns the status of a member that did not respond. */

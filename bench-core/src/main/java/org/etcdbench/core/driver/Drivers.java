@@ -2,6 +2,8 @@ package org.etcdbench.core.driver;
 
 import java.util.OptionalLong;
 import org.etcdbench.core.driver.http2.Peer;
+import org.etcdbench.core.driver.internal.libraries.Library;
+import org.etcdbench.core.driver.internal.libraries.LibraryVersions;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
 
@@ -49,16 +51,15 @@ public final class Drivers {
   public static String detail(DriverKind kind) {
     return switch (kind) {
       case LEAN ->
-          "own HTTP/2 and gRPC on netty "
-              + LibraryVersions.netty()
+          "own HTTP/2 and gRPC on "
+              + LibraryVersions.LOADED.describe(Library.NETTY, "netty")
               + ", "
               + LeanDriver.transport()
               + ", no retries, PINGs answered with the next request";
       case JETCD ->
-          "jetcd-core "
-              + LibraryVersions.jetcd()
-              + ", grpc-java "
-              + LibraryVersions.grpc()
+          LibraryVersions.LOADED.describe(Library.JETCD, "jetcd-core")
+              + ", "
+              + LibraryVersions.LOADED.describe(Library.GRPC, "grpc-java")
               + ", direct executor, no retries but gRPC's own of what no member began";
       case LOOPBACK -> "no network, 1 event loop";
       case OTHER -> throw noDriver();

@@ -1,10 +1,10 @@
 package org.etcdbench.core.driver;
 
 import io.grpc.ManagedChannel;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.channel.EventLoopGroup;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.driver.internal.libraries.NettyTransport;
 
 /**
  * A closeable event loop for gRPC channels. gRPC's shared threads stay in native code for a second
@@ -12,9 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class GrpcLoop implements AutoCloseable {
   private final GrpcChannels channels;
-  private final MultiThreadIoEventLoopGroup group =
-      new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("grpc-loop", true), LeanDriver.io());
+  private final EventLoopGroup group = NettyTransport.fastest().loops(1, "grpc-loop");
 
   public GrpcLoop(GrpcChannels channels) {
     this.channels = channels;
@@ -25,7 +23,7 @@ public final class GrpcLoop implements AutoCloseable {
     return channels
         .builder(endpoint)
         .eventLoopGroup(group)
-        .channelType(LeanDriver.channelType())
+        .channelType(NettyTransport.fastest().channel())
         .build();
   }
 

@@ -1,14 +1,7 @@
 package org.etcdbench.core.driver;
 
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.etcdbench.core.driver.http2.Peer;
 import org.etcdbench.core.driver.http2.TcpDialer;
-import org.etcdbench.core.internal.NativeLibraries;
+import org.etcdbench.core.driver.internal.libraries.NettyTransport;
 
 /**
  * The default driver: a minimal HTTP/2 and gRPC client on a few shared event loops. Requests are
@@ -29,11 +22,7 @@ import org.etcdbench.core.internal.NativeLibraries;
 // The channel reports write and close failures.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class LeanDriver implements Driver {
-  static {
-    NativeLibraries.prepare();
-  }
-
-  private final MultiThreadIoEventLoopGroup group;
+  private final EventLoopGroup group;
   private final ExecutorService resolver =
       Executors.newSingleThreadExecutor(new DefaultThreadFactory("lean-resolver", true));
   private final List<LeanLoop> loops;
@@ -56,9 +45,7 @@ final class LeanDriver implements Driver {
     this.tls = new TlsOnDemand(settings.access().tls(), settings.tlsProvider());
     this.maxStreams = maxStreams;
 
-    // Netty caches buffers and objects for threads from DefaultThreadFactory.
-    this.group =
-        new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("lean-loop", true), io());
+    this.group = NettyTransport.fastest().loops(count, "lean-loop");
     this.loops =
         Stream.generate(group::next)
             .limit(count)
@@ -69,17 +56,9 @@ final class LeanDriver implements Driver {
   /** Describes the I/O transport and the number of event loops. */
   static String transport() {
     int loops = EventLoops.max(false);
-    return (Epoll.isAvailable() ? "epoll, " : "NIO, ")
+    return (NettyTransport.fastest() == NettyTransport.EPOLL ? "epoll, " : "NIO, ")
         + loops
         + (loops == 1 ? " event loop" : " event loops at most");
-  }
-
-  static IoHandlerFactory io() {
-    return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-  }
-
-  static Class<? extends Channel> channelType() {
-    return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
   }
 
   @Override
@@ -122,7 +101,12 @@ final class LeanDriver implements Driver {
             ? new TcpDialer.Secured(tls.context(), serverName(endpoint).orElse(host))
             : null;
     TcpDialer.Means means =
-        new TcpDialer.Means(channelType(), resolver, settings.timeout(), loop.buffers(), secured);
+        new TcpDialer.Means(
+            NettyTransport.fastest().channel(),
+            resolver,
+            settings.timeout(),
+            loop.buffers(),
+            secured);
     return new TcpDialer(host, endpoint.uri().getPort(), means);
   }
 

@@ -2,7 +2,6 @@ package org.etcdbench.core.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.channel.epoll.EpollSocketChannel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.List;
 import org.etcdbench.core.ChildOutput;
 import org.etcdbench.core.JavaProcess;
 import org.etcdbench.core.access.TlsMaterial;
+import org.etcdbench.core.driver.internal.libraries.NettyTransport;
 import org.etcdbench.core.tier.Components;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,7 @@ class NoexecIT {
     private Load() {}
 
     public static void main(String[] args) {
-      int code = LeanDriver.channelType().equals(EpollSocketChannel.class) ? 0 : NO_EPOLL;
+      int code = NettyTransport.fastest() == NettyTransport.EPOLL ? 0 : NO_EPOLL;
       try {
         TlsProvider.BORINGSSL.context(TlsMaterial.DEFAULT);
       } catch (IllegalStateException e) {

@@ -118,7 +118,7 @@ public abstract class OwnChanges<M extends OwnMember, P> implements ClusterChang
           control,
           control.awaitLeadership().leader(),
           "promote member " + member,
-          link -> link.promote(id));
+          link -> link.promoteLearner(id));
     }
   }
 

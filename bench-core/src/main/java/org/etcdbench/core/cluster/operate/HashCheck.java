@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.etcdbench.core.cluster.Answer;
 import org.etcdbench.core.cluster.MemberLink;
 import org.etcdbench.core.cluster.MemberLinks;
+import org.etcdbench.core.driver.internal.libraries.StatusFields;
 import org.etcdbench.core.result.member.DataHashes;
 import org.etcdbench.core.result.member.MemberEntry;
 import org.etcdbench.core.result.member.MemberHash;
@@ -46,7 +47,8 @@ record HashCheck(MemberLinks members, Time time) {
     }
 
     boolean isLearner() {
-      return status instanceof Answer.Given<StatusResponse> given && given.value().getIsLearner();
+      return status instanceof Answer.Given<StatusResponse> given
+          && new StatusFields(given.value()).learner();
     }
 
     Optional<Long> revision() {

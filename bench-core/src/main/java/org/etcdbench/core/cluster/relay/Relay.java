@@ -9,16 +9,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.AttributeKey;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -36,6 +28,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.driver.internal.libraries.NettyTransport;
 import org.etcdbench.core.internal.NativeLibraries;
 import org.etcdbench.core.scenario.PeerDelay;
 import org.etcdbench.core.time.Time;
@@ -80,11 +73,7 @@ public final class Relay implements AutoCloseable {
     this.delay = delay;
     this.calculator = new DelayCalculator(delay);
     this.measured = new MeasuredDelay(delay);
-    this.loop =
-        new MultiThreadIoEventLoopGroup(
-            1,
-            new DefaultThreadFactory(PeerDelay.THREAD, true),
-            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    this.loop = NettyTransport.fastest().loops(1, PeerDelay.THREAD);
     this.thread = loop.submit(() -> Thread.currentThread().getId()).syncUninterruptibly().getNow();
     this.startedNs = time.nanoTime();
   }
@@ -191,8 +180,7 @@ public final class Relay implements AutoCloseable {
             : new Direction.Timing(new DelayCalculator(far), new MeasuredDelay(far));
     return new ServerBootstrap()
         .group(loop)
-        .channel(
-            Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+        .channel(NettyTransport.fastest().serverChannel())
         .childOption(ChannelOption.TCP_NODELAY, true)
         .childOption(ChannelOption.AUTO_READ, false)
         .childHandler(
@@ -261,7 +249,7 @@ public final class Relay implements AutoCloseable {
     private void connectToMember(Channel caller) {
       new Bootstrap()
           .group(loop)
-          .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+          .channel(NettyTransport.fastest().channel())
           .option(ChannelOption.TCP_NODELAY, true)
           .option(ChannelOption.AUTO_READ, false)
           .handler(new ChannelInboundHandlerAdapter())

@@ -5,19 +5,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +18,7 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.etcdbench.core.driver.internal.libraries.NettyTransport;
 import org.etcdbench.core.internal.NativeLibraries;
 
 /**
@@ -47,17 +41,12 @@ public final class CannedServer implements AutoCloseable {
   /** Starts a server that can also warm up the reading of large responses. */
   public CannedServer(boolean tls, boolean largeResponses) throws IOException {
     Optional<SslContext> context = tls ? Optional.of(tlsContext()) : Optional.empty();
-    this.loop =
-        new MultiThreadIoEventLoopGroup(
-            1,
-            new DefaultThreadFactory("canned-server", true),
-            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    this.loop = NettyTransport.fastest().loops(1, "canned-server");
     LoopBuffers buffers = new LoopBuffers();
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loop)
-            .channel(
-                Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+            .channel(NettyTransport.fastest().serverChannel())
             .childHandler(
                 new ChannelInitializer<Channel>() {
                   @Override

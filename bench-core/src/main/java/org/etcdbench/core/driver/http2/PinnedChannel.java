@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.driver.internal.libraries.LoopTicker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +102,7 @@ public final class PinnedChannel implements Http2Transport.Owner {
    * than their deadline. Normal deadlines apply after {@link #opened}.
    */
   public void open(Duration limit) {
-    openingUntilNs = loop.ticker().nanoTime() + limit.toNanos();
+    openingUntilNs = LoopTicker.nanoTime(loop) + limit.toNanos();
     open();
   }
 

@@ -19,6 +19,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.etcdbench.core.driver.internal.libraries.NettyTransport;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to a host name or IP address, trying each resolved address in turn. */
@@ -131,7 +132,8 @@ public final class TcpDialer implements Dialer {
             .option(
                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
                 atLeast(MIN_CONNECT_TIMEOUT_MS, timeoutMs / addresses));
-    if (EpollSocketChannel.class.isAssignableFrom(means.channel())) {
+    if (NettyTransport.fastest() == NettyTransport.EPOLL
+        && EpollSocketChannel.class.isAssignableFrom(means.channel())) {
       // By default, the kernel retransmits to an unresponsive peer for about 15 minutes.
       bootstrap.option(
           EpollChannelOption.TCP_USER_TIMEOUT, atLeast(MIN_USER_TIMEOUT_MS, timeoutMs));

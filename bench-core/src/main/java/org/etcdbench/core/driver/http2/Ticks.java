@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.etcdbench.core.driver.internal.libraries.LoopTicker;
 import org.etcdbench.core.internal.DeadlineTicks;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ public final class Ticks {
   /** The deadline of a call that starts now, as a ticker reading. */
   long deadlineNs() {
     // Read the ticker, because the last tick is stale after the loop stalls.
-    return loop.ticker().nanoTime() + timeoutNs;
+    return LoopTicker.nanoTime(loop) + timeoutNs;
   }
 
   /** Whether this deadline had passed at the last tick. */
@@ -60,7 +61,7 @@ public final class Ticks {
   }
 
   private void tick() {
-    nowNs = loop.ticker().nanoTime();
+    nowNs = LoopTicker.nanoTime(loop);
     for (int i = 0; i < listeners.size(); i++) {
       listeners.get(i).run();
     }

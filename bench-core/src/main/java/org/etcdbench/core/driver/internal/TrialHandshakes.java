@@ -4,14 +4,11 @@ import com.google.common.base.Throwables;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +22,7 @@ import javax.net.ssl.SSLException;
 import org.etcdbench.core.access.UntrustedMemberException;
 import org.etcdbench.core.driver.http2.LoopBuffers;
 import org.etcdbench.core.driver.http2.TcpDialer;
+import org.etcdbench.core.driver.internal.libraries.NettyTransport;
 import org.etcdbench.core.internal.TlsAlerts;
 
 /**
@@ -43,9 +41,7 @@ final class TrialHandshakes {
     if (members.isEmpty()) {
       return Optional.empty();
     }
-    EventLoopGroup group =
-        new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("tls-trial", true), NioIoHandler.newFactory());
+    EventLoopGroup group = NettyTransport.NIO.loops(1, "tls-trial");
     try {
       LoopBuffers buffers = new LoopBuffers();
       Map<URI, Trial> trials = new TreeMap<>();

@@ -1,4 +1,4 @@
-/** Internal. Configures clients: the load's TLS provider, and jetcd for custom code. */
+/** Internal. Configures and tries clients: the load's TLS provider, and jetcd for custom code. */
 @NullMarked
 package org.etcdbench.core.driver.internal;
 
