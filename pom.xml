@@ -26,6 +26,10 @@
   </scm>
 
   <modules>
+    <module>bench-bom/grpc</module>
+    <module>bench-bom/vertx</module>
+    <module>bench-bom/jetcd</module>
+    <module>bench-bom/junit</module>
     <module>bench-core</module>
     <module>bench-report</module>
     <module>bench-api</module>
@@ -65,7 +69,7 @@
     <!-- what a test prints goes to a file next to its report -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- the Javadoc spans the library's modules, so that its links work -->
-    <javadoc.sources>../bench-core/src/main/java:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.sources>
+    <javadoc.sources>../bench-core/src/main/java:../bench-report/src/main/java:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.sources>
     <javadoc.overview>../bench-api/src/main/javadoc/overview.html</javadoc.overview>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- a fixed stamp makes the jars reproducible -->
@@ -798,6 +802,16 @@
                     <include>org/etcdbench/core/result/member/*.java</include>
                     <include>org/etcdbench/core/result/store/*.java</include>
                     <include>org/etcdbench/core/scenario/*.java</include>
+                    <!-- the other types that their methods return -->
+                    <include>org/etcdbench/report/metric/Measured.java</include>
+                    <include>org/etcdbench/report/metric/Metric.java</include>
+                    <include>org/etcdbench/report/metric/TimeDistribution.java</include>
+                    <include>org/etcdbench/report/scaleout/Forecast.java</include>
+                    <include>org/etcdbench/report/stats/Interval.java</include>
+                    <include>org/etcdbench/report/stats/Sample.java</include>
+                    <include>org/etcdbench/report/summary/Change.java</include>
+                    <include>org/etcdbench/report/summary/HeadlineChange.java</include>
+                    <include>org/etcdbench/report/summary/Objective.java</include>
                   </sourceFileIncludes>
                   <!-- what bench-junit imports; these are not resolved transitively -->
                   <additionalDependencies>
@@ -829,7 +843,7 @@
                     </group>
                     <group>
                       <title>Settings and results</title>
-                      <packages>org.etcdbench.core*</packages>
+                      <packages>org.etcdbench.core*:org.etcdbench.report*</packages>
                     </group>
                   </groups>
                   <doctitle>etcd-bench ${project.version}</doctitle>

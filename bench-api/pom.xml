@@ -2,10 +2,12 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
+  <!-- declares gRPC and Netty, and says why they are inherited -->
   <parent>
     <groupId>org.etcdbench</groupId>
-    <artifactId>etcd-bench</artifactId>
+    <artifactId>bench-default-grpc</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../bench-bom/grpc/pom.xml</relativePath>
   </parent>
 
   <artifactId>bench-api</artifactId>

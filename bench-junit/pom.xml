@@ -18,14 +18,30 @@
   </properties>
 
   <dependencies>
+    <!-- a test dependency must not change the application's gRPC and Netty -->
     <dependency>
       <groupId>org.etcdbench</groupId>
       <artifactId>bench-api</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.grpc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <scope>compile</scope>
+      <groupId>org.etcdbench</groupId>
+      <artifactId>bench-default-junit</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>

@@ -70,7 +70,7 @@ class ProfileKeysPageTest {
 
   private static final String TEMPLATE =
       """
-      <!-- Generated from docs/profile.schema.json. Do not edit. To update, run: mvn test -pl bench-core -Dtest=ProfileKeysPageTest -Dgolden.write -->
+      <!-- Generated from docs/profile.schema.json. Do not edit. To update, run: mvn test -pl bench-core -am -Dtest=ProfileKeysPageTest -Dgolden.write -->
 
       # Profile keys
 
