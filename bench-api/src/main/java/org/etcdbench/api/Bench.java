@@ -3,6 +3,7 @@ package org.etcdbench.api;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +15,12 @@ import org.etcdbench.api.runner.Resumption;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.WorkerSeat;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.text.BuiltInProfiles;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.time.Time;
@@ -54,8 +57,7 @@ public final class Bench {
    * of 256 bytes; writes go to the leader, and reads to all members. {@link #set} changes that.
    */
   public Bench measure(String... operations) {
-    List<String> earlier = settings.values().getOrDefault("operation", List.of());
-    return set("operation", Stream.concat(earlier.stream(), Stream.of(operations)).toArray());
+    return setBy("measure", "operation", settings.adding("operation", List.of(operations)));
   }
 
   /**
@@ -163,7 +165,7 @@ public final class Bench {
    * {@link #rate}. {@link #capacity} chooses its own load, and logs a warning.
    */
   public Bench clients(int count) {
-    return set("clients", count);
+    return setBy("clients", "clients", texts(count));
   }
 
   /**
@@ -175,7 +177,8 @@ public final class Bench {
     if (!Double.isFinite(perSec)) {
       throw new IllegalArgumentException("the rate must be a finite number, got: " + perSec);
     }
-    return set("rate", BigDecimal.valueOf(perSec).stripTrailingZeros().toPlainString());
+    return setBy(
+        "rate", "rate", List.of(BigDecimal.valueOf(perSec).stripTrailingZeros().toPlainString()));
   }
 
   /**
@@ -184,7 +187,7 @@ public final class Bench {
    * {@link #observe}.
    */
   public Bench conns(int count) {
-    return set("conns", count);
+    return setBy("conns", "conns", texts(count));
   }
 
   /**
@@ -193,7 +196,7 @@ public final class Bench {
    */
   public Bench time(Duration length) {
     return new Bench(settings.withValue("measurement.iterations", List.of("1")))
-        .set("measurement.time", Durations.format(length));
+        .setBy("time", "measurement.time", List.of(Durations.format(length)));
   }
 
   /**
@@ -216,7 +219,7 @@ public final class Bench {
    * logs a warning.
    */
   public Bench runs(int count) {
-    return set("runs", count);
+    return setBy("runs", "runs", texts(count));
   }
 
   /**
@@ -245,12 +248,70 @@ public final class Bench {
   }
 
   /**
+   * Adds a latency target for all tests, which {@link Result#assertTargets} checks: {@code
+   * slo(Slo.Figure.P99, ofMillis(20))}. These targets replace those of a profile. Default: none.
+   * {@link #capacity} adds them to those of its search.
+   *
+   * @throws IllegalArgumentException if the figure is not a latency, or the limit is not positive
+   */
+  public Bench slo(Slo.Figure latency, Duration limit) {
+    return slo(latencyTarget(latency, limit));
+  }
+
+  /** Like {@link #slo(Slo.Figure, Duration)}, for one built-in operation or custom test. */
+  public Bench slo(String name, Slo.Figure latency, Duration limit) {
+    return addTarget(name + "." + latencyTarget(latency, limit).text());
+  }
+
+  /** Like {@link #slo(Slo.Figure, Duration)}, for any target: {@code Slo.parse("put.qps>500")}. */
+  public Bench slo(Slo target) {
+    return addTarget(target.text());
+  }
+
+  private Bench addTarget(String text) {
+    return setBy("slo", "slo", settings.adding("slo", List.of(text)));
+  }
+
+  private static Slo latencyTarget(Slo.Figure figure, Duration limit) {
+    if (figure == Slo.Figure.QPS || figure == Slo.Figure.ERRORS) {
+      throw new IllegalArgumentException(
+          figure.label() + " is not a latency; pass a target such as Slo.parse(\"qps>500\")");
+    }
+    return new Slo(null, figure, limit.toNanos() / Units.NS_PER_MS, null);
+  }
+
+  /**
+   * Starts managed members from this file, like {@code --etcd}. Default: the file in {@code
+   * ETCD_BENCH_ETCD}, or else the default version. {@link #compareVersions} refuses it.
+   *
+   * @throws IllegalArgumentException for an existing cluster
+   */
+  public Bench etcdBinary(Path file) {
+    return at(settings.placement().withBinary(file));
+  }
+
+  /**
    * Sets any profile key except {@code forks}, like {@code -p} on the command line: {@code
-   * set("value-size", "1KiB", "64KiB")}. Each key's default is in {@code
-   * docs/reference/profile-keys.md}. A run logs a warning for a key that it does not apply.
+   * set("value-size", "1KiB", "64KiB")}. A time can be a {@link Duration}. Each key's default is in
+   * {@code docs/reference/profile-keys.md}. A run logs a warning for a key that it does not apply.
    */
   public Bench set(String key, Object... values) {
-    return new Bench(settings.withStatedValue(key, texts(values)));
+    return setBy("set", key, Stream.of(values).map(Bench::settingText).toList());
+  }
+
+  /** Sets a key for a method, which a message about the value then names. */
+  Bench setBy(String method, String key, List<String> values) {
+    return new Bench(settings.withStatedValue(method, key, values));
+  }
+
+  /** A key that takes whole milliseconds refuses a finer time, instead of rounding it. */
+  private static String settingText(Object value) {
+    if (!(value instanceof Duration time)) {
+      return String.valueOf(value);
+    }
+    return time.equals(time.truncatedTo(ChronoUnit.MILLIS))
+        ? Durations.format(time)
+        : BigDecimal.valueOf(time.toNanos(), 6).stripTrailingZeros().toPlainString() + "ms";
   }
 
   private static List<String> texts(Object... values) {
@@ -337,10 +398,12 @@ public final class Bench {
   }
 
   /**
-   * Runs the tests. Returns after all members and threads that it started have stopped.
+   * Runs the tests. Returns after the load has ended, and all members that it started have stopped.
+   * Idle daemon threads can remain for later runs; they do not keep the JVM from exiting.
    *
    * @throws IllegalArgumentException if a setting is invalid; in that case nothing has been started
-   * @throws BenchException if the run fails, or the thread is interrupted
+   * @throws BenchException if the project's libraries conflict, the run fails, or the thread is
+   *     interrupted
    */
   public Result run() {
     return execute(RunMethod.RUN, newRuns()).get(0);
@@ -417,7 +480,13 @@ public final class Bench {
    * @throws BenchException if the run fails, or the thread is interrupted
    */
   public Result capacity(CapacitySearch search) {
-    return set("slo", search.targets().toArray())
+    List<String> targets = search.targets();
+    if ("slo".equals(settings.methods().get("slo"))) {
+      targets = settings.adding("slo", targets);
+    } else if (settings.sets("slo")) {
+      new LogListener().warning("capacity() ignores set(\"slo\"); use slo() to add a target");
+    }
+    return setBy("CapacitySearch.meeting", "slo", targets)
         .execute(RunMethod.CAPACITY, search.experiment())
         .get(0);
   }
@@ -433,7 +502,7 @@ public final class Bench {
    * @throws BenchException if the run fails, the audit cannot run, or the thread is interrupted
    */
   public Result disturb(String... events) {
-    return (events.length == 0 ? this : set("events", (Object[]) events))
+    return (events.length == 0 ? this : setBy("disturb", "events", List.of(events)))
         .execute(RunMethod.DISTURB, new Experiment.Disturb(false, List.of()))
         .get(0);
   }

@@ -71,6 +71,8 @@ public final class BenchException extends RuntimeException {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new BenchException("interrupted", e);
+    } catch (LinkageError e) {
+      throw LibraryCheck.explain(e);
     }
   }
 }

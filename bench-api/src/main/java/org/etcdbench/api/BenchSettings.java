@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
@@ -22,6 +23,7 @@ import org.etcdbench.core.text.BuiltInProfiles;
  *
  * @param values the profile keys that override the profile, in the order in which they were set
  * @param implied the keys of the values that the user did not name
+ * @param methods the method with which the user set each key, such as {@code clients}
  * @param goal when to stop adding runs; empty for a fixed number
  */
 record BenchSettings(
@@ -29,6 +31,7 @@ record BenchSettings(
     ProfileSource profile,
     Map<String, List<String>> values,
     Set<String> implied,
+    Map<String, String> methods,
     OwnTests own,
     Optional<RunGoal> goal,
     boolean pprof,
@@ -45,6 +48,7 @@ record BenchSettings(
         ONE_TEST,
         Map.of(),
         Set.of(),
+        Map.of(),
         OwnTests.NONE,
         Optional.empty(),
         false,
@@ -56,23 +60,41 @@ record BenchSettings(
   }
 
   BenchSettings withPlacement(Placement other) {
-    return new BenchSettings(other, profile, values, implied, own, goal, pprof, check);
+    return new BenchSettings(other, profile, values, implied, methods, own, goal, pprof, check);
   }
 
   BenchSettings withProfile(String name, String text) {
     return new BenchSettings(
-        placement, source(name, text), values, implied, own, goal, pprof, check);
+        placement, source(name, text), values, implied, methods, own, goal, pprof, check);
   }
 
   /** Sets a key that the user did not name. */
   BenchSettings withValue(String key, List<String> given) {
-    return withValues(Bench.with(values, key, given), Sets.union(implied, Set.of(key)));
+    return new BenchSettings(
+        placement,
+        profile,
+        Bench.with(values, key, given),
+        Set.copyOf(Sets.union(implied, Set.of(key))),
+        methods,
+        own,
+        goal,
+        pprof,
+        check);
   }
 
-  /** Like {@link #withValue}, for a key that the user named. */
-  BenchSettings withStatedValue(String key, List<String> given) {
+  /** Like {@link #withValue}, for a key that the user named with this method. */
+  BenchSettings withStatedValue(String method, String key, List<String> given) {
     BenchSettings changed =
-        withValues(Bench.with(values, key, given), Sets.difference(implied, Set.of(key)));
+        new BenchSettings(
+            placement,
+            profile,
+            Bench.with(values, key, given),
+            Set.copyOf(Sets.difference(implied, Set.of(key))),
+            Bench.with(methods, key, method),
+            own,
+            goal,
+            pprof,
+            check);
     return key.equals(GENERATOR_WARMUP)
         ? changed.withOwn(own.withWarmupLimit(duration(given)))
         : changed;
@@ -99,28 +121,24 @@ record BenchSettings(
     return sets(key) ? this : withValue(key, List.of(value));
   }
 
-  private BenchSettings withValues(Map<String, List<String>> others, Set<String> othersImplied) {
-    return new BenchSettings(
-        placement, profile, others, Set.copyOf(othersImplied), own, goal, pprof, check);
-  }
-
   BenchSettings withOwn(OwnTests tests) {
-    return new BenchSettings(placement, profile, values, implied, tests, goal, pprof, check);
+    return new BenchSettings(
+        placement, profile, values, implied, methods, tests, goal, pprof, check);
   }
 
   BenchSettings withGoal(RunGoal other) {
     return new BenchSettings(
-        placement, profile, values, implied, own, Optional.of(other), pprof, check);
+        placement, profile, values, implied, methods, own, Optional.of(other), pprof, check);
   }
 
   BenchSettings withPprof() {
-    return new BenchSettings(placement, profile, values, implied, own, goal, true, check);
+    return new BenchSettings(placement, profile, values, implied, methods, own, goal, true, check);
   }
 
   /** Adds a check of the plan, which runs before the earlier ones. */
   BenchSettings checkedBy(Launch.Check more) {
     return new BenchSettings(
-        placement, profile, values, implied, own, goal, pprof, more.andThen(check));
+        placement, profile, values, implied, methods, own, goal, pprof, more.andThen(check));
   }
 
   boolean sets(String key) {
@@ -146,6 +164,11 @@ record BenchSettings(
         || values.getOrDefault("rate", List.of()).stream()
             .map(Doubles::tryParse)
             .anyMatch(perSec -> perSec == null || perSec > BuiltInProfiles.GENTLE_REQUESTS_PER_SEC);
+  }
+
+  /** The values of a key so far, followed by others. */
+  List<String> adding(String key, List<String> more) {
+    return Stream.concat(values.getOrDefault(key, List.of()).stream(), more.stream()).toList();
   }
 
   RunProfile runProfile() {

@@ -17,7 +17,7 @@ public final class CapacitySearch {
   }
 
   /**
-   * Creates a search for the highest rate that meets all targets. It takes up to 15 minutes per
+   * Creates a search for the highest rate that meets all targets. It takes about 15 minutes per
    * test.
    *
    * @param target such as {@code put.p99<20ms} or {@code errors<0.1%}
@@ -47,8 +47,8 @@ public final class CapacitySearch {
   }
 
   /**
-   * Shortens the search to at most 3 minutes per test, from the default of 15. The interval is then
-   * wider.
+   * Shortens the search to about 3 minutes per test, from the default of 15. The interval is then
+   * wider. The time counts from the first trial, so the start and the warm-up come on top.
    */
   public CapacitySearch quick() {
     return new CapacitySearch(

@@ -26,7 +26,7 @@ public final class EtcdBench {
    * each run. Several cluster sizes alternate. The etcd binary is downloaded if none is found.
    */
   public static Bench local(int members, int... otherSizes) {
-    return managed(Placement.LOCAL, members, otherSizes);
+    return managed("EtcdBench.local", Placement.LOCAL, members, otherSizes);
   }
 
   /**
@@ -34,14 +34,13 @@ public final class EtcdBench {
    * data for each run. It needs as many hosts as the largest cluster has members.
    */
   public static Bench ssh(Hosts hosts, int members, int... otherSizes) {
-    return managed(Placement.LOCAL.on(hosts), members, otherSizes);
+    return managed("EtcdBench.ssh", Placement.LOCAL.on(hosts), members, otherSizes);
   }
 
-  private static Bench managed(Placement placement, int members, int... otherSizes) {
+  private static Bench managed(String method, Placement placement, int members, int... otherSizes) {
+    IntStream sizes = IntStream.concat(IntStream.of(members), IntStream.of(otherSizes));
     return new Bench(placement)
-        .set(
-            "members",
-            IntStream.concat(IntStream.of(members), IntStream.of(otherSizes)).boxed().toArray());
+        .setBy(method, "members", sizes.mapToObj(Integer::toString).toList());
   }
 
   /**
@@ -98,13 +97,13 @@ public final class EtcdBench {
    *     version
    */
   public static Members start(int members, String etcdVersion) {
-    Bench bench = local(members);
+    Bench bench = managed("EtcdBench.start", Placement.LOCAL, members);
     return start(etcdVersion.isEmpty() ? bench : bench.set("etcd.version", etcdVersion), members);
   }
 
   /** Like {@link #start(int)}, but on the first of these hosts. */
   public static Members start(Hosts hosts, int members) {
-    return start(ssh(hosts, members), members);
+    return start(managed("EtcdBench.start", Placement.LOCAL.on(hosts), members), members);
   }
 
   private static Members start(Bench bench, int members) {

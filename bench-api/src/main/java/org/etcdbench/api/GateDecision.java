@@ -15,9 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class GateDecision {
 
   private final GateReport report;
+  private final ProgramHints hints;
 
-  private GateDecision(GateReport report) {
+  private GateDecision(GateReport report, ProgramHints hints) {
     this.report = report;
+    this.hints = hints;
   }
 
   /**
@@ -26,12 +28,13 @@ public final class GateDecision {
    * @param failed whether the result itself is at fault if it is invalid, rather than the machine
    * @param cause what its custom code threw, if anything
    */
-  static GateDecision of(GateRunner.Answer answer, boolean failed, @Nullable Throwable cause) {
+  static GateDecision of(
+      GateRunner.Answer answer, boolean failed, @Nullable Throwable cause, ProgramHints hints) {
     if (answer instanceof GateRunner.Answer.Decided decided) {
-      return new GateDecision(decided.report());
+      return new GateDecision(decided.report(), hints);
     }
     GateRefusal refusal = ((GateRunner.Answer.Refused) answer).refusal();
-    String message = refusal.what() + ": " + String.join("; ", refusal.reasons());
+    String message = hints.reword(refusal.what() + ": " + String.join("; ", refusal.reasons()));
     throw failed && refusal.kind() == GateRefusal.Kind.INVALID
         ? new BenchException(message, cause)
         : new InconclusiveException(message);
@@ -62,14 +65,14 @@ public final class GateDecision {
     }
   }
 
-  /** Returns the summary that {@code etcd-bench gate} prints. */
+  /** Returns the summary of {@code etcd-bench gate}, with hints that name methods. */
   @Override
   public String toString() {
     return BenchException.unchecked(
         () -> {
           StringBuilder text = new StringBuilder();
-          TerminalWriter.USUAL.writeSummary(GateView.of(report), text);
-          return text.toString();
+          TerminalWriter.USUAL.writeSummary(GateView.of(report).withoutCommand(), text);
+          return hints.reword(text.toString());
         });
   }
 }

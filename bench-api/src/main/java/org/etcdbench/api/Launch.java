@@ -1,20 +1,30 @@
 package org.etcdbench.api;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.RunOptions;
 import org.etcdbench.api.runner.RunOutcome;
+import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.profile.ProfileOverride;
+import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.time.Time;
 
 /**
  * One call of a {@link Bench}, ready to be planned and run.
  *
  * @param failures receives what the custom code of these options throws
+ * @param methods the method with which the user set each key
  */
-record Launch(RunOptions options, Experiment experiment, boolean pprof, CodeFailures failures) {
+record Launch(
+    RunOptions options,
+    Experiment experiment,
+    boolean pprof,
+    CodeFailures failures,
+    Map<String, String> methods) {
   /** Sees the plan before anything is started or written. It refuses the plan by throwing. */
   interface Check {
     Check NONE = (launch, runner) -> {};
@@ -49,13 +59,37 @@ record Launch(RunOptions options, Experiment experiment, boolean pprof, CodeFail
             System.getenv(),
             Time.SYSTEM,
             Optional.empty());
-    return new Launch(options, experiment, settings.pprof(), failures);
+    return new Launch(options, experiment, settings.pprof(), failures, settings.methods());
   }
 
   Runner prepare() throws ClusterException, InterruptedException {
-    return pprof
-        ? Runner.prepareWithPprof(options, experiment, new LogListener()::progress)
-        : Runner.prepare(options, experiment, new LogListener()::progress);
+    LibraryCheck.requireDrivers();
+    if (options.results().isPresent()) {
+      LibraryCheck.requireSaving();
+    }
+    if (options.ownTests().isPresent()) {
+      LibraryCheck.requireJetcd();
+    }
+    Runner runner = plan();
+    if (runner.preview().plans().stream()
+        .anyMatch(plan -> plan.drivers().contains(DriverKind.JETCD))) {
+      LibraryCheck.requireJetcd();
+    }
+    return runner;
+  }
+
+  private Runner plan() throws ClusterException, InterruptedException {
+    try {
+      return pprof
+          ? Runner.prepareWithPprof(options, experiment, new LogListener()::progress)
+          : Runner.prepare(options, experiment, new LogListener()::progress);
+    } catch (RunRefusedException e) {
+      String message = String.valueOf(e.getMessage());
+      for (ProfileOverride given : options.profile().overrides()) {
+        message = ProgramHints.nameCall(message, methods.getOrDefault(given.key(), "set"), given);
+      }
+      throw e.withMessage(message);
+    }
   }
 
   /** Returns one result for each plan. */

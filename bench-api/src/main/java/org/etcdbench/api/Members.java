@@ -36,9 +36,17 @@ public final class Members implements AutoCloseable {
     return cluster.access();
   }
 
-  /** Returns a jetcd builder that has the {@link #endpoints} and the {@link #access}. */
+  /**
+   * Returns a jetcd builder that has the {@link #endpoints} and the {@link #access}.
+   *
+   * @throws BenchException if jetcd's client does not work with the project's other libraries
+   */
   public ClientBuilder clientBuilder() {
-    return JetcdClients.builder(endpoints(), access());
+    return BenchException.unchecked(
+        () -> {
+          LibraryCheck.requireJetcd();
+          return JetcdClients.builder(endpoints(), access());
+        });
   }
 
   /**

@@ -59,13 +59,15 @@ record OwnTests(
   record Code(boolean blocking, BiFunction<Scenario, CodeFailures, OwnDriver<?>> driver) {}
 
   OwnTests withOperation(String name, Code code) {
-    if (!Call.NAME.matcher(name).matches()
-        || operations.containsKey(name)
-        || RESERVED.stream().map(Operation::label).anyMatch(name::equals)) {
+    if (!Call.NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "a test name must contain only letters, digits, '-' and '_', and must differ from all other tests and operations, got: '"
-              + name
-              + "'");
+          "a test name must contain only letters, digits, '-' and '_', got: '" + name + "'");
+    }
+    boolean builtIn = RESERVED.stream().map(Operation::label).anyMatch(name::equals);
+    if (builtIn || operations.containsKey(name)) {
+      throw new IllegalArgumentException(
+          "the test name '%s' is taken by %s; choose another, such as 'my-%s'"
+              .formatted(name, builtIn ? "a built-in operation" : "another test", name));
     }
     return new OwnTests(
         Bench.with(operations, name, code), parameters, withBuiltIn, failures, warmupLimit);

@@ -58,6 +58,26 @@ record Placement(
         hosts.site(), urls, access, allMembers, gentle, allowGrowth, quotaBytes, results, worker);
   }
 
+  Placement withBinary(Path file) {
+    if (!isManaged()) {
+      throw new IllegalArgumentException(
+          "etcdBinary applies only to members from EtcdBench.local or EtcdBench.ssh");
+    }
+    LocalEtcd etcd = new LocalEtcd(file, null, null);
+    Site site =
+        managed instanceof Site.Hosts hosts
+            ? new Site.Hosts(hosts.ssh(), etcd, hosts.security())
+            : new Site.Local(etcd, EtcdSecurity.NONE);
+    return new Placement(
+        site, urls, access, allMembers, gentle, allowGrowth, quotaBytes, results, worker);
+  }
+
+  boolean hasBinary() {
+    LocalEtcd etcd =
+        managed instanceof Site.Hosts hosts ? hosts.etcd() : ((Site.Local) managed).etcd();
+    return etcd.binary() != null;
+  }
+
   boolean isManaged() {
     return urls.isEmpty();
   }

@@ -1,5 +1,6 @@
 package org.etcdbench.api;
 
+import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
@@ -22,7 +23,7 @@ import org.etcdbench.report.summary.internal.run.FaultTolerance;
  * @param p99LatencyMs empty for concurrent clients, and if the model does not support it
  * @param newMembers {@code fast} or {@code slow} if the size has a prediction for each; otherwise
  *     empty
- * @param remarks causes, risks, remedies and assumptions of all outcomes, as sentences
+ * @param remarks causes, risks, remedies and assumptions of this size, as sentences
  * @param clients what the clients of all members would see, and which members would be slow; only
  *     for the lightest test, and empty if it has concurrent clients or the model does not support
  *     it. Its {@code writes()}, {@code slowestWrites()}, {@code reads()} and {@code slowestReads()}
@@ -114,23 +115,25 @@ public record Prediction(
         .map(row -> new Row(result.details(), row));
   }
 
-  static List<Prediction> of(BenchResult result, Forecast forecast) {
+  /** The remarks are in the order of each test's sizes. */
+  static List<Prediction> of(BenchResult result, Forecast forecast, List<List<String>> remarks) {
     return forecast.tests().stream()
         .flatMap(
             test ->
-                test.sizes().stream()
-                    .map(
-                        size ->
-                            new Prediction(
-                                new Row(result, test.row()),
-                                size.members(),
-                                size.latencyMs().map(Prediction::estimate),
-                                size.perSec().map(Prediction::estimate),
-                                size.withheld(),
-                                size.p99Ms().map(Prediction::estimate),
-                                size.newMembers(),
-                                forecast.remarks(),
-                                size.clients())))
+                Streams.zip(
+                    test.sizes().stream(),
+                    remarks.stream(),
+                    (size, ofSize) ->
+                        new Prediction(
+                            new Row(result, test.row()),
+                            size.members(),
+                            size.latencyMs().map(Prediction::estimate),
+                            size.perSec().map(Prediction::estimate),
+                            size.withheld().map(ProgramHints.PLAIN::reword),
+                            size.p99Ms().map(Prediction::estimate),
+                            size.newMembers(),
+                            ofSize.stream().map(ProgramHints.PLAIN::reword).toList(),
+                            size.clients())))
         .toList();
   }
 

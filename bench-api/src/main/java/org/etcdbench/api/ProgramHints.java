@@ -1,14 +1,16 @@
 package org.etcdbench.api;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.ScenarioResult;
@@ -32,8 +34,11 @@ record ProgramHints(List<String> userTexts) {
           Map.entry("--allow-other-etcd", "allowOtherEtcd()"),
           Map.entry("--at-least", "atLeast(rate)"),
           Map.entry("--cluster-members", "allMembers()"),
+          Map.entry("--cpus", "cpus(count)"),
+          Map.entry("--etcd", "etcdBinary(file)"),
           Map.entry("--etcd-version", "set(\"etcd.version\", version)"),
           Map.entry("--full", "as(\"text\")"),
+          Map.entry("--link", "linkBitsPerSec(speed)"),
           Map.entry("--max-rate", "upTo(rate)"),
           Map.entry("--max-time", "maxTime(limit)"),
           Map.entry("--no-tls", "withoutTls()"),
@@ -43,16 +48,37 @@ record ProgramHints(List<String> userTexts) {
           Map.entry("--quota", "quota(bytes)"),
           Map.entry("--runs", "runs(n)"),
           Map.entry("--ssh-config", "sshConfig(file)"),
+          Map.entry("--start-spread", "gate(baseline, startSpreadPct)"),
           Map.entry("--stop-if", "set(\"stop-if\", limit)"));
 
-  /**
-   * The groups are a key and its values, or else an option and any number, version or limit after
-   * it.
-   */
+  /** Advice whose option has no method, or only one with the opposite meaning. */
+  private static final Map<String, String> PHRASES =
+      ImmutableMap.<String, String>builder()
+          .put(
+              "--sync and --round-trip, or --hosts",
+              "sync(times) and roundTrip(times), or on(hosts)")
+          .put(" (use --ignore-fingerprint to compare anyway)", "")
+          .put("--etcd OLD,NEW", "compareVersions(old, new)")
+          .put("--etcd <path>", "etcdBinary(file)")
+          .put("-p accepts", "set() accepts")
+          .put("add --saturate", "remove gentle()")
+          .put("measure with --saturate", "measure with clients(n)")
+          .put("use --saturate", "remove gentle()")
+          .put("--saturate runs", "without gentle(), it runs")
+          .put("without --saturate", "with gentle()")
+          .put("use --tolerance", "run the command etcd-bench gate with --tolerance")
+          .put("capacity --at-least RATE", "atLeast(rate)")
+          .buildOrThrow();
+
+  private static final Pattern KEY_AND_VALUES =
+      Pattern.compile("-p\\s+([\\w.-]*\\w)=(\\S*[^\\s.,:;])");
+
+  /** Matches adjacent keys, or else an option and any number, version or limit after it. */
   private static final Pattern OPTION =
       Pattern.compile(
-          "(?<![\\w-])(?:-p\\s+([\\w.-]*\\w)=(\\S*[^\\s.,:;])"
-              + "|(--[a-z-]+)(?:\\s+(\\d+\\.\\d+\\.\\d+|\\d+(?![\\w%]|\\.\\d)|never\\b|'[^']*'))?)");
+          "(?<![\\w-])(?:%1$s(?:\\s+%1$s)*".formatted(KEY_AND_VALUES.pattern())
+              + "|(?<option>--[a-z-]+)"
+              + "(?:\\s+(?<value>\\d+\\.\\d+\\.\\d+|\\d+(?![\\w%]|\\.\\d)|never\\b|'[^']*'))?)");
 
   /** The placeholder for the last argument of a method. */
   private static final Pattern ARGUMENT = Pattern.compile("\\w+(?=\\)$)");
@@ -77,23 +103,45 @@ record ProgramHints(List<String> userTexts) {
             .map(Finding::message));
   }
 
-  String reword(String text) {
-    return OPTION.matcher(text).replaceAll(option -> Matcher.quoteReplacement(method(option)));
+  /** Names the method that set a value, where a message about that value names {@code -p}. */
+  static String nameCall(String message, String method, ProfileOverride given) {
+    String arguments = method.equals("set") ? "\"" + given.key() + "\", " : "";
+    String call = method + "(" + arguments + literals(given.values()) + ")";
+    return message.replace("-p " + given.source() + ":", call + ":");
   }
 
-  private String method(MatchResult match) {
-    String option = match.group(3);
+  String reword(String text) {
+    String reworded = text;
+    for (Map.Entry<String, String> phrase : PHRASES.entrySet()) {
+      if (userTexts.stream().noneMatch(own -> own.contains(phrase.getKey()))) {
+        // a wrapped line can end between any two words
+        String words = Pattern.quote(phrase.getKey()).replace(" ", "\\E\\s+\\Q");
+        reworded = reworded.replaceAll(words, Matcher.quoteReplacement(phrase.getValue()));
+      }
+    }
+    Matcher option = OPTION.matcher(reworded);
+    return option.replaceAll(found -> Matcher.quoteReplacement(method(option)));
+  }
+
+  private String method(Matcher match) {
+    String option = match.group("option");
     String written = option == null ? "-p " : option;
     if (userTexts.stream().anyMatch(text -> text.contains(written))) {
       return match.group();
     }
     if (option == null) {
-      List<String> values =
-          Splitter.on(',').splitToStream(match.group(2)).map(ProgramHints::literal).toList();
-      return "set(\"" + match.group(1) + "\", " + String.join(", ", values) + ")";
+      return KEY_AND_VALUES
+          .matcher(match.group())
+          .results()
+          .map(
+              key ->
+                  "set(\"%s\", %s)"
+                      .formatted(
+                          key.group(1), literals(Splitter.on(',').splitToList(key.group(2)))))
+          .collect(Collectors.joining("."));
     }
     String method = METHODS.get(option);
-    String value = match.group(4);
+    String value = match.group("value");
     if (method == null) {
       return match.group();
     }
@@ -103,8 +151,12 @@ record ProgramHints(List<String> userTexts) {
         : method + match.group().substring(option.length());
   }
 
+  private static String literals(List<String> values) {
+    return values.stream().map(ProgramHints::literal).collect(Collectors.joining(", "));
+  }
+
   /** A number or a placeholder such as {@code N} needs no quotes. */
   private static String literal(String value) {
-    return value.matches("\\d+|N") ? value : '"' + value + '"';
+    return value.matches("-?\\d+|N") ? value : '"' + value + '"';
   }
 }

@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.api.internal.StaleLatest;
 import org.etcdbench.api.runner.GateRunner;
 import org.etcdbench.api.runner.PrecisionStatus;
 import org.etcdbench.api.runner.ResultFiles;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
@@ -26,11 +28,16 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.gate.GateBaseline;
 import org.etcdbench.report.gate.GateRefusal;
+import org.etcdbench.report.gate.StartSpreads;
+import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.view.Views;
+import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.scaleout.Forecast;
+import org.etcdbench.report.scaleout.Forecaster;
 import org.etcdbench.report.summary.HeadlineChange;
+import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
 
 /** The result of a benchmark. */
@@ -85,7 +92,7 @@ public final class Result {
               + "'"
               + (keys.isEmpty() ? "" : " with " + keys)
               + "; available rows: "
-              + rows().stream().map(Row::label).toList());
+              + rows().stream().map(Row::label).collect(Collectors.joining("; ")));
     }
     return found.get(0);
   }
@@ -115,6 +122,52 @@ public final class Result {
             .flatMap(DisturbResult::audited)
             .filter(audit -> !audit.clean())
             .isEmpty();
+  }
+
+  /**
+   * Returns the targets of {@link Bench#slo} or of the profile, with their outcomes as the summary
+   * shows them. A target that is neither {@code met()} nor {@code missed()} could not be checked.
+   *
+   * @throws IllegalStateException for a capacity search, whose trials miss their targets on purpose
+   */
+  public List<Objective> targets() {
+    return summaryOfTargets().objectives();
+  }
+
+  /**
+   * Fails the calling test unless every target was met.
+   *
+   * @throws AssertionError if a target was missed
+   * @throws BenchException if requests or an assertion in custom code failed, or etcd violated a
+   *     guarantee
+   * @throws InconclusiveException if a target could not be checked, or a row is invalid
+   * @throws IllegalStateException if there is no target, or this is a capacity search
+   */
+  public void assertTargets() {
+    Summary summary = summaryOfTargets();
+    if (summary.objectives().isEmpty()) {
+      throw new IllegalStateException(details.id() + " has no target; add one with Bench.slo");
+    }
+    String outcomes = ProgramHints.of(details).reword(SummaryView.targetLines(summary));
+    if (summary.missed()) {
+      throw new AssertionError(outcomes, failures.of(details.scenarios()).orElse(null));
+    }
+    rows().stream().filter(Row::faulty).forEach(Row::usable);
+    if (details.valid() && !valid()) {
+      throw new BenchException("etcd lost an acknowledged write or a renewed lease", null);
+    }
+    rows().forEach(Row::usable);
+    if (!details.valid() || !summary.objectives().stream().allMatch(Objective::met)) {
+      throw new InconclusiveException(outcomes + "\n\n" + this);
+    }
+  }
+
+  private Summary summaryOfTargets() {
+    if (!details.searches().isEmpty()) {
+      throw new IllegalStateException(
+          details.id() + " is a capacity search; use capacityPerSec() instead");
+    }
+    return Summary.of(details);
   }
 
   /** Returns whether {@link Bench#precisionPct} was set and reached. */
@@ -199,7 +252,9 @@ public final class Result {
   }
 
   /**
-   * Compares this result with a baseline, as {@code etcd-bench gate} does.
+   * Compares this result with a baseline, as {@code etcd-bench gate} does. The variation between
+   * invocations is estimated from at least five earlier results. With fewer, the decision is
+   * inconclusive unless you {@linkplain #gate(Path, double) state the variation}.
    *
    * @param baseline a result directory, or a directory of results whose last ten comparable results
    *     are used
@@ -208,14 +263,28 @@ public final class Result {
    * @throws BenchException if requests failed, or a test did not keep up with its load
    */
   public GateDecision gate(Path baseline) {
+    return gate(baseline, GateRunner.DEFAULT);
+  }
+
+  /**
+   * Like {@link #gate(Path)}, with a known variation between invocations, so that one earlier
+   * result is enough. This is the option {@code --start-spread}.
+   *
+   * @param startSpreadPct the standard deviation of a metric between invocations of unchanged code,
+   *     in percent, such as 10
+   * @throws IllegalArgumentException unless the spread is positive
+   */
+  public GateDecision gate(Path baseline, double startSpreadPct) {
+    return gate(baseline, withSpread(startSpreadPct));
+  }
+
+  private GateDecision gate(Path baseline, GateRunner runner) {
     Path folder =
         Files.exists(baseline.resolve(ResultStore.RUN_JSON))
             ? baseline.toAbsolutePath().resolveSibling("")
             : baseline;
     return decide(
-        () ->
-            GateRunner.DEFAULT.judge(
-                details, baseline.toAbsolutePath().toString(), folder, skipped -> {}));
+        () -> runner.judge(details, baseline.toAbsolutePath().toString(), folder, skipped -> {}));
   }
 
   /**
@@ -230,15 +299,36 @@ public final class Result {
     return decide(() -> GateRunner.DEFAULT.judge(details, GateBaseline.of(baseline.details)));
   }
 
+  /** Like {@link #gate(Path, double)}, for a result of another invocation. */
+  public GateDecision gate(Result baseline, double startSpreadPct) {
+    GateRunner runner = withSpread(startSpreadPct);
+    return decide(() -> runner.judge(details, GateBaseline.of(baseline.details)));
+  }
+
+  private static GateRunner withSpread(double percent) {
+    if (!(percent > 0 && Double.isFinite(percent))) {
+      throw new IllegalArgumentException("the spread must be > 0 percent, got: " + percent);
+    }
+    GateRunner usual = GateRunner.DEFAULT;
+    return new GateRunner(
+        usual.rules(),
+        new StartSpreads(OptionalDouble.of(percent / Units.PERCENT), Map.of()),
+        usual.rows(),
+        usual.last(),
+        usual.ignoreFingerprint());
+  }
+
   private GateDecision decide(Supplier<GateRunner.Answer> comparison) {
+    ProgramHints hints = ProgramHints.of(details);
     Optional<GateRefusal> stale = directory.flatMap(source -> StaleLatest.refusal(source, details));
     if (stale.isPresent()) {
-      return GateDecision.of(new GateRunner.Answer.Refused(stale.get()), false, null);
+      return GateDecision.of(new GateRunner.Answer.Refused(stale.get()), false, null, hints);
     }
     // the gate refuses a valid result only if it lacks a test or a figure
     boolean failed =
         details.valid() || rows().stream().anyMatch(row -> row.faulty() || row.tooSlow());
-    return GateDecision.of(comparison.get(), failed, failures.of(details.scenarios()).orElse(null));
+    return GateDecision.of(
+        comparison.get(), failed, failures.of(details.scenarios()).orElse(null), hints);
   }
 
   /**
@@ -253,7 +343,8 @@ public final class Result {
    * @throws BenchException if a host cannot be measured
    */
   public List<Prediction> predict(ScaleOut scaleOut) {
-    Forecast forecast = scaleOut.from(details);
+    MembershipPlan plan = scaleOut.planFor(details);
+    Forecast forecast = Forecaster.predict(details, plan);
     directory.ifPresent(
         saved ->
             PredictionStore.add(
@@ -261,7 +352,7 @@ public final class Result {
                 details,
                 new SavedForecast(forecast, List.of()),
                 new LogListener()::warning));
-    return Prediction.of(details, forecast);
+    return Prediction.of(details, forecast, Forecaster.remarksOfEachSize(details, plan));
   }
 
   /** Returns the full contents of {@code run.json}. */

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.ParameterText;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -20,7 +22,7 @@ import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.common.internal.Results;
-import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.metric.Measured;
@@ -85,6 +87,11 @@ public final class Row {
 
   /** The name, with the settings and parameters in which this row differs from the other. */
   String nameBeside(Row other) {
+    Map<String, String> differing = differencesFrom(other);
+    return differing.isEmpty() ? name() : name() + " (" + ParameterText.format(differing) + ")";
+  }
+
+  private Map<String, String> differencesFrom(Row other) {
     Map<String, String> differing = new LinkedHashMap<>();
     for (ScenarioKey key : ScenarioKey.values()) {
       boolean inName =
@@ -101,7 +108,7 @@ public final class Row {
     differing.putAll(
         Maps.filterEntries(
             params(), one -> !one.getValue().equals(other.params().get(one.getKey()))));
-    return differing.isEmpty() ? name() : name() + " (" + ParameterText.format(differing) + ")";
+    return differing;
   }
 
   private boolean custom() {
@@ -135,6 +142,23 @@ public final class Row {
   /** Returns the number of successful requests per second. */
   public double perSec() {
     return figure(Metrics.QPS);
+  }
+
+  /** Returns the mean latency. */
+  public Duration mean() {
+    return time(Metrics.LATENCY_MEAN);
+  }
+
+  /**
+   * Returns a percentile of the latency, such as 95 or 99.99. It requires 10 requests on either
+   * side of it: 200 in all for the 95th, and 100,000 for the 99.99th.
+   *
+   * @throws IllegalArgumentException unless the percentile is above 0 and below 100
+   */
+  public Duration percentile(double percent) {
+    LatencyPercentile percentile = new LatencyPercentile(percent);
+    percentile.neighbors().forEach(this::usableFor);
+    return time(percentile.metric(details));
   }
 
   /** Returns the median latency. */
@@ -199,7 +223,7 @@ public final class Row {
   public Ratios against(Row base) {
     if (!base.result.equals(result)) {
       throw new IllegalArgumentException(
-          "only rows from the same result can be compared; save both results and use etcd-bench gate");
+          "only rows from the same result can be compared; use Result.gate for two results");
     }
     return new Ratios(this, base);
   }
@@ -215,10 +239,9 @@ public final class Row {
           metric.name()
               + " of "
               + name()
-              + " requires "
-              + metric.leastOk()
-              + " requests, got: "
-              + details.requests());
+              + (Measured.of(details).okCount() < metric.leastOk()
+                  ? " requires " + metric.leastOk() + " requests, got: " + details.requests()
+                  : " is not in the imported result"));
     }
     return value;
   }
@@ -342,9 +365,26 @@ public final class Row {
         + (ResumedStops.count(result, details) > 0 ? " (resumed after a protective stop)" : "");
   }
 
-  /** The settings that identify the test. */
+  /** The test in words, with the keys of {@link Result#row} that tell it from its namesakes. */
   String label() {
-    return custom() ? RowLabels.ofAllKeys().of(details) : details.scenario().id();
+    Map<String, String> keys = new TreeMap<>();
+    for (ScenarioResult other : result.scenarios()) {
+      if (other.scenario().name().equals(name())) {
+        keys.putAll(differencesFrom(new Row(result, other)));
+      }
+    }
+    keys.putAll(params());
+    Stream.of(ScenarioKey.MEMBERS, ScenarioKey.CLIENTS, ScenarioKey.RATE)
+        .map(ScenarioKey::label)
+        .forEach(keys::remove);
+    return Texts.join(
+        ", ",
+        keys.isEmpty() ? name() : name() + " (" + ParameterText.format(keys) + ")",
+        details.key(ScenarioKey.MEMBERS).isPresent()
+            ? Units.count(details.scenario().members(), "member")
+            : "",
+        details.clients().isPresent() ? Units.count(details.clients().getAsInt(), "client") : "",
+        details.key(ScenarioKey.RATE).map(rate -> "rate " + rate).orElse(""));
   }
 
   /** Whether a run of the result was stopped to protect other clients. */

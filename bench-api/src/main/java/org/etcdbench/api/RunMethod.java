@@ -32,6 +32,9 @@ enum RunMethod {
   void requireSupported(BenchSettings settings) {
     requireTests(settings);
     requirePlacement(settings.placement());
+    refuseIf(
+        settings.sets("etcd"),
+        "set(\"etcd\", ...): use etcdBinary(file) for a binary, or a key such as etcd.version");
     boolean repeats = is(RUN, PREDICT, RESUME);
     refuseIf(
         settings.goal().flatMap(RunGoal::targetPct).isPresent() && !repeats,
@@ -75,6 +78,9 @@ enum RunMethod {
         is(DISTURB, COMPARE_VERSIONS) && !placement.isManaged(),
         call
             + " starts its own members, so it cannot use an existing cluster; start from EtcdBench.local or EtcdBench.ssh");
+    refuseIf(
+        this == COMPARE_VERSIONS && placement.hasBinary(),
+        "compareVersions() finds a binary for each version; remove etcdBinary()");
   }
 
   /** Fills in the settings whose usual default does not suit this method. */

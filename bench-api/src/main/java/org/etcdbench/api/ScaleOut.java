@@ -17,7 +17,6 @@ import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.time.Time;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
-import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
 import org.etcdbench.report.scaleout.NewMembers;
 
@@ -153,19 +152,21 @@ public final class ScaleOut {
     }
   }
 
-  Forecast from(BenchResult result) {
+  /** The plan, with the timings of any hosts. */
+  MembershipPlan planFor(BenchResult result) {
     LogListener log = new LogListener();
     plan.warnings().forEach(log::warning);
-    Forecast forecast = Forecaster.predict(result, plan);
     if (hosts.isEmpty()) {
-      return forecast;
+      return plan;
     }
+    // refuses an unsuitable result before the hosts are measured
+    Forecaster.predict(result, plan);
     Site.Hosts site = hosts.get().site();
     SshClusters.Context context =
         new SshClusters.Context(System.getenv(), Time.SYSTEM, log::progress, log::warning);
     List<NewMembers.Candidate> candidates =
         BenchException.unchecked(
             () -> HostInspection.candidates(result, site.ssh(), site.security().tls(), context));
-    return Forecaster.predict(result, plan.with(plan.joining().on(candidates)));
+    return plan.with(plan.joining().on(candidates));
   }
 }

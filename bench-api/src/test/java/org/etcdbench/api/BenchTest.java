@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +90,8 @@ class BenchTest {
 
     assertThat(OwnTests.NONE.withOperation("stm", code).operations()).containsOnlyKeys("stm");
     assertThatThrownBy(() -> OwnTests.NONE.withOperation("put", code))
-        .isInstanceOf(IllegalArgumentException.class);
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("taken by a built-in operation");
   }
 
   @Test
@@ -199,7 +201,8 @@ class BenchTest {
   @Test
   void namesTheRowsWhereANameIsNotEnough() {
     assertThatThrownBy(() -> REFERENCE.row("put"))
-        .hasMessageContainingAll("6 rows match 'put'", "m7-put-all");
+        .hasMessageContainingAll(
+            "6 rows match 'put'", "put (conns=100, target=all), 7 members, 100 clients");
     assertThatThrownBy(() -> REFERENCE.row("put", Map.of("size", 3)))
         .hasMessageContainingAll("unknown key 'size'", "members");
   }
@@ -208,7 +211,11 @@ class BenchTest {
   void saysWhatIsWrongBeforeAnythingIsStarted() {
     assertThatThrownBy(EtcdBench.local(12).measure("putt").runs(0)::run)
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContainingAll("members must be 1..9", "got: 'putt'", "runs must be");
+        .hasMessageContainingAll("members must be 1..9", "got: 'putt'", "runs must be")
+        .hasMessageContainingAll("EtcdBench.local(12): ", "measure(\"putt\"): ", "runs(0): ");
+    assertThatThrownBy(() -> EtcdBench.start(0)).hasMessageStartingWith("EtcdBench.start(0): ");
+    assertThatThrownBy(EtcdBench.local(1).measure("put").set("etcd", "/bin/etcd")::run)
+        .hasMessageContaining("etcdBinary(file)");
     assertThatThrownBy(EtcdBench.local(3)::run).hasMessageContaining("no tests specified");
     assertThatThrownBy(() -> EtcdBench.local(3).profile("quik"))
         .hasMessageContaining("built-in profiles: quick");
@@ -232,6 +239,34 @@ class BenchTest {
     assertThat(plan.scenarios())
         .extracting(Scenario::id)
         .allMatch(id -> id.matches("m5-.*r250.5-.*"));
+  }
+
+  @Test
+  void setsATimeFromADurationWithoutRoundingIt() throws Exception {
+    Bench bench = EtcdBench.local(3).measure("put").set("timeout", Duration.ofSeconds(3));
+
+    Plan plan =
+        bench
+            .set("peer-delay", Duration.ofNanos(1_500_000))
+            .launch(RunMethod.RUN, new Experiment.Run())
+            .prepare()
+            .preview()
+            .plan();
+
+    assertThat(plan.scenarios().get(0).timeout()).hasSeconds(3);
+    assertThat(plan.source().overrides()).contains("peer-delay=1.5ms");
+    assertThatIllegalArgumentException()
+        .isThrownBy(bench.set("timeout", Duration.ofNanos(1_500_000))::run);
+  }
+
+  @Test
+  void refusesAnEtcdBinaryThatDoesNotExist(@TempDir Path folder) {
+    Path missing = folder.resolve("etcd");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(EtcdBench.local(1).measure("put").etcdBinary(missing)::run)
+        .withMessageContaining(missing.toString())
+        .withMessageNotContaining("--etcd");
   }
 
   @Test

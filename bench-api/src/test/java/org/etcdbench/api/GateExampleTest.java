@@ -1,6 +1,7 @@
 package org.etcdbench.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -9,7 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.ResultSamples;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.Test;
@@ -29,12 +32,14 @@ class GateExampleTest {
 
   /** The rows of the reference result that have enough requests for a p99 in every run. */
   private static Result startedDaysAgo(int days) {
-    BenchResult all =
-        EtcdBench.load(Path.of("../bench-core/src/test/results/20261220T081150Z-cluster-size"))
-            .details();
+    Result stored =
+        EtcdBench.load(Path.of("../bench-core/src/test/results/20261220T081150Z-cluster-size"));
+    return startedDaysAgo(stored.details(), row -> row.scenario().load().conns() > 1, days);
+  }
+
+  private static Result startedDaysAgo(BenchResult all, Predicate<ScenarioResult> kept, int days) {
     Duration ago = Duration.ofDays(days);
-    List<ScenarioResult> rows =
-        all.scenarios().stream().filter(row -> row.scenario().load().conns() > 1).toList();
+    List<ScenarioResult> rows = all.scenarios().stream().filter(kept).toList();
     return new Result(
         new BenchResult(
             all.schemaVersion(),
@@ -61,6 +66,24 @@ class GateExampleTest {
         .hasMessageStartingWith("INCONCLUSIVE");
     assertThat(result.gate(folder).inconclusive()).isTrue();
     assertThat(result.gate(folder).regression()).isFalse();
+  }
+
+  @Test
+  void decidesFromOneEarlierResultIfTheSpreadIsGiven() {
+    puts(2, 1).keep(folder);
+    Result slower = puts(9.2, 0);
+
+    assertThat(slower.gate(folder).inconclusive()).isTrue();
+    assertThat(slower.gate(folder).toString()).contains("startSpreadPct").doesNotContain(" --");
+    assertThat(slower.gate(folder, 10).regression()).isTrue();
+    assertThat(slower.gate(EtcdBench.load(folder.resolve("latest")), 10).regression()).isTrue();
+    puts(2, 0).gate(folder, 1).assertNoRegression();
+    assertThatIllegalArgumentException().isThrownBy(() -> slower.gate(folder, 0));
+  }
+
+  private static Result puts(double meanMs, int daysAgo) {
+    return startedDaysAgo(
+        new ResultSamples().row(ResultSamples.put(3), 5, meanMs).build(), row -> true, daysAgo);
   }
 
   @Test

@@ -15,7 +15,6 @@ import static org.etcdbench.api.RunMethod.WORKER;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Streams;
-import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +30,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.LocalEtcd;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.Safety;
 import org.etcdbench.api.runner.Site;
@@ -41,6 +41,7 @@ import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.junit.jupiter.api.AfterAll;
@@ -60,6 +61,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OptionsOfEachMethodIT {
   @TempDir private static Path folder;
   private static Members members;
+  private static Path binary;
   private static final Map<Where, Path> SAVED = new EnumMap<>(Where.class);
 
   enum Where {
@@ -251,12 +253,25 @@ class OptionsOfEachMethodIT {
             "saveTo",
             bench -> bench.saveTo(folder),
             planned -> planned.launch.options().results().equals(Optional.of(folder))),
+        Option.of(
+                "etcdBinary",
+                bench -> bench.etcdBinary(binary),
+                planned ->
+                    planned.launch.options().site() instanceof Site.Local local
+                        && binary.equals(local.etcd().binary()))
+            .refusedBy(Where.EXISTING, COMPARE_VERSIONS),
         Option.of("pprof", bench -> bench.saveTo(folder).pprof(), planned -> planned.launch.pprof())
             .refusedBy(Where.EXISTING, CAPACITY, DISTURB));
   }
 
   private static Stream<Option> options() {
-    return Streams.concat(optionsOfTests(), optionsOfLoad(), optionsOfPlace());
+    Slo target = Slo.parse("p90<700ms");
+    Option slo =
+        Option.of(
+            "slo",
+            bench -> bench.slo(Slo.Figure.P90, ofMillis(700)),
+            planned -> planned.plan.source().objectives().contains(target));
+    return Streams.concat(optionsOfTests(), optionsOfLoad(), optionsOfPlace(), Stream.of(slo));
   }
 
   private static Stream<Arguments> combinations() {
@@ -269,8 +284,9 @@ class OptionsOfEachMethodIT {
   }
 
   @BeforeAll
-  static void saveAResultForEachPlace() throws IOException {
+  static void saveAResultForEachPlace() throws Exception {
     members = EtcdBench.start(3);
+    binary = LocalEtcd.ANY.find("", System.getenv(), line -> {}).path();
     Files.writeString(folder.resolve("mine.yaml"), "key-size: 11\nscenarios: [{operation: put}]\n");
     for (Where where : Where.values()) {
       Result result =

@@ -97,7 +97,10 @@ class OwnTestsTest {
   void anInvalidSettingIsNamedAsAMethodCall() {
     assertThatIllegalArgumentException()
         .isThrownBy(CAS.clients(0)::run)
-        .withMessageStartingWith("set(\"clients\", 0)");
+        .withMessageStartingWith("clients(0): ");
+    assertThatIllegalArgumentException()
+        .isThrownBy(CAS.set("clients", 0)::run)
+        .withMessageStartingWith("set(\"clients\", 0): ");
   }
 
   private static Duration warmupLimit(Bench bench) throws Exception {

@@ -58,6 +58,18 @@ class PredictionTest {
   }
 
   @Test
+  void aPredictionHasOnlyTheRemarksOfItsSize() {
+    List<Prediction> both = reference.predict(ScaleOut.to(4, 7).sync(Duration.ofMillis(28)));
+
+    assertThat(both.get(0).remarks()).isEqualTo(remarksAlone(4));
+    assertThat(both.get(1).remarks()).isEqualTo(remarksAlone(7)).isNotEqualTo(remarksAlone(4));
+  }
+
+  private List<String> remarksAlone(int members) {
+    return reference.predict(ScaleOut.to(members).sync(Duration.ofMillis(28))).get(0).remarks();
+  }
+
+  @Test
   void aQuorumOfDistantMembersAddsItsRoundTrip() {
     ScaleOut distant = ScaleOut.to(7).roundTrip(Duration.ofMillis(20));
 

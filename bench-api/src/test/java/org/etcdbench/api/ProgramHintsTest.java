@@ -19,6 +19,8 @@ class ProgramHintsTest {
         "--stop-if 'p99>$1ms'           | set(\"stop-if\", \"p99>$1ms\")",
         "with -p rate=N.                | with set(\"rate\", N).",
         "-p value-size=1,1KiB: too many | set(\"value-size\", 1, \"1KiB\"): too many",
+        "use -p a.b=5s -p c=6.          | use set(\"a.b\", \"5s\").set(\"c\", 6).",
+        "not checked without --saturate | not checked with gentle()",
         "use --etcd-version 3.5.30.     | use set(\"etcd.version\", \"3.5.30\").",
         "--full 3 times                 | as(\"text\") 3 times",
         "set --quota-backend-bytes=8    | set --quota-backend-bytes=8",

@@ -23,20 +23,24 @@ final class BenchExtension
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    Members members = members(context);
+    Members members = members(annotated(context));
     return parameter.getParameter().getType() == Members.class ? members : members.bench();
   }
 
-  /** Returns the members of the nearest enclosing class that has the annotation. */
+  /** Returns the nearest enclosing class that has the annotation. */
+  private static ExtensionContext annotated(ExtensionContext context) {
+    return annotation(context).isPresent() ? context : annotated(context.getParent().orElseThrow());
+  }
+
+  private static Optional<EtcdBench> annotation(ExtensionContext context) {
+    return AnnotationSupport.findAnnotation(context.getElement(), EtcdBench.class);
+  }
+
   private static Members members(ExtensionContext context) {
-    Optional<EtcdBench> asked =
-        AnnotationSupport.findAnnotation(context.getElement(), EtcdBench.class);
-    if (asked.isEmpty()) {
-      return members(context.getParent().orElseThrow());
-    }
+    EtcdBench asked = annotation(context).orElseThrow();
     Members members = store(context).get(Members.class, Members.class);
     if (members == null) {
-      members = org.etcdbench.api.EtcdBench.start(asked.get().members(), asked.get().version());
+      members = org.etcdbench.api.EtcdBench.start(asked.members(), asked.version());
       store(context).put(Members.class, members);
     }
     return members;
@@ -50,9 +54,13 @@ final class BenchExtension
   @Override
   public void handleTestExecutionException(ExtensionContext context, Throwable thrown)
       throws Throwable {
-    throw thrown instanceof InconclusiveException
-        ? new TestAbortedException(thrown.getMessage(), thrown)
-        : thrown;
+    if (!(thrown instanceof InconclusiveException)) {
+      throw thrown;
+    }
+    if (annotation(annotated(context)).orElseThrow().failIfInconclusive()) {
+      throw new AssertionError(thrown.getMessage(), thrown);
+    }
+    throw new TestAbortedException(thrown.getMessage(), thrown);
   }
 
   /** Closes the members explicitly, because stores close their values only since JUnit 5.13. */

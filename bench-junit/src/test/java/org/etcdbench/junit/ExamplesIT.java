@@ -18,6 +18,7 @@ import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.Members;
 import org.etcdbench.api.Ratio;
 import org.etcdbench.api.Result;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.tier.SystemTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,12 @@ class ExamplesIT {
 
       result.row("counter").against(result.row("put")).p50().assertBelow(20);
     }
+  }
+
+  @SystemTest
+  @Test
+  void writesMeetATarget(Bench bench) {
+    bench.measure("put").rate(200).runs(1).slo(Slo.Figure.P99, ofMillis(50)).run().assertTargets();
   }
 
   @SystemTest
@@ -114,7 +121,7 @@ class ExamplesIT {
                     Files.readString(Path.of("../docs/guides/library.md"))
                         + Files.readString(Path.of("../README.md")))
                 .results())
-        .hasSize(7)
+        .hasSize(8)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.google.common.base.Preconditions;
+import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,7 +67,7 @@ public final class SavedPredictions {
   public String with(SavedForecast newest) throws IOException {
     ArrayNode all =
         MAPPER.createArrayNode().add(ForecastJson.tree(newest.forecast(), newest.targets()));
-    forecasts.valueStream().limit(MAX_FORECASTS - 1).forEach(all::add);
+    values(forecasts).limit(MAX_FORECASTS - 1).forEach(all::add);
     StringBuilder text = new StringBuilder();
     JsonText.write(all, text);
     return text.toString();
@@ -85,15 +86,21 @@ public final class SavedPredictions {
     }
   }
 
+  /**
+   * Jackson has {@code valueStream} only since 2.19, and a user's project may have an older one.
+   */
+  private static Stream<JsonNode> values(JsonNode array) {
+    return Streams.stream(array);
+  }
+
   private Stream<JsonNode> of(BenchResult result) {
-    return forecasts.valueStream().filter(node -> node.path("result").asText().equals(result.id()));
+    return values(forecasts).filter(node -> node.path("result").asText().equals(result.id()));
   }
 
   private static SavedForecast forecast(JsonNode node, BenchResult stored) {
     BenchResult result = CompletedRuns.of(stored);
     String change = node.path("change").asText();
-    List<Forecast.Test> tests =
-        node.path("tests").valueStream().map(test -> test(test, result)).toList();
+    List<Forecast.Test> tests = values(node.path("tests")).map(test -> test(test, result)).toList();
     Preconditions.checkArgument(!tests.isEmpty(), "a prediction has no tests");
     return new SavedForecast(
         new Forecast(
@@ -101,11 +108,10 @@ public final class SavedPredictions {
             result.environment().etcdVersion(),
             tests.get(0).row().voters(),
             tests,
-            node.path("remarks").valueStream().map(JsonNode::asText).toList(),
+            values(node.path("remarks")).map(JsonNode::asText).toList(),
             change,
             CompletedRuns.wasStopped(stored)),
-        node.at("/tests/0/predictions/0/targets")
-            .valueStream()
+        values(node.at("/tests/0/predictions/0/targets"))
             .map(target -> TargetCheck.predictable(Slo.parse(target.path("target").asText())))
             .toList());
   }
@@ -118,7 +124,7 @@ public final class SavedPredictions {
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("the result has no test '" + id + "'"));
     List<Forecast.Size> sizes =
-        node.path("predictions").valueStream().map(SavedPredictions::size).toList();
+        values(node.path("predictions")).map(SavedPredictions::size).toList();
     double measuredMs = node.path("measured_latency_mean_ms").asDouble();
     Preconditions.checkArgument(
         measuredMs > 0
@@ -204,7 +210,7 @@ public final class SavedPredictions {
                     requireNonNull(figures.get(ClientFigure.SLOWEST_WRITES)),
                     requireNonNull(figures.get(ClientFigure.READS)),
                     requireNonNull(figures.get(ClientFigure.SLOWEST_READS)),
-                    node.path("slow_members").valueStream().map(JsonNode::asText).toList(),
+                    values(node.path("slow_members")).map(JsonNode::asText).toList(),
                     causes));
   }
 
@@ -237,8 +243,8 @@ public final class SavedPredictions {
   private static Forecast.Members members(JsonNode node) {
     return new Forecast.Members(
         node.path("leader").asText(),
-        node.path("leaving").valueStream().map(JsonNode::asText).toList(),
-        node.path("joining_sync_ms").valueStream().map(JsonNode::asDouble).toList());
+        values(node.path("leaving")).map(JsonNode::asText).toList(),
+        values(node.path("joining_sync_ms")).map(JsonNode::asDouble).toList());
   }
 
   private static Optional<Range> range(JsonNode node) {

@@ -101,6 +101,20 @@ public final class Forecaster {
   }
 
   /**
+   * For each of a test's {@link Forecast.Test#sizes}, the {@link Forecast#remarks} without those
+   * about the other sizes.
+   *
+   * @throws IllegalArgumentException if the result or the plan is unsuitable; says what to do
+   */
+  public static List<List<String>> remarksOfEachSize(BenchResult result, MembershipPlan plan) {
+    Forecaster forecaster = new Forecaster(result, plan);
+    return forecaster.outcomes().stream()
+        .map(List::of)
+        .map(alone -> forecaster.remarks(forecaster.tests(alone), alone))
+        .toList();
+  }
+
+  /**
    * The size that a prediction starts from.
    *
    * @throws IllegalArgumentException if a size is invalid
@@ -178,11 +192,19 @@ public final class Forecaster {
     return models.stream().filter(model -> !model.test().throttled()).findFirst();
   }
 
-  private Forecast forecast() {
-    List<Outcome> outcomes = plan.sizesFrom(current).stream().flatMap(this::outcomes).toList();
+  private List<Outcome> outcomes() {
+    return plan.sizesFrom(current).stream().flatMap(this::outcomes).toList();
+  }
+
+  private List<Forecast.Test> tests(List<Outcome> outcomes) {
     RowWords words =
         RowWords.of(models.stream().map(model -> model.test().row()).toList(), Set.of());
-    List<Forecast.Test> tests = models.stream().map(model -> test(model, outcomes, words)).toList();
+    return models.stream().map(model -> test(model, outcomes, words)).toList();
+  }
+
+  private Forecast forecast() {
+    List<Outcome> outcomes = outcomes();
+    List<Forecast.Test> tests = tests(outcomes);
     return new Forecast(
         result.id(),
         result.environment().etcdVersion(),
@@ -272,6 +294,7 @@ public final class Forecaster {
   }
 
   private List<String> remarks(List<Forecast.Test> tests, List<Outcome> outcomes) {
+    List<Integer> members = outcomes.stream().map(Outcome::members).distinct().toList();
     List<String> remarks = new ArrayList<>();
     representative()
         .ifPresent(
@@ -285,7 +308,7 @@ public final class Forecaster {
               about.aboutCurrent().filter(any -> model.misfit().isEmpty()).ifPresent(remarks::add);
               remarks.add(String.join(" ", about.assumptions()));
             });
-    for (int size : plan.sizesFrom(current)) {
+    for (int size : members) {
       if (size % 2 == 0) {
         remarks.add(
             size
@@ -300,7 +323,9 @@ public final class Forecaster {
               + WriteModel.MIN_RUNS_FOR_INTERVAL
               + " runs, the intervals may be too narrow.");
     }
-    linkLimits().or(() -> linkDemand(tests)).ifPresent(remarks::add);
+    linkLimits(members)
+        .or(() -> linkDemand(tests, Collections.max(members)))
+        .ifPresent(remarks::add);
     if (MeasuredWrites.sharesMachine(models.get(0).typical().run())) {
       remarks.add(
           "The measured members shared a machine, so the prediction is for members on that machine.");
@@ -326,14 +351,14 @@ public final class Forecaster {
   }
 
   /** The highest write rates that a given link allows, which a gentle load does not show. */
-  private Optional<String> linkLimits() {
+  private Optional<String> linkLimits(List<Integer> members) {
     double bytes =
         models.stream()
             .mapToDouble(model -> model.typical().keyAndValueBytes())
             .max()
             .orElseThrow();
     List<Integer> sizes =
-        Stream.concat(Stream.of(current), plan.sizesFrom(current).stream())
+        Stream.concat(Stream.of(current), members.stream())
             .filter(size -> size > 1)
             .distinct()
             .sorted()
@@ -359,9 +384,8 @@ public final class Forecaster {
   }
 
   /** The bandwidth that the leader would need, for the user to check against its link. */
-  private Optional<String> linkDemand(List<Forecast.Test> tests) {
+  private Optional<String> linkDemand(List<Forecast.Test> tests, int largest) {
     double megabits = 0;
-    int largest = Collections.max(plan.sizesFrom(current));
     for (int i = 0; i < tests.size(); i++) {
       Forecast.Test test = tests.get(i);
       if (test.row()

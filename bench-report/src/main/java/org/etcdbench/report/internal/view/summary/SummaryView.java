@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -131,7 +132,15 @@ public final class SummaryView {
     return document(AnswerView.of(summary), figures, suggestNextStep);
   }
 
-  private Document document(Block.Answer answer, Block figures, boolean suggestNextStep) {
+  /** The outcome of each target as plain text, one on each line. */
+  public static String targetLines(Summary summary) {
+    return new SummaryView(summary)
+        .targets().stream()
+            .map(note -> note.word() + " " + note.sentence())
+            .collect(Collectors.joining("\n"));
+  }
+
+  private List<Block.Note> targets() {
     List<Block.Note> targets = new ArrayList<>();
     for (Objective target : summary.objectives()) {
       target.outcomes().forEach(outcome -> targets.add(note(target, outcome)));
@@ -139,11 +148,15 @@ public final class SummaryView {
     summary
         .skippedTests()
         .ifPresent(text -> targets.add(new Block.Note(Tone.WARN, "SKIPPED", "", text, "")));
+    return targets;
+  }
+
+  private Document document(Block.Answer answer, Block figures, boolean suggestNextStep) {
     return Document.of(
         summary.title(),
         List.of(
             answer,
-            new Block.Notes(targets),
+            new Block.Notes(targets()),
             figures,
             new Block.Graphic(() -> facts(suggestNextStep), remarks())));
   }
