@@ -68,8 +68,12 @@
     <tests.jvm.agent></tests.jvm.agent>
     <!-- what a test prints goes to a file next to its report -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- the Javadoc spans the library's modules, so that its links work -->
-    <javadoc.sources>../bench-core/src/main/java:../bench-report/src/main/java:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.sources>
+    <!--
+      The Javadoc spans the library's modules, so that its links work. The path of bench-report is
+      too deep to find a type by its name: Javadoc 17 crashes on the source of a record that has
+      nested types and no page.
+    -->
+    <javadoc.sources>../bench-core/src/main/java:../bench-report/src/main/java/org/etcdbench:../bench-api/src/main/java:../bench-junit/src/main/java</javadoc.sources>
     <javadoc.overview>../bench-api/src/main/javadoc/overview.html</javadoc.overview>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- a fixed stamp makes the jars reproducible -->
@@ -803,15 +807,15 @@
                     <include>org/etcdbench/core/result/store/*.java</include>
                     <include>org/etcdbench/core/scenario/*.java</include>
                     <!-- the other types that their methods return -->
-                    <include>org/etcdbench/report/metric/Measured.java</include>
-                    <include>org/etcdbench/report/metric/Metric.java</include>
-                    <include>org/etcdbench/report/metric/TimeDistribution.java</include>
-                    <include>org/etcdbench/report/scaleout/Forecast.java</include>
-                    <include>org/etcdbench/report/stats/Interval.java</include>
-                    <include>org/etcdbench/report/stats/Sample.java</include>
-                    <include>org/etcdbench/report/summary/Change.java</include>
-                    <include>org/etcdbench/report/summary/HeadlineChange.java</include>
-                    <include>org/etcdbench/report/summary/Objective.java</include>
+                    <include>report/metric/Measured.java</include>
+                    <include>report/metric/Metric.java</include>
+                    <include>report/metric/TimeDistribution.java</include>
+                    <include>report/scaleout/Forecast.java</include>
+                    <include>report/stats/Interval.java</include>
+                    <include>report/stats/Sample.java</include>
+                    <include>report/summary/Change.java</include>
+                    <include>report/summary/HeadlineChange.java</include>
+                    <include>report/summary/Objective.java</include>
                   </sourceFileIncludes>
                   <!-- what bench-junit imports; these are not resolved transitively -->
                   <additionalDependencies>
@@ -834,6 +838,12 @@
                       <groupId>org.apiguardian</groupId>
                       <artifactId>apiguardian-api</artifactId>
                       <version>1.1.2</version>
+                    </additionalDependency>
+                    <!-- what bench-core imports and bench-junit leaves out -->
+                    <additionalDependency>
+                      <groupId>io.netty</groupId>
+                      <artifactId>netty-transport-classes-epoll</artifactId>
+                      <version>${netty.version}</version>
                     </additionalDependency>
                   </additionalDependencies>
                   <groups>

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @LintRules
 class JavadocPagesTest {
   private static final Pattern INCLUDE =
-      Pattern.compile("<include>(org/etcdbench/.*)\\.java</include>");
+      Pattern.compile("<include>(?:org/etcdbench/)?(.*)\\.java</include>");
 
   @Test
   void everyTypeThatADocumentedMethodReturnsHasAPage() throws IOException {
@@ -23,7 +23,7 @@ class JavadocPagesTest {
         INCLUDE
             .matcher(Files.readString(Repo.root().resolve("pom.xml")))
             .results()
-            .map(found -> found.group(1).replace('/', '.'))
+            .map(found -> "org.etcdbench." + found.group(1).replace('/', '.'))
             .toList();
 
     assertThat(
