@@ -14,7 +14,7 @@ import org.etcdbench.core.result.MemberStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What .ci/projects runs in each project. The tests assert no speed and no verdict. */
+/** Runs in each project of .ci/projects. The tests assert no speed and no verdict. */
 @org.etcdbench.junit.EtcdBench(members = 1)
 class ProjectTest {
   private static final ByteSequence KEY = ByteSequence.from("key", UTF_8);

@@ -13,7 +13,7 @@ import org.etcdbench.core.driver.internal.libraries.LibraryVersions;
 record LibraryConflicts(LibraryVersions versions) {
   private static final Pattern OLDER_JETCD = Pattern.compile("0\\.([0-6]\\.\\d+|7\\.[0-6])\\b.*");
 
-  private static final Pattern OLDER_JACKSON = Pattern.compile("2\\.(\\d|1[0-5])\\..*");
+  private static final Pattern OLDER_JACKSON = Pattern.compile("2\\.(\\d|1[0-6])\\..*");
 
   /** Versions that corrupt messages together: https://github.com/grpc/grpc-java/issues/11284. */
   private static final Pattern CORRUPTING_GRPC =
@@ -54,7 +54,7 @@ record LibraryConflicts(LibraryVersions versions) {
     return first(Library.JACKSON, OLDER_JACKSON)
         .map(
             old ->
-                "saving a result needs Jackson 2.16 or later, but this project has %s. Import com.fasterxml.jackson:jackson-bom %s in dependencyManagement."
+                "saving a result needs Jackson 2.17 or later, but this project has %s. Import com.fasterxml.jackson:jackson-bom %s in dependencyManagement."
                     .formatted(old, LibraryVersions.own(Library.JACKSON)));
   }
 

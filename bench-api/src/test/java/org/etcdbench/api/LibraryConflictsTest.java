@@ -40,7 +40,7 @@ class LibraryConflictsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2.9.10,true", "2.15.3,true", "2.16.0,false", "2.19.4,false"})
+  @CsvSource({"2.9.10,true", "2.16.1,true", "2.17.0,false", "2.19.4,false"})
   void savingNeedsJacksonsPrinterSettings(String version, boolean refused) {
     assertThat(with(Map.of("com/fasterxml/", "jackson-core-" + version)).oldJackson().isPresent())
         .isEqualTo(refused);
