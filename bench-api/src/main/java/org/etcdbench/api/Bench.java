@@ -399,7 +399,7 @@ public final class Bench {
 
   /**
    * Runs the tests. Returns after the load has ended, and all members that it started have stopped.
-   * Idle daemon threads can remain for later runs; they do not keep the JVM from exiting.
+   * Idle threads can remain, but they do not keep the JVM from exiting.
    *
    * @throws IllegalArgumentException if a setting is invalid; in that case nothing has been started
    * @throws BenchException if the project's libraries conflict, the run fails, or the thread is

@@ -11,6 +11,7 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.api.internal.PredictionStore;
 import org.etcdbench.api.internal.StaleLatest;
 import org.etcdbench.api.runner.GateRunner;
@@ -158,7 +159,13 @@ public final class Result {
     }
     rows().forEach(Row::usable);
     if (!details.valid() || !summary.objectives().stream().allMatch(Objective::met)) {
-      throw new InconclusiveException(outcomes + "\n\n" + this);
+      Stream<String> reasons =
+          summary.objectives().stream()
+              .filter(target -> !target.met())
+              .flatMap(
+                  target -> rows().stream().flatMap(row -> row.whyUnknown(target.slo()).stream()));
+      throw new InconclusiveException(
+          Stream.concat(Stream.of(outcomes), reasons.distinct()).collect(Collectors.joining("\n")));
     }
   }
 

@@ -21,6 +21,7 @@ import org.etcdbench.core.result.MemberCosts;
 import org.etcdbench.core.result.RequestError;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.internal.CompletedRuns;
@@ -226,6 +227,19 @@ public final class Row {
           "only rows from the same result can be compared; use Result.gate for two results");
     }
     return new Ratios(this, base);
+  }
+
+  /** Says why this row lacks the figure of a target; empty if it has it, or is not concerned. */
+  Optional<String> whyUnknown(Slo target) {
+    if (!target.appliesTo(details.scenario()) || target.figure() == Slo.Figure.ERRORS) {
+      return Optional.empty();
+    }
+    try {
+      figure(Metrics.byName(target.figure().metric()));
+      return Optional.empty();
+    } catch (InconclusiveException e) {
+      return Optional.ofNullable(e.getMessage());
+    }
   }
 
   private Duration time(Metric metric) {

@@ -66,6 +66,15 @@ class TargetsTest {
   }
 
   @Test
+  void namesTheRequestsThatAPercentileNeeds() {
+    ResultSamples few = new ResultSamples().row(ResultSamples.put(3), 1, 2);
+
+    assertThatThrownBy(with(few, "p99.9<1s")::assertTargets)
+        .isInstanceOf(InconclusiveException.class)
+        .hasMessageContaining("requires 10000 requests");
+  }
+
+  @Test
   void doesNotPassIfAnotherRowIsInvalid() {
     assertThatThrownBy(withInvalidReads(Finding.Code.NOT_STEADY)::assertTargets)
         .isInstanceOf(InconclusiveException.class);
