@@ -743,6 +743,8 @@
                   <!-- members of a package-private interface, which no program could name -->
                   <exclude>org.etcdbench.core.profile.KeySpace$Bytes</exclude>
                   <exclude>org.etcdbench.core.profile.KeySpace$Count</exclude>
+                  <!-- has a default value, but japicmp takes it for a new abstract method -->
+                  <exclude>org.etcdbench.junit.EtcdBench#failIfInconclusive()</exclude>
                 </excludes>
               </parameter>
             </configuration>

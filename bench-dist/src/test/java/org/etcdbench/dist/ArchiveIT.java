@@ -133,14 +133,23 @@ class ArchiveIT {
 
   /** Otherwise, library users would get the older versions that jetcd declares. */
   @Test
-  void coreNamesEachJarOfNettyAndGrpcItself() throws Exception {
-    String pom = Files.readString(Path.of("../bench-core/pom.xml"));
+  void theLibraryNamesEachJarOfGrpcItself() throws Exception {
+    String pom = Files.readString(Path.of("../bench-bom/grpc/pom.xml"));
 
-    assertThat(
-            sh("ls \"$home/lib\"")
-                .lines()
-                .filter(jar -> jar.matches("(netty|grpc)-(?!tcnative).*")))
+    assertThat(sh("ls \"$home/lib\"").lines().filter(jar -> jar.startsWith("grpc-")))
         .isNotEmpty()
         .allMatch(jar -> pom.contains(">" + jar.replaceFirst("-\\d+\\..*", "") + "<"));
+  }
+
+  /** Otherwise, library users would get several versions of Netty. */
+  @ParameterizedTest
+  @CsvSource({"jetcd,jetcd-core", "vertx,vertx-core", "grpc,grpc-netty"})
+  void theLibraryTakesNettyOnlyFromNettysOwnModules(String pom, String artifact) throws Exception {
+    String text = Files.readString(Path.of("../bench-bom", pom, "pom.xml"));
+    String rest = text.substring(text.indexOf("<artifactId>" + artifact + "<"));
+
+    assertThat(rest.substring(0, rest.indexOf("</dependency>")))
+        .containsIgnoringWhitespaces(
+            "<exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>");
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.etcdbench.api.Bench;
 import org.etcdbench.api.EtcdBench;
+import org.etcdbench.api.InconclusiveException;
 import org.etcdbench.api.Members;
 import org.etcdbench.api.Ratio;
 import org.etcdbench.api.Result;
@@ -50,8 +52,25 @@ class ExamplesIT {
 
   @SystemTest
   @Test
-  void writesMeetATarget(Bench bench) {
-    bench.measure("put").rate(200).runs(1).slo(Slo.Figure.P99, ofMillis(50)).run().assertTargets();
+  void aTargetIsMetMissedOrUndecided(Bench bench) {
+    Throwable thrown =
+        catchThrowable(
+            () -> {
+              bench
+                  .measure("put")
+                  .rate(200)
+                  .runs(1)
+                  .slo(Slo.Figure.P99, ofMillis(50))
+                  .run()
+                  .assertTargets();
+            });
+
+    // a busy machine may miss the target
+    assertThat(thrown)
+        .satisfiesAnyOf(
+            met -> assertThat(met).isNull(),
+            missed -> assertThat(missed).hasMessageStartingWith("FAIL p99<50ms"),
+            undecided -> assertThat(undecided).isInstanceOf(InconclusiveException.class));
   }
 
   @SystemTest

@@ -1,6 +1,5 @@
 package org.etcdbench.core.driver;
 
-import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
@@ -49,7 +48,7 @@ final class LeanDriver implements Driver {
     this.loops =
         Stream.generate(group::next)
             .limit(count)
-            .map(loop -> new LeanLoop((EventLoop) loop, settings))
+            .map(loop -> new LeanLoop(loop, settings))
             .toList();
   }
 

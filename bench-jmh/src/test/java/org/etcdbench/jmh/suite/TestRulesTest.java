@@ -39,7 +39,10 @@ class TestRulesTest {
 
   /** Classes that a test runs itself, through JUnit's test kit. */
   private static final Set<String> FIXTURES =
-      Set.of("org.etcdbench.junit.BenchExtensionIT$Subject");
+      Set.of(
+          "org.etcdbench.junit.BenchExtensionIT$Subject",
+          "org.etcdbench.junit.InconclusiveAssertionsTest$ByDefault",
+          "org.etcdbench.junit.InconclusiveAssertionsTest$Strict");
 
   private static final List<Class<? extends Annotation>> LIFECYCLE =
       List.of(

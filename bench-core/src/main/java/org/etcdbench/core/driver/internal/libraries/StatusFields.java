@@ -1,6 +1,5 @@
 package org.etcdbench.core.driver.internal.libraries;
 
-import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
@@ -55,6 +54,7 @@ public final class StatusFields {
 
   /** In protobuf, an absent number is 0, and the last of several counts. */
   private long number(int field) {
-    return Iterables.getLast(fields.getField(field).getVarintList(), 0L);
+    List<Long> values = fields.getField(field).getVarintList();
+    return values.isEmpty() ? 0 : values.get(values.size() - 1);
   }
 }
