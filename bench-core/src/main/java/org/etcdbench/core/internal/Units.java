@@ -26,7 +26,7 @@ public final class Units {
   public static final double PERCENT = 100;
 
   /** From this ratio on, a change is shown as a multiple. */
-  private static final double MANY_TIMES = 10;
+  public static final double MANY_TIMES = 10;
 
   private Units() {}
 

@@ -1,5 +1,6 @@
 package org.etcdbench.report.chart;
 
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.jspecify.annotations.Nullable;
 
 /** The verdict of a comparison, shown as a word, a marker and a color. */
@@ -9,7 +10,7 @@ public enum Call {
   /** Any difference was shown to be negligible. */
   SAME("same", Ink.UNSURE, Marker.SQUARE),
   /** The interval is too wide for a verdict. */
-  UNSURE("unclear", Ink.UNSURE, null),
+  UNSURE(ChangeFormat.MEANING, Ink.UNSURE, null),
   /** There are too few runs to compute an interval. */
   TOO_FEW_RUNS("too few runs", Ink.UNSURE, Marker.CIRCLE);
 
@@ -41,7 +42,7 @@ public enum Call {
     if (this == TOO_FEW_RUNS) {
       svg.path(Marker.CIRCLE.path(x, y, 3.5)).stroked(1.5).end();
     } else if (marker == null) {
-      svg.labelAround(x, y + 4, "~");
+      svg.labelAround(x, y + 4, ChangeFormat.MARK);
     } else {
       svg.path(marker.path(x, y, 4)).end();
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.report.common.internal.ChangeFormat;
 
 /**
  * A grid of ratios whose color intensity grows with the absolute log ratio. Every cell shows its
@@ -64,7 +65,12 @@ public record HeatMap(
       if (standing == Standing.BASE) {
         return standing.sign;
       }
-      return Double.isNaN(ratio) ? "-" : standing.sign + Ratios.text(ratio);
+      if (Double.isNaN(ratio)) {
+        return "-";
+      }
+      return standing.hatched()
+          ? Ratios.text(ratio) + standing.sign
+          : standing.sign + Ratios.text(ratio);
     }
 
     private String words() {
@@ -87,9 +93,9 @@ public record HeatMap(
     /** Equivalent to 1. */
     SAME("", "same"),
     /** Not distinguishable from 1. */
-    UNSURE("~", "unclear"),
+    UNSURE(ChangeFormat.MARK, ChangeFormat.MEANING),
     /** Based on too few runs to test. */
-    TOO_FEW_RUNS("~", "too few runs"),
+    TOO_FEW_RUNS(ChangeFormat.MARK, "too few runs"),
     /** Based on invalid measurements. */
     INVALID("\u2717\u202f", "invalid"),
     /** The baseline, whose ratio is 1 by definition. */
@@ -229,11 +235,8 @@ public record HeatMap(
       x += 21;
     }
     x = keyed(svg, x + 6, y, "better");
-    if (cells().anyMatch(one -> one.is(Standing.UNSURE))) {
+    if (cells().anyMatch(one -> one.is(Standing.UNSURE) || one.is(Standing.TOO_FEW_RUNS))) {
       x = hatchedKey(svg, id, x, y, Standing.UNSURE);
-    }
-    if (cells().anyMatch(one -> one.is(Standing.TOO_FEW_RUNS))) {
-      x = hatchedKey(svg, id, x, y, Standing.TOO_FEW_RUNS);
     }
     if (cells().anyMatch(one -> one.is(Standing.INVALID))) {
       keyed(svg, x, y, Standing.INVALID.sign + Standing.INVALID.words);

@@ -1,6 +1,7 @@
 package org.etcdbench.report.chart;
 
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.common.internal.ChangeFormat;
 
 /** Formats ratios as percentage changes, such as {@code -47%}. */
 final class Ratios {
@@ -12,6 +13,7 @@ final class Ratios {
 
   /** Formats a change with its interval, as in {@code -47% (-50% to -44%)}. */
   static String text(double ratio, Interval interval) {
-    return text(ratio) + " (" + text(interval.low()) + " to " + text(interval.high()) + ")";
+    ChangeFormat format = new ChangeFormat(ratio, interval.low(), interval.high());
+    return format.change() + " (" + format.interval() + ")";
   }
 }

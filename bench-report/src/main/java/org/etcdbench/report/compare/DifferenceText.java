@@ -1,6 +1,7 @@
 package org.etcdbench.report.compare;
 
-import java.util.Optional;
+import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.report.compare.Difference.Shown;
 import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
@@ -18,17 +19,14 @@ public final class DifferenceText {
   }
 
   /**
-   * Formats the ratio for a table: prefixed with {@code maybe} if unconfirmed, followed by {@code
-   * ?} with too few runs, {@code ~} if not significant, and empty if not measured.
+   * Formats the ratio for a table, followed by {@code ?} if it may be noise; empty if it was not
+   * measured.
    */
   public static String cell(Difference difference) {
-    Optional<String> ratio = difference.estimate().map(of -> of(of).ratio());
-    return switch (difference.shown()) {
-      case DIFFERENT -> ratio.orElse("");
-      case NOTHING -> difference.unconfirmed() ? "maybe " + ratio.orElseThrow() : "~";
-      case TOO_FEW_RUNS -> ratio.map(text -> text + "?").orElse("");
-      case NOT_MEASURED -> "";
-    };
+    return difference
+        .estimate()
+        .map(of -> ChangeFormat.marked(of(of).ratio(), difference.shown() == Shown.DIFFERENT))
+        .orElse("");
   }
 
   /** The interval's bounds joined by {@code between}; empty without an interval. */

@@ -1,6 +1,7 @@
 package org.etcdbench.report.compare;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
@@ -20,6 +22,7 @@ import org.etcdbench.core.scenario.Load;
 import org.etcdbench.core.scenario.Mix;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Operation;
+import org.etcdbench.core.scenario.Rate;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
@@ -64,7 +67,11 @@ public final class RowWords {
     this.namesLoad =
         Stream.of(ScenarioKey.CLIENTS, ScenarioKey.CONNS, ScenarioKey.RATE)
             .noneMatch(leftOut::contains);
-    this.namesArrival = !leftOut.contains(ScenarioKey.ARRIVAL);
+    this.namesArrival =
+        !leftOut.contains(ScenarioKey.ARRIVAL)
+            && rows.stream()
+                .map(row -> row.scenario().load())
+                .anyMatch(load -> load instanceof OpenLoad && !isPoisson(load));
     this.hasWholeMix = rows.stream().anyMatch(row -> row.scenario().operation() == Operation.MIX);
     // the parts of a mix differ in too many keys to list in a name
     List<ScenarioResult> wholes =
@@ -148,7 +155,11 @@ public final class RowWords {
   /** Whether any two loads differ only in their connection count. */
   private static boolean differOnlyInConns(List<Load> loads) {
     Set<String> words = new TreeSet<>();
-    return !loads.stream().allMatch(load -> words.add(intensity(load, "", "")));
+    return !loads.stream().allMatch(load -> words.add(intensity(load, "", "") + isPoisson(load)));
+  }
+
+  private static boolean isPoisson(Load load) {
+    return load instanceof OpenLoad open && open.arrival() == Arrival.POISSON;
   }
 
   private static long conns(List<Load> loads) {
@@ -357,10 +368,7 @@ public final class RowWords {
     if (names(ScenarioKey.CONNS, row) && !connsOfApiServers(row)) {
       words.add("over " + Units.count(load.conns(), "connection"));
     }
-    if (namesArrival
-        && !namesLoad
-        && load instanceof OpenLoad open
-        && open.arrival() == Arrival.POISSON) {
+    if (namesArrival && isPoisson(load)) {
       words.add((words.isEmpty() ? with : "with ") + "Poisson arrivals");
     }
     return String.join(" ", words);
@@ -379,10 +387,23 @@ public final class RowWords {
     return (write ? "to " : "from ") + whom;
   }
 
+  /** The rates of phases are computed from factors, so their range is rounded. */
+  private static String rates(Rate rate) {
+    if (!(rate instanceof Rate.Phases phases)) {
+      return rate.label();
+    }
+    DoubleSummaryStatistics perSec =
+        phases.phases().stream()
+            .flatMapToDouble(phase -> DoubleStream.of(phase.fromPerSec(), phase.toPerSec()))
+            .summaryStatistics();
+    return perSec.getMin() == perSec.getMax()
+        ? rate.label()
+        : Units.number(perSec.getMin()) + " to " + Units.number(perSec.getMax()) + "/s";
+  }
+
   private static String intensity(Load load, String at, String with) {
     if (load instanceof OpenLoad open) {
-      String arrival = open.arrival() == Arrival.CONSTANT ? "" : " " + open.arrival().label();
-      return at + open.rate().label() + arrival;
+      return at + rates(open.rate());
     }
     int clients = ((ClosedLoad) load).clients();
     return (clients == 1 ? with : at) + Units.count(clients, "client");

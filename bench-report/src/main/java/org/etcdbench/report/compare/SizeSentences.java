@@ -10,6 +10,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.metric.Metric;
@@ -164,11 +165,11 @@ public final class SizeSentences {
     String behind = within.isEmpty() ? "" : ", from one run per side";
     return difference.shown() == Difference.Shown.NOTHING && !difference.unconfirmed()
         ? "no significant difference in " + name + " (" + interval + behind + ")"
-        : (difference.unconfirmed() ? "maybe " : "")
-            + (name.equals("qps") ? text.ratio() + " the qps" : name + " " + text.ratio())
+        : (name.equals("qps") ? text.ratio() + " the qps" : name + " " + text.ratio())
             + " ("
             + interval
             + behind
+            + (difference.unconfirmed() ? "; " + ChangeFormat.MEANING : "")
             + ")";
   }
 

@@ -2,7 +2,7 @@ package org.etcdbench.report.summary;
 
 import java.util.Objects;
 import java.util.Optional;
-import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Interval;
@@ -79,7 +79,7 @@ public record Change(Kind kind, double ratio, double low, double high) {
 
   /** Whether {@link #text} is a number, which a reader may want to check. */
   public boolean printedAsNumber() {
-    return significant() || unconfirmed() || kind == Kind.PRELIMINARY;
+    return kind != Kind.SAME && kind != Kind.UNKNOWN;
   }
 
   /** See {@link Difference#unconfirmed}. */
@@ -88,16 +88,20 @@ public record Change(Kind kind, double ratio, double low, double high) {
   }
 
   /**
-   * Formats the change, such as {@code -52%}, {@code maybe -4%}, {@code no change} or {@code
-   * unclear}; empty if it is unknown.
+   * Formats the change, such as {@code -52%}, {@code -4%?} if it may be noise, or {@code same};
+   * empty if it is unknown.
    */
   public String text() {
     return switch (kind) {
-      case BETTER, WORSE, PRELIMINARY -> Units.change(ratio);
-      case SAME -> "no change";
-      case UNCLEAR -> unconfirmed() ? "maybe " + Units.change(ratio) : "unclear";
+      case BETTER, WORSE, UNCLEAR, PRELIMINARY ->
+          ChangeFormat.marked(format().change(), significant());
+      case SAME -> "same";
       case UNKNOWN -> "";
     };
+  }
+
+  ChangeFormat format() {
+    return new ChangeFormat(ratio, low, high);
   }
 
   Optional<Interval> interval95() {
@@ -108,8 +112,6 @@ public record Change(Kind kind, double ratio, double low, double high) {
 
   /** Formats the interval, such as {@code -55% to -48%}; empty if it is unknown. */
   public String interval() {
-    return Double.isFinite(low) && Double.isFinite(high)
-        ? Units.change(low) + " to " + Units.change(high)
-        : "";
+    return format().interval();
   }
 }

@@ -1,6 +1,7 @@
 package org.etcdbench.report.summary;
 
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.metric.Metric;
 
 /** Formats a change and its interval for the headline. */
@@ -32,14 +33,15 @@ final class ChangeText {
       // without the estimate, a wide interval would read as if nothing had changed
       case UNCLEAR ->
           change.unconfirmed()
-              ? "maybe " + withDirection(change, what)
-              : Units.change(change.ratio())
-                  + ", may be noise"
+              ? withDirection(change, what) + ", " + ChangeFormat.MEANING
+              : change.format().change()
+                  + ", "
+                  + ChangeFormat.MEANING
                   + (boundsNothing(change)
                       ? " (" + change.interval() + ")"
                       : "; " + bound(change, metric));
       case PRELIMINARY, UNKNOWN ->
-          what + " " + Units.change(change.ratio()) + " (one run; may be noise)";
+          what + " " + change.format().change() + " (one run; " + ChangeFormat.MEANING + ")";
     };
   }
 

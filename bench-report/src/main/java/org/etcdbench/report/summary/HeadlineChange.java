@@ -3,6 +3,7 @@ package org.etcdbench.report.summary;
 import java.util.Objects;
 import java.util.Optional;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Interval;
 
@@ -109,9 +110,7 @@ public record HeadlineChange(
       case SAME -> "same";
       // an interval can exclude zero by chance, because the headline has several
       case UNCLEAR ->
-          change().unconfirmed()
-              ? "maybe " + (Change.good(metric, ratio) ? "better" : "worse")
-              : ChangeText.bound(change(), metric);
+          change().unconfirmed() ? ChangeFormat.MEANING : ChangeText.bound(change(), metric);
       case PRELIMINARY -> "too few runs";
       case UNKNOWN -> "unknown";
     };

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.internal.ComparedRows;
@@ -49,7 +50,9 @@ record UndecidedConclusion(
     return "Undecided: "
         + ChangeClauses.side(comparison, change.base().value(), change.other().value())
         + ChangeClauses.figures(change, change.test())
-        + ", which may be noise. At worst, "
+        + ", which "
+        + ChangeFormat.MEANING
+        + ". At worst, "
         + (ChangeClauses.isLatency(change) ? "the latency" : "it")
         + " is "
         + ChangeClauses.amount(ChangeText.worstRatio(change.change(), change.metric()))

@@ -3,6 +3,7 @@ package org.etcdbench.report.table;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.summary.TrendAnswer;
 import org.etcdbench.report.summary.TrendRow;
 import org.etcdbench.report.trend.TrendChange;
@@ -42,7 +43,7 @@ public final class TrendCells {
 
   /** The size of a change, followed by {@code ?} while it awaits confirmation. */
   public static String change(TrendChange change) {
-    return Units.change(change.after() / change.before()) + (change.waits() ? "?" : "");
+    return ChangeFormat.marked(Units.change(change.after() / change.before()), !change.waits());
   }
 
   /** The values for the sparkline: throughput if the row has it, otherwise latency. */

@@ -56,7 +56,7 @@ class UnitTest {
   @CsvSource({
     "0.53, 0.50, 0.56, -47% (-50% to -44%)",
     "0.9912, 0.985, 0.998, -0.9% (-2% to -0.2%)",
-    "12.34, 9.1, 120.4, 12x (+810% to 120x)",
+    "12.34, 9.1, 120.4, 12x (9.1x to 120x)",
     "0.0123, 0.0062, 0.025, -99% (-99.4% to -98%)"
   })
   void writesChangesWithTheirIntervals(double ratio, double low, double high, String text) {

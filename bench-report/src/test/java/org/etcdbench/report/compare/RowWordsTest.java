@@ -47,7 +47,6 @@ class RowWordsTest {
 
     assertThat(rows.stream().map(RowWords.of(rows, Set.of())::of))
         .containsExactly(
-            "writes to the leader with 1 client",
-            "audited writes over all members at 10/s poisson");
+            "writes to the leader with 1 client", "audited writes over all members at 10/s");
   }
 }

@@ -261,7 +261,7 @@ class HtmlFormatTest {
   void comparesOpenLoadsByTheirLatency() throws Exception {
     String text = text(parse(html(ReportFormatsTest.sample("rates"), List.of())));
 
-    assertThat(text).contains("500 vs 62.5", "no change").doesNotContain("500 vs 62.5 unclear");
+    assertThat(text).contains("500 vs 62.5", "same").doesNotContain("500 vs 62.5 unclear");
     assertThat(text).doesNotContain("NaN");
   }
 

@@ -35,7 +35,7 @@ class MarkdownFormatTest {
   @Test
   void theHeadlineSaysWhatMayBeChance() throws IOException {
     assertThat(write(ReportFormatsTest.sample("drivers")))
-        .containsPattern("(?m)^- \\*\\*Writes:\\*\\* maybe 8% .*\\(3% to 13%\\)$");
+        .containsPattern("(?m)^- \\*\\*Writes:\\*\\* 8% .*\\(3% to 13%\\), may be noise$");
   }
 
   @Test

@@ -108,8 +108,7 @@ class SummaryTest {
     Summary summary = Summary.of(sizes(5, 1.6));
 
     assertThat(summary.answer()).contains("Writes: no significant change (");
-    assertThat(summary.tests().get(0).of("7").orElseThrow().throughput().text())
-        .isIn("no change", "unclear");
+    assertThat(summary.tests().get(0).of("7").orElseThrow().throughput().text()).isEqualTo("same");
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ResultSamples;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.DifferenceText;
@@ -30,7 +31,7 @@ class WordsAndIntervalsTest {
       Pattern.compile("no significant difference in \\S+ \\(([\\d.]+) to ([\\d.]+)");
   private static final Pattern DENIED_CHANGE =
       Pattern.compile(
-          "(?:no significant change|not significant|no change|unclear) \\(?([-+]?[\\d.]+)% to ([-+]?[\\d.]+)%");
+          "(?:no significant change|not significant|same) \\(?([-+]?[\\d.]+)% to ([-+]?[\\d.]+)%");
 
   private final Random random = new Random(1);
 
@@ -51,12 +52,10 @@ class WordsAndIntervalsTest {
               change.text(),
               ChangeText.of(change, Metrics.QPS, "throughput"),
               DifferenceText.cell(difference))) {
-        assertThat(words.matches("no .*|.*may be noise.*|unclear|~"))
-            .as("%s: %s", words, change)
-            .isEqualTo(containsOne);
-        assertThat(words.startsWith("maybe "))
-            .as("%s: %s", words, change)
-            .isEqualTo(!containsOne && !significant);
+        boolean denied = words.matches("no .*|same");
+        boolean doubted = words.contains(ChangeFormat.MEANING) || words.endsWith(ChangeFormat.MARK);
+        assertThat(denied || doubted).as("%s: %s", words, change).isEqualTo(!significant);
+        assertThat(denied && !containsOne).as("%s: %s", words, change).isFalse();
       }
     }
     assertThat(all.stream().filter(Difference::unconfirmed).count()).isGreaterThan(50);

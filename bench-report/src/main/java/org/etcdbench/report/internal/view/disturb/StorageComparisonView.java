@@ -3,6 +3,8 @@ package org.etcdbench.report.internal.view.disturb;
 import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.digits.RatioText;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
@@ -32,7 +34,13 @@ public final class StorageComparisonView {
                 "", "", List.of("", names.get(0), variant, "ratio", "95% interval", ""), 1, rows));
       }
     }
-    blocks.add(new Block.Prose("Figures are geometric means over all sizes and runs."));
+    boolean marked = !comparison.changes().stream().allMatch(StorageComparison.Change::differs);
+    blocks.add(
+        new Block.Prose(
+            Texts.join(
+                " ",
+                "Figures are geometric means over all sizes and runs.",
+                marked ? ChangeFormat.LEGEND : "")));
     String runs = Units.count(comparison.pairs(), "run");
     return Document.of("Storage: " + String.join(" vs ", names) + ", " + runs + " each", blocks);
   }
@@ -49,8 +57,8 @@ public final class StorageComparisonView {
         change.figure().label() + " (" + unit.symbol() + ")",
         unit.number(change.baseline()),
         unit.number(change.value()),
-        ratio.ratio(),
+        ChangeFormat.marked(ratio.ratio(), change.differs()),
         ratio.interval("-"),
-        change.differs() ? direction : interval == null || interval.contains(1) ? "" : "maybe");
+        change.differs() ? direction : "");
   }
 }

@@ -7,6 +7,7 @@ import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.QuotaBoundary;
+import org.etcdbench.report.internal.doc.ChangeCells;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.summary.Change;
@@ -83,21 +84,7 @@ final class ComparisonNotes {
               + ", with its 95% confidence interval from the "
               + (paired ? "paired runs." : "individual runs."));
     }
-    if (changes.stream()
-        .anyMatch(change -> change.kind() == Change.Kind.UNCLEAR && !change.printedAsNumber())) {
-      notes.add(
-          "A change marked unclear is not statistically significant, but could exceed "
-              + ComparisonSection.TOLERANCE_PCT
-              + "%.");
-    }
-    if (changes.stream()
-        .anyMatch(change -> change.kind() == Change.Kind.UNCLEAR && change.printedAsNumber())) {
-      notes.add(
-          "With maybe, the interval excludes zero, but among this many comparisons that can be chance.");
-    }
-    if (changes.stream().anyMatch(change -> change.kind() == Change.Kind.PRELIMINARY)) {
-      notes.add("A change marked ? may be noise.");
-    }
+    ChangeCells.legend(changes.stream()).ifPresent(notes::add);
     if (differences.stream().anyMatch(one -> one.has(RatioEstimate.Design.WITHIN_RUN))) {
       notes.add("Its interval is within-run only and excludes run-to-run variation.");
     }

@@ -14,13 +14,13 @@ import org.etcdbench.report.compare.Bottlenecks;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.digits.ComparedFigures;
 import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.ChangeCells;
 import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.internal.view.summary.HeadlineChart;
-import org.etcdbench.report.internal.view.summary.SummaryLabels;
 import org.etcdbench.report.internal.view.summary.ValueLabels;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -33,7 +33,7 @@ import org.etcdbench.report.table.Row;
 /** Shows every test's figures, and each change with its confidence interval. */
 final class ComparisonSection {
   /** Changes below this percentage are considered negligible. */
-  static final int TOLERANCE_PCT = 5;
+  private static final int TOLERANCE_PCT = 5;
 
   private ComparisonSection() {}
 
@@ -109,17 +109,11 @@ final class ComparisonSection {
 
   /** Formats a figure with enough digits for a reader to recompute its group's changes. */
   private static Function<Row, String> checkable(ReportContext context, FigureColumn column) {
-    // the summary of sizes prints every change in throughput, and a figure has one spelling
-    boolean inSummary =
-        column.equals(FigureColumn.QPS) && SummaryLabels.comparesSizes(context.summary());
     IdentityHashMap<Row, String> texts = new IdentityHashMap<>();
     for (ReportContext.Group group : context.groups()) {
       if (Differences.COMPARED.contains(column.metric())
           && group.pairs().stream()
-              .anyMatch(
-                  pair ->
-                      (inSummary && !pair.base().open())
-                          || pair.change(column.metric()).printedAsNumber())) {
+              .anyMatch(pair -> pair.change(column.metric()).printedAsNumber())) {
         double[] values =
             group.rows().stream().map(Row::measured).mapToDouble(column::value).toArray();
         List<String> own =
@@ -133,18 +127,17 @@ final class ComparisonSection {
   }
 
   static Cell change(Pair pair, Metric metric) {
-    Change change = pair.change(metric);
     if (!pair.valid()) {
       return Cell.EMPTY;
     }
-    String interval =
+    Change change = pair.change(metric);
+    // unlike a summary, this table also shows an interval from within a single run
+    return ChangeCells.withInterval(
         pair.by(metric)
             .estimate()
             .flatMap(RatioEstimate::interval95)
-            .map(range -> Units.change(range.low()) + " to " + Units.change(range.high()))
-            .orElse("");
-    String mark = change.kind() == Change.Kind.PRELIMINARY ? "?" : "";
-    return new Cell(change.text() + mark, interval, Tone.of(change));
+            .map(range -> new Change(change.kind(), change.ratio(), range.low(), range.high()))
+            .orElse(change));
   }
 
   private static String bottleneck(Row row) {

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.internal.ProbeReads;
+import org.etcdbench.report.internal.doc.ChangeCells;
 import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
-import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.Change;
 
 /** Shows how long the probe's reads took during each test. */
@@ -16,8 +17,9 @@ final class ProbeSection {
 
   /** Empty if no probe ran. */
   static Optional<Section> of(ReportContext context) {
+    List<List<ProbeReads>> tests = ProbeReads.of(context.comparison());
     List<Table.Body> bodies =
-        ProbeReads.of(context.comparison()).stream()
+        tests.stream()
             .map(
                 reads ->
                     new Table.Body(
@@ -34,7 +36,11 @@ final class ProbeSection {
                     .map(Table.Head::figures))
             .toList();
     String note =
-        "The probe sends about 5 linearizable reads a second, to the voters in turn. That is too few for a p99.";
+        Texts.join(
+            " ",
+            "The probe sends about 5 linearizable reads a second, to the voters in turn. That is too few for a p99.",
+            ChangeCells.legend(tests.stream().flatMap(List::stream).map(ProbeSection::change))
+                .orElse(""));
     return Optional.of(
         new Section(
             "probe",
@@ -43,8 +49,11 @@ final class ProbeSection {
             List.of(new Table("", note, heads, bodies))));
   }
 
+  private static Change change(ProbeReads reads) {
+    return reads.difference().map(Change::of).orElse(Change.NONE);
+  }
+
   private static Table.Line line(ProbeReads reads) {
-    Change change = reads.difference().map(Change::of).orElse(Change.NONE);
     Stream<Table.Cell> figures =
         Stream.of(
                 reads.row().value(),
@@ -54,10 +63,6 @@ final class ProbeSection {
                 Units.ms(reads.maxMs()))
             .map(Table.Cell::of);
     return new Table.Line(
-        false,
-        Stream.concat(
-                figures,
-                Stream.of(new Table.Cell(change.text(), change.interval(), Tone.of(change))))
-            .toList());
+        false, Stream.concat(figures, Stream.of(ChangeCells.withInterval(change(reads)))).toList());
   }
 }

@@ -48,7 +48,7 @@ public final class AnswerView {
         table -> evidence.add(table.table(table.title().equals(opening) ? "" : table.title())));
 
     return new Block.Answer(
-        tone(summary.standing()),
+        tone(summary.standing().badge()),
         summary.standing().badge().name(),
         opening,
         headline.conditions(),
@@ -88,8 +88,8 @@ public final class AnswerView {
         EstimateTable.of(summary).isEmpty() ? "" : subject + " below differ because " + cause);
   }
 
-  static Tone tone(Standing standing) {
-    return switch (standing.badge()) {
+  static Tone tone(Standing.Badge badge) {
+    return switch (badge) {
       case RESULT -> Tone.GOOD;
       case PRELIMINARY, PARTIAL -> Tone.WARN;
       case INVALID -> Tone.BAD;

@@ -55,14 +55,14 @@ public final class HeadlineChart {
         new Block.Plots(List.of(Figure.of(new IntervalChart(title, 0, rows), "headline"))));
   }
 
-  /** A row for a change that has an interval. */
   public static IntervalChart.Row row(String label, Change change) {
     return row(label, change, call(change).word());
   }
 
   private static IntervalChart.Row row(String label, Change change, String verdict) {
-    return new IntervalChart.Row(
-        label, change.ratio(), new Interval(change.low(), change.high()), call(change), verdict);
+    Interval interval =
+        change.interval().isEmpty() ? null : new Interval(change.low(), change.high());
+    return new IntervalChart.Row(label, change.ratio(), interval, call(change), verdict);
   }
 
   private static Call call(Change change) {

@@ -47,9 +47,7 @@ record ProbeBars(Summary summary, List<ProbeReads> reads) {
             SummaryBars.LONGEST_BAR * one.meanMs() / greatestMs),
         Units.time(one.meanMs()),
         SummaryLabels.changeCell(
-            summary,
-            summary.tests().get(one.group()),
-            one.difference().map(Change::of).orElse(Change.NONE)),
+            summary.tests().get(one.group()), one.difference().map(Change::of).orElse(Change.NONE)),
         Units.time(one.maxMs()));
   }
 

@@ -11,6 +11,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.gate.Candidate;
@@ -30,6 +31,7 @@ import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
 
 /**
@@ -115,23 +117,24 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
     Candidate candidate = figure.candidate();
 
     RatioEstimate estimate = candidate.estimate();
+    ChangeFormat change =
+        new ChangeFormat(
+            estimate.ratio(),
+            estimate.interval95().map(Interval::low).orElse(Double.NaN),
+            estimate.interval95().map(Interval::high).orElse(Double.NaN));
     Cell verdict =
         switch (figure.verdict()) {
           case REGRESSION -> new Cell("worse", "", Tone.BAD);
           case IMPROVEMENT -> new Cell("better", "", Tone.GOOD);
-          case INCONCLUSIVE -> Cell.of("unclear");
+          case INCONCLUSIVE -> Cell.of("inconclusive");
           case PASS -> isCoarse(figure) ? Cell.of("coarse") : Cell.EMPTY;
         };
     return new Table.Line(
         false,
         List.of(
             Cell.of("  " + name(candidate.row())),
-            Cell.of(change(estimate.ratio())),
-            Cell.of(
-                estimate
-                    .interval95()
-                    .map(of -> change(of.low()) + " to " + change(of.high()))
-                    .orElse("")),
+            Cell.of(change.fineChange()),
+            Cell.of(change.fineInterval()),
             Cell.of(GateCells.percent(candidate.tolerance())),
             Cell.of(figure.visible().map(SideBySideView::detectable).orElse("")),
             verdict));
@@ -158,10 +161,6 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
         + (decision.figures().stream().anyMatch(SideBySideView::isCoarse)
             ? " A coarse test found no change, but cannot rule out one above its limit."
             : "");
-  }
-
-  private static String change(double ratio) {
-    return Units.signedPercent(100 * (ratio - 1), Math.abs(ratio - 1) < 0.2 ? 1 : 0);
   }
 
   private String name(GatedRow gated) {
@@ -192,7 +191,7 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
   }
 
   private String advice() {
-    return "An unclear interval includes its limit. For a narrower one, use "
+    return "An inconclusive interval includes its limit. For a narrower one, use "
         + results
             .get(1)
             .profile()

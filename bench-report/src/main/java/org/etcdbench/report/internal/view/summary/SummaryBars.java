@@ -216,7 +216,7 @@ record SummaryBars(Summary summary) {
   /** Of two tests that have latencies, one that fell behind still has a change in them. */
   private Table.Cell change(TestRow test, Figures figures, Change change) {
     if (change.kind() != Change.Kind.UNKNOWN) {
-      return SummaryLabels.changeCell(summary, test, change);
+      return SummaryLabels.changeCell(test, change);
     }
     return figures.usable() ? Table.Cell.EMPTY : SummaryLabels.problem(figures);
   }

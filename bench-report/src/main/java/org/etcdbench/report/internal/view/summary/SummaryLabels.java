@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.digits.ComparedFigures;
+import org.etcdbench.report.internal.doc.ChangeCells;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.summary.Change;
@@ -23,9 +25,6 @@ import org.etcdbench.report.summary.TrendAnswer;
 /** Labels and cells that the summary's tables and bars share. */
 public final class SummaryLabels {
   private static final int MAX_HEADING_WIDTH = 8;
-
-  /** Follows a change that is not statistically significant. */
-  private static final String UNCERTAIN = "?";
 
   private SummaryLabels() {}
 
@@ -118,8 +117,8 @@ public final class SummaryLabels {
     return figures.usable() || figures.invalidatedBy().equals(List.of(Finding.Code.OVERLOADED));
   }
 
-  /** Whether cluster sizes are compared. Their tables print every change as a number. */
-  public static boolean comparesSizes(Summary summary) {
+  /** Whether cluster sizes are compared. */
+  static boolean comparesSizes(Summary summary) {
     return summary.compares()
         && summary.key().ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
   }
@@ -149,17 +148,15 @@ public final class SummaryLabels {
         + (runs.getMin() < runs.getMax() ? runs.getMin() + "-" : "")
         + Units.count(runs.getMax(), "run")
         + "; "
-        + UNCERTAIN
+        + ChangeFormat.MARK
         + " marks possible noise)";
   }
 
-  /** Explains {@link #UNCERTAIN}; empty if these changes lack it, or the title explains it. */
+  /** Explains the mark of a change; empty if these changes lack it, or the title explains it. */
   static String uncertainLegend(Summary summary, Stream<Change> changes) {
-    return comparesSizes(summary)
-            && EstimateTable.of(summary).isEmpty()
-            && changes.anyMatch(one -> one.kind() != Change.Kind.UNKNOWN && !one.significant())
-        ? "A change marked " + UNCERTAIN + " may be noise."
-        : "";
+    return ChangeCells.legend(changes)
+        .filter(any -> EstimateTable.of(summary).isEmpty())
+        .orElse("");
   }
 
   /** Requests per second, with enough digits to check a printed change. */
@@ -196,17 +193,9 @@ public final class SummaryLabels {
   }
 
   /** The change of a test. One that shared CPUs distort is not colored as good or bad. */
-  static Cell changeCell(Summary summary, TestRow test, Change change) {
-    if (!comparesSizes(summary) || change.kind() == Change.Kind.UNKNOWN) {
-      return changeCell(change);
-    }
-    return new Cell(
-        Units.change(change.ratio()) + (change.significant() ? "" : UNCERTAIN),
-        "",
-        test.marks().contains(Mark.SHARED_CPUS) ? Tone.NEUTRAL : Tone.of(change));
-  }
-
-  static Cell changeCell(Change change) {
-    return new Cell(change.text(), "", Tone.of(change));
+  static Cell changeCell(TestRow test, Change change) {
+    return test.marks().contains(Mark.SHARED_CPUS)
+        ? Cell.of(change.text())
+        : ChangeCells.of(change);
   }
 }

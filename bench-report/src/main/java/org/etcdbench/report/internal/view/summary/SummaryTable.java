@@ -202,7 +202,7 @@ final class SummaryTable {
 
   private void addChange(Head head, Function<Row, Change> change) {
     shown.stream().map(change).forEach(changes::add);
-    add(head, row -> SummaryLabels.changeCell(summary, row.test(), change.apply(row)));
+    add(head, row -> SummaryLabels.changeCell(row.test(), change.apply(row)));
   }
 
   private void addFigures() {

@@ -8,13 +8,16 @@ import java.util.Set;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.ChangeCells;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Cell;
@@ -94,16 +97,19 @@ public record TuningView(
     return row.result().verdict().valid();
   }
 
+  private static Stream<Change> changes(List<Entry> entries) {
+    return entries.stream().flatMap(entry -> entry.differences().stream()).map(Change::of);
+  }
+
   private Block answer(List<Entry> entries) {
     List<Change.Kind> kinds =
-        entries.stream()
-            .flatMap(entry -> entry.differences().stream())
-            .map(difference -> Change.of(difference).kind())
+        changes(entries)
+            .map(Change::kind)
             .filter(kind -> kind != Change.Kind.UNKNOWN && kind != Change.Kind.PRELIMINARY)
             .toList();
     Standing standing = summary.standing();
     return new Block.Answer(
-        AnswerView.tone(standing),
+        AnswerView.tone(standing.badge()),
         standing.badge().name(),
         "Compared with " + (numbered() ? label(0) : assignments(0)) + ", " + outcome(kinds),
         List.of(),
@@ -140,7 +146,11 @@ public record TuningView(
     RowWords words = RowWords.of(tests, Set.of());
     return new Table(
         "",
-        "Changes are relative to the first row. ~: not significant. ?: too few runs. CPU time is summed over the members. RSS is the peak of the largest member, and its change is estimated for equal amounts of data.",
+        Texts.join(
+            " ",
+            "Changes are relative to the first row.",
+            ChangeCells.legend(changes(entries)).orElse(""),
+            "CPU time is summed over the members. RSS is the peak of the largest member, and its change is estimated for equal amounts of data."),
         heads,
         Table.bodies(
             entries, entry -> RowWords.capitalized(words.of(entry.row().result())), this::line));
@@ -150,7 +160,10 @@ public record TuningView(
     List<Cell> cells = new ArrayList<>(List.of(Cell.of("  " + label(entry.row().source()))));
     for (int i = 0; i < COLUMNS.size(); i++) {
       cells.add(figure(entry.row(), COLUMNS.get(i)));
-      cells.add(entry.differences().isEmpty() ? Cell.EMPTY : change(entry.differences().get(i)));
+      cells.add(
+          entry.differences().isEmpty()
+              ? Cell.EMPTY
+              : ChangeCells.of(Change.of(entry.differences().get(i))));
     }
     return new Table.Line(false, cells);
   }
@@ -162,16 +175,6 @@ public record TuningView(
     Metric metric = column.metric();
     double value = metric.unit().scaled(metric.ifSupported(Measured.of(row.result())));
     return SummaryLabels.figure(Double.isNaN(value) ? "" : column.format().apply(value));
-  }
-
-  private static Cell change(Difference difference) {
-    Change change = Change.of(difference);
-    return switch (change.kind()) {
-      case BETTER, WORSE -> SummaryLabels.changeCell(change);
-      case SAME, UNCLEAR -> Cell.of("~");
-      case PRELIMINARY -> Cell.of(change.text() + "?");
-      case UNKNOWN -> Cell.EMPTY;
-    };
   }
 
   private String label(int result) {

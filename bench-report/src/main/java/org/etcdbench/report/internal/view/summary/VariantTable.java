@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.report.internal.doc.ChangeCells;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
@@ -35,7 +35,11 @@ final class VariantTable {
             test -> line(summary, test));
     String note =
         Stream.concat(
-                Stream.of(SummaryLabels.legend(summary), SummaryLabels.changeLegend(summary)),
+                Stream.of(
+                    SummaryLabels.legend(summary),
+                    SummaryLabels.changeLegend(summary),
+                    SummaryLabels.uncertainLegend(
+                        summary, summary.tests().stream().map(test -> change(summary, test)))),
                 summary.marks().stream().map(Mark::footnote))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(" "));
@@ -49,6 +53,10 @@ final class VariantTable {
     return summary.tests().stream().noneMatch(TestRow::open) ? "requests/s" : "";
   }
 
+  private static Change change(Summary summary, TestRow test) {
+    return test.of(summary.values().get(1)).map(test::telling).orElse(Change.NONE);
+  }
+
   private static Table.Line line(Summary summary, TestRow test) {
     String name = Texts.join(", ", test.target(), SummaryLabels.load(summary, test));
     List<Cell> cells = new ArrayList<>();
@@ -57,11 +65,8 @@ final class VariantTable {
         .values()
         .forEach(value -> cells.add(SummaryLabels.validFigure(test, value, test::rateText)));
     summary.values().forEach(value -> cells.add(SummaryLabels.latencyCell(summary, test, value)));
-    Change change = test.of(summary.values().get(1)).map(test::telling).orElse(Change.NONE);
-    cells.add(
-        change.significant()
-            ? SummaryLabels.changeCell(change)
-            : SummaryLabels.figure(Units.change(change.ratio())));
+    Change change = change(summary, test);
+    cells.add(change.text().isEmpty() ? SummaryLabels.figure("") : ChangeCells.of(change));
     cells.add(
         Cell.of(
             test.figures().stream().allMatch(Figures::usable)

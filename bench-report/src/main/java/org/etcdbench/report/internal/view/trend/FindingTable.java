@@ -3,6 +3,7 @@ package org.etcdbench.report.internal.view.trend;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.format.terminal.Sparkline;
 import org.etcdbench.report.internal.doc.Block;
@@ -57,7 +58,7 @@ final class FindingTable {
   static Table.Cell change(TrendFinding finding) {
     String size = Units.signedPercent(finding.changePct(), finding.decimals());
     return finding.badge() == TrendAnswer.Badge.WAIT
-        ? Table.Cell.of(size + "?")
+        ? Table.Cell.of(ChangeFormat.marked(size, false))
         : new Table.Cell(size, "", finding.worse() ? Tone.BAD : Tone.GOOD);
   }
 

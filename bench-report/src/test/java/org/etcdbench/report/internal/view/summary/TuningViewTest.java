@@ -28,7 +28,7 @@ class TuningViewTest {
 
     assertThat(text)
         .contains("Compared with GOGC=50, 0 of 4 figures improved and 2 got worse.")
-        .containsPattern("(?m)^  100 +6\\d\\d +~ +4\\.\\d+ +~")
+        .containsPattern("(?m)^  100 +6\\d\\d +same +4\\.\\d+ +same")
         .containsPattern("(?m)^  400 +3\\d\\d +-\\d\\d% +8\\.\\d+ +\\+100%");
     assertThat(text.lines()).allMatch(line -> line.length() <= 80);
   }
