@@ -11,6 +11,8 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.Summary;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** In these made-up results, p99 is 400 ms for each member. */
 class KubernetesAnswerTest {
@@ -23,7 +25,27 @@ class KubernetesAnswerTest {
     assertThat(answer())
         .startsWith(
             "3 members are not sufficient for 1,000 nodes: over 1% of the requests in steady took longer than 150 ms.")
-        .contains("where p99 is 1.2 s", "Targets: p99 under 150 ms in steady");
+        .contains("where p99 is 1.2 s against a target of 150 ms");
+    assertThat(Summary.of(new SyntheticResults("kubernetes").result()).explanation())
+        .anyMatch(sentence -> sentence.contains("Targets: p99 under 150 ms in steady"));
+  }
+
+  /** With 0.25 ms for each member, p99 is 76, 126 and 176 ms with 3, 5 and 7 members. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "members=3,5 | 3 and 5 members are both sufficient for 100 nodes. | 126 ms against a target of 150 ms",
+        "members=1,3,5 | 1, 3 and 5 members are all sufficient for 100 nodes. | 126 ms against a target of 150 ms",
+        "members=3,7 | 7 members are not sufficient for 100 nodes: | 76.0 ms against a target of 150 ms",
+        "nodes=100,800 | 3 members are sufficient for 100 and 800 nodes. | 76.0 ms against a target of 150 ms"
+      })
+  void beginsWithTheSufficientClustersOrABadOneAndGivesTheMargin(
+      String override, String verdict, String margin) throws ProfileException {
+    BenchResult result =
+        new SyntheticResults("kubernetes", override).withMedianNsPerMember(250_000).result();
+
+    assertThat(Summary.of(result).answer()).startsWith(verdict).contains(margin);
   }
 
   @Test

@@ -61,6 +61,7 @@ final class SyntheticResults {
   private final ResultSamples samples = new ResultSamples();
   private final Plan plan;
   private boolean slowWatchers;
+  private long medianNsPerMember = 4_000_000;
 
   SyntheticResults(String profile, String... overrides) throws ProfileException {
     plan =
@@ -74,6 +75,12 @@ final class SyntheticResults {
   /** Watchers receive half of their events in time. */
   SyntheticResults withSlowWatchers() {
     slowWatchers = true;
+    return this;
+  }
+
+  /** Sets the median latency for each member. The p99 is a hundred times as long. */
+  SyntheticResults withMedianNsPerMember(long ns) {
+    medianNsPerMember = ns;
     return this;
   }
 
@@ -134,7 +141,7 @@ final class SyntheticResults {
     for (int run = 1; run <= plan.runs(); run++) {
       // closed loads vary between runs and slow down with the cluster size
       double factor = row.load() instanceof OpenLoad ? 1 : (3 + run / 100.0) / row.members();
-      long medianNs = 4_000_000L * row.members() + 10_000L * run;
+      long medianNs = medianNsPerMember * row.members() + 10_000L * run;
       runs.add(
           samples.run(
               run,

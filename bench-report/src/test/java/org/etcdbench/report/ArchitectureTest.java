@@ -57,6 +57,7 @@ class ArchitectureTest {
           "summary.internal.trend",
           "summary",
           "summary.internal.capacity",
+          "summary.internal.sizes",
           "table",
           "internal.scaleout");
 
@@ -110,7 +111,7 @@ class ArchitectureTest {
           new Use("summary.LogTables", "table.PlainTable"),
           new Use("summary.StorageTables", "table.PlainTable"),
           // PhaseLine is a released record
-          new Use("summary.Summarizer", "table.PhaseLine"),
+          new Use("summary.TestRows", "table.PhaseLine"),
           // a finding holds the released record TrendRow, and the released enum TrendAnswer.Badge
           new Use("summary.internal.trend.TrendFinding", "summary.TrendRow"),
           new Use("summary.internal.trend.TrendFinding", "summary.TrendAnswer"));

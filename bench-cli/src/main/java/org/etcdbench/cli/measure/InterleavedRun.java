@@ -30,6 +30,7 @@ import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.Pairing;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.format.TurnsJson;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateReport;
@@ -147,10 +148,7 @@ final class InterleavedRun {
       printPlaces(outcomes, false);
     } else {
       for (int i = 1; i < results.size(); i++) {
-        print(
-            List.of(results.get(0), results.get(i)),
-            measured.get(0).suffix(),
-            measured.get(i).suffix());
+        print(List.of(results.get(0), results.get(i)));
       }
       for (int i = 1; i < variants.size(); i++) {
         legend(variants.get(0), variants.get(i), i == 1).forEach(out::println);
@@ -181,8 +179,8 @@ final class InterleavedRun {
   }
 
   /** Compares the second of two results with the first. */
-  private void print(List<BenchResult> pair, String baseName, String otherName) {
-    Comparison comparison = Comparison.by(new ComparedKey.OfResult(), pair);
+  private void print(List<BenchResult> pair) {
+    Comparison comparison = SideNames.in(Comparison.by(new ComparedKey.OfResult(), pair), pair);
     Gate gate = gates(pair).get(0);
     boolean complete =
         pair.stream().allMatch(result -> result.status() == BenchResult.Status.COMPLETE);
@@ -196,7 +194,7 @@ final class InterleavedRun {
       DocumentPrinter.FULL.print(ComparisonView.of(comparison, pair), out);
     } else if (allUsable && decision.isPresent() && sideBySide(pair.get(0))) {
       new SummaryOutput(surroundings.screen(), out)
-          .print(new SideBySideView(List.of(baseName, otherName), pair, decision.get()));
+          .print(new SideBySideView(SideNames.of(pair), pair, decision.get()));
     } else {
       new SummaryOutput(surroundings.screen(), out)
           .printInterleaved(

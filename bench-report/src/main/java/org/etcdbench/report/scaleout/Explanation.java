@@ -22,8 +22,10 @@ import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.EarlierResults;
+import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.scaleout.internal.MemberChecks;
 import org.etcdbench.report.table.PlainTable;
 
 /**
@@ -206,7 +208,11 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
       new Size(test, Optional.empty(), earlier.test(row))
           .cause()
           .ifPresent(
-              cause -> sentences.add("In " + row.value() + ", " + RowWords.uncapitalized(cause)));
+              cause ->
+                  sentences.add(
+                      RowWords.capitalized(SideNames.within(row.value()))
+                          + ", "
+                          + RowWords.uncapitalized(cause)));
     }
     if (!sentences.isEmpty() && Set.copyOf(leaders).size() > 1) {
       sentences.add(0, "The leader differs: " + String.join(", then ", leaders) + ".");
@@ -264,8 +270,8 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
             + to
             + " explains at most "
             + Units.fixed(explained, 1)
-            + " times. These figures do not show the cause. Check whether the new members have slower disks (etcd_disk_wal_fsync_duration_seconds)"
-            + " or are further away (etcd_network_peer_round_trip_time_seconds), and whether the leader changed.");
+            + " times. These figures do not show the cause. "
+            + MemberChecks.DISKS_AND_DISTANCE);
   }
 
   /** The slowdown factor in mean latency, or else in closed-load throughput; NaN if unknown. */
@@ -283,11 +289,16 @@ public record Explanation(List<Size> sizes, List<String> doubts) {
    * result, or else the doubts.
    */
   public List<String> answer() {
+    return answer(true);
+  }
+
+  /** Like {@link #answer()}, with or without the estimated causes of the change in latency. */
+  public List<String> answer(boolean withChange) {
     for (Size size : latestFirst()) {
       Optional<String> cause = size.cause();
       if (cause.isPresent()) {
         // if the baseline is the larger size, the smaller one has the change
-        Optional<String> change = size.change().or(sizes.get(0)::change);
+        Optional<String> change = size.change().or(sizes.get(0)::change).filter(any -> withChange);
         return Stream.concat(Stream.of(at(size, cause.get())), change.stream()).toList();
       }
     }

@@ -23,7 +23,7 @@ final class ChangeClauses {
    */
   static String side(Comparison comparison, String base, String value) {
     if (comparison.key() instanceof ComparedKey.OfResult) {
-      return comparison.values().size() > 2 ? "in " + value + ", " : "";
+      return comparison.values().size() > 2 ? Title.side(comparison.key(), value) + ", " : "";
     }
     return "with " + Title.named(comparison.key(), value) + " instead of " + base + ", ";
   }

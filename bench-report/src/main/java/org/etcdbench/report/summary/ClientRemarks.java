@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.member.QuorumText;
-import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
+import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.EarlierResults;
 import org.etcdbench.report.scaleout.internal.MemberClients;
 import org.etcdbench.report.summary.internal.run.Title;
@@ -22,11 +22,11 @@ record ClientRemarks(Comparison comparison) {
     return slowest().map(this::sentence);
   }
 
-  /** Like {@link #sentence}, but empty if that test belongs to the baseline. */
-  Optional<String> afterChange() {
+  /** Whether there is such a test, and it does not belong to the baseline. */
+  boolean followChange() {
     return slowest()
         .filter(test -> !test.row().value().equals(comparison.values().get(0)))
-        .map(this::sentence);
+        .isPresent();
   }
 
   private Optional<MemberClients> slowest() {
@@ -51,7 +51,6 @@ record ClientRemarks(Comparison comparison) {
   }
 
   private String side(MemberClients test) {
-    return (comparison.key() instanceof ComparedKey.OfResult ? "In " : "With ")
-        + Title.named(comparison.key(), test.row().value());
+    return RowWords.capitalized(Title.side(comparison.key(), test.row().value()));
   }
 }

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.report.summary.internal.run.Sentences;
 
 /**
  * The answer of a comparison: one line for each {@link KeyFigure}.
@@ -81,22 +82,14 @@ public record Headline(
     return lines.isEmpty();
   }
 
-  Headline withConclusion(String other) {
-    return new Headline(heading, lines, remarks, changes, other, conditions);
+  /** Returns a copy with these sentences around the lines. */
+  Headline with(Sentences sentences) {
+    return new Headline(
+        heading, lines, sentences.remarks(), changes, sentences.opening(), sentences.conditions());
   }
 
   Headline with(List<Line> otherLines, List<HeadlineChange> otherChanges) {
     return new Headline(heading, otherLines, remarks, otherChanges, conclusion, conditions);
-  }
-
-  Headline withFirstCondition(String first) {
-    return new Headline(
-        heading,
-        lines,
-        remarks,
-        changes,
-        conclusion,
-        Stream.concat(Stream.of(first), conditions.stream()).toList());
   }
 
   /** The whole headline as one paragraph. */

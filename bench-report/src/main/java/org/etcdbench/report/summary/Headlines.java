@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Target;
@@ -55,15 +56,11 @@ final class Headlines {
     this.tests = tests;
   }
 
-  /**
-   * Builds the headline.
-   *
-   * @param more sentences to end with; empty ones are ignored
-   * @param findings sentences for a conclusion about sizes; may be empty
-   */
-  Headline headline(List<String> more, String findings) {
+  /** The heading and the lines. Tests that are all invalid on one side give no lines. */
+  Headline headline() {
     if (figures.isEmpty()) {
-      return Headline.NONE;
+      String heading = comparison.values().size() > 1 ? Title.compared(comparison) : "";
+      return new Headline(heading, List.of(), List.of(), List.of(), "", List.of());
     }
     List<HeadlineChange> changes = figures.stream().map(this::value).toList();
     List<Headline.Line> all =
@@ -84,40 +81,22 @@ final class Headlines {
             .map(all::get)
             .toList();
     int omitted = all.size() - shown.size();
-    String rest =
-        omitted == 0 ? "" : "The full report has " + Units.count(omitted, "more change") + ".";
-    Optional<String> conclusion = conclusion(findings);
-    List<String> remarks = new ArrayList<>(List.of(rest));
-    remarks.addAll(more);
-    if (effects.comparesSizes() && conclusion.isEmpty()) {
-      remarks.add(FaultTolerance.change(voters()));
-    }
-    remarks.removeIf(String::isEmpty);
-    return new Headline(
-        heading(),
-        shown,
-        remarks,
-        changes,
-        conclusion.orElse(""),
-        new SizeConditions(comparison, effects, figures).sentences());
+    List<String> remarks =
+        omitted == 0
+            ? List.of()
+            : List.of("The full report has " + Units.count(omitted, "more change") + ".");
+    return new Headline(heading(), shown, remarks, changes, "", List.of());
   }
 
-  /**
-   * A headline that still needs its lines, for tests that are all invalid on one side.
-   *
-   * @param more a sentence to end with; may be empty
-   */
-  Headline withoutFigures(String more) {
-    List<String> remarks =
-        Stream.of(more, effects.comparesSizes() ? FaultTolerance.change(voters()) : "")
-            .filter(text -> !text.isEmpty())
-            .toList();
-    String heading = comparison.values().size() > 1 ? Title.compared(comparison) : "";
-    return new Headline(heading, List.of(), remarks, List.of(), "", List.of());
+  /** Says when the lines hold for a real cluster. */
+  List<String> conditions() {
+    return figures.isEmpty()
+        ? List.of()
+        : new SizeConditions(comparison, effects, figures).sentences();
   }
 
   /** Empty if a size has no usable figure for its writes, because the rest would flatter it. */
-  private Optional<String> conclusion(String findings) {
+  Optional<String> sizeConclusion() {
     Set<String> sizesWithCost =
         figures.stream()
             .filter(this::isCostOfSize)
@@ -126,15 +105,12 @@ final class Headlines {
     boolean lacksWrites =
         ComparedRows.of(comparison).anyMatch(row -> row.result().scenario().writes())
             && sizesWithCost.size() < comparison.values().size() - 1;
-    if (!effects.comparesSizes() || lacksWrites) {
-      return Optional.empty();
-    }
-    return sizeConclusion()
-        .sentence()
-        .map(sentence -> Texts.join(" ", sentence, findings, FaultTolerance.conclusion(voters())));
+    return effects.comparesSizes() && !lacksWrites && !figures.isEmpty()
+        ? ofSizes().sentence()
+        : Optional.empty();
   }
 
-  private SizeConclusion sizeConclusion() {
+  private SizeConclusion ofSizes() {
     List<HeadlineChange> changes = new ArrayList<>();
     List<HeadlineChange> holdingElsewhere = new ArrayList<>();
     for (KeyFigure figure : figures) {
@@ -144,24 +120,27 @@ final class Headlines {
         holdingElsewhere.add(change);
       }
     }
-    return new SizeConclusion(changes, holdingElsewhere, conditions());
+    return new SizeConclusion(changes, holdingElsewhere, setting());
   }
 
   /** The changes with which a headline of these figures begins. */
   List<HeadlineChange> leading(Headline headline) {
-    return headline.conclusion().isEmpty()
+    return sizeConclusion().isEmpty()
         ? headline.changes().stream().limit(1).toList()
-        : sizeConclusion().mainChanges();
+        : ofSizes().mainChanges();
   }
 
   /** Whether the runs are too few to tell a size from the baseline. */
   boolean needsMoreRuns() {
-    return effects.comparesSizes() && !sizeConclusion().undecided().isEmpty();
+    return effects.comparesSizes() && !ofSizes().undecided().isEmpty();
   }
 
-  List<String> voters() {
-    return FaultTolerance.voters(
-        comparison.values(), ComparedRows.of(comparison).map(Comparison.Row::result).toList());
+  /** The voting members at each size; empty unless sizes are compared. */
+  Optional<List<String>> voters() {
+    List<ScenarioResult> rows = ComparedRows.of(comparison).map(Comparison.Row::result).toList();
+    return effects.comparesSizes()
+        ? Optional.of(FaultTolerance.voters(comparison.values(), rows))
+        : Optional.empty();
   }
 
   private boolean isCostOfSize(KeyFigure figure) {
@@ -194,11 +173,11 @@ final class Headlines {
   }
 
   private String heading() {
-    String context = Texts.join(", ", allModeled() ? "estimate" : "", conditions());
+    String context = Texts.join(", ", allModeled() ? "estimate" : "", setting());
     return Title.compared(comparison) + (context.isEmpty() ? "" : " (" + context + ")");
   }
 
-  private String conditions() {
+  private String setting() {
     return Texts.join(", ", common(TestRow::load), valueSize());
   }
 

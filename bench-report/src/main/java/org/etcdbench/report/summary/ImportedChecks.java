@@ -1,6 +1,5 @@
 package org.etcdbench.report.summary;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.etcdbench.core.internal.Units;
@@ -12,6 +11,8 @@ import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.ComparedRows;
+import org.etcdbench.report.summary.internal.run.Sentences;
+import org.etcdbench.report.summary.internal.run.Sentences.Role;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** States the verdicts of an imported check, whose limits differ from those of etcd-bench. */
@@ -39,25 +40,31 @@ final class ImportedChecks {
         .toList();
   }
 
-  /** The verdict of each test that has one, failures first. */
-  static List<String> sentences(Comparison comparison) {
+  /**
+   * Adds the verdict of each test that has one, failures first.
+   *
+   * @param ofWorst the role of the first verdict; the others are explanations
+   */
+  static void addTo(Sentences sentences, Comparison comparison, Role ofWorst) {
     List<Comparison.Row> rows =
         ComparedRows.of(comparison)
             .filter(row -> !verdicts(row.result()).isEmpty())
             .sorted(Comparator.comparing(row -> verdicts(row.result()).get(0), WORST_FIRST))
             .toList();
     boolean alone = ComparedRows.of(comparison).count() == 1;
-    List<String> sentences = new ArrayList<>();
-    rows.stream()
-        .limit(MAX_TESTS)
-        .forEach(row -> sentences.add(sentence(alone ? "" : name(comparison, row), row.result())));
+    for (int i = 0; i < Math.min(rows.size(), MAX_TESTS); i++) {
+      Comparison.Row row = rows.get(i);
+      sentences.add(
+          i == 0 ? ofWorst : Role.EXPLANATION,
+          sentence(alone ? "" : name(comparison, row), row.result()));
+    }
     if (rows.size() > MAX_TESTS) {
       sentences.add(
+          Role.EXPLANATION,
           "The notes have the verdicts of "
               + Units.count(rows.size() - MAX_TESTS, "more test")
               + ".");
     }
-    return sentences;
   }
 
   private static String name(Comparison comparison, Comparison.Row row) {

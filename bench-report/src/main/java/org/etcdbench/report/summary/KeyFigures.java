@@ -86,6 +86,11 @@ final class KeyFigures {
         || test.watched().map(Watching::watcher).filter(Watcher.LAST::equals).isPresent();
   }
 
+  static Stream<Comparison.Group> headlineGroups(Comparison comparison) {
+    return comparison.groups().stream()
+        .filter(group -> inHeadline(group.rows().get(0).result().scenario()));
+  }
+
   /** Whether the test measures latency rather than throughput. */
   static boolean timed(Scenario test) {
     return test.load() instanceof OpenLoad || !RowWords.times(test).isEmpty();
@@ -96,11 +101,7 @@ final class KeyFigures {
    * by operation as in the profile, then by compared value.
    */
   List<KeyFigure> all() {
-    List<KeyFigure> all =
-        comparison.groups().stream()
-            .filter(group -> inHeadline(group.rows().get(0).result().scenario()))
-            .flatMap(this::candidates)
-            .toList();
+    List<KeyFigure> all = headlineGroups(comparison).flatMap(this::candidates).toList();
     List<KeyFigure> candidates = all.stream().filter(one -> !hidesSlowMembers(one, all)).toList();
     boolean throughputTests = candidates.stream().anyMatch(one -> test(one).saturates());
     Comparator<KeyFigure> preference =

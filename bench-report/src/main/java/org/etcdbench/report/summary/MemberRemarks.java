@@ -48,17 +48,14 @@ record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanati
    * @param withCauses false if the change may be noise, or have a cause besides the members
    */
   List<String> sentences(boolean withCauses) {
-    List<String> sentences = new ArrayList<>();
-    new ClientRemarks(comparison).sentence().ifPresent(sentences::add);
-    sentences.addAll(slowMembers());
-    if (sentences.isEmpty() && results.size() > 1) {
+    List<String> sentences = new ArrayList<>(slowMembers(withCauses));
+    boolean explained =
+        !sentences.isEmpty() || new ClientRemarks(comparison).sentence().isPresent();
+    if (withCauses && !explained && results.size() > 1) {
       explanation.sizes().stream()
           .flatMap(size -> size.change().stream())
           .reduce((smaller, larger) -> larger)
           .ifPresent(sentences::add);
-    }
-    if (!withCauses) {
-      explanation.sizes().forEach(size -> size.change().ifPresent(sentences::remove));
     }
     // the explanation of results with equal sizes names the leaders if slow members mattered
     if (!(comparison.key() instanceof ComparedKey.OfResult) || explanation.doubts().isEmpty()) {
@@ -69,12 +66,12 @@ record MemberRemarks(List<BenchResult> results, Comparison comparison, Explanati
   }
 
   /** The explanation needs valid tests, and would ask for the evidence that a stopped run has. */
-  private List<String> slowMembers() {
+  private List<String> slowMembers(boolean withCauses) {
     boolean named = explanation.sizes().stream().anyMatch(size -> !size.test().slow().isEmpty());
     return StoppedRuns.slowMembers(comparison)
         .filter(any -> !named)
         .map(List::of)
-        .orElseGet(explanation::answer);
+        .orElseGet(() -> explanation.answer(withCauses));
   }
 
   /** Managed members elect a new leader in every run, so only existing clusters are compared. */

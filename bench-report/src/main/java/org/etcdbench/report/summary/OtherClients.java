@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
-import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.ProbeReads;
@@ -39,7 +38,7 @@ final class OtherClients {
 
   private Headline.Line line(ProbeReads one, Change change) {
     // an undecided change names no metric, and the other lines may be about throughput
-    String metric = change.printedAsNumber() || change.kind() == Change.Kind.SAME ? "" : "latency ";
+    String metric = change.kind() == Change.Kind.UNCLEAR && !change.unconfirmed() ? "latency " : "";
     return new Headline.Line(
         "Probe reads",
         comparison.values().size() > 2 ? one.row().value() : "",
@@ -100,10 +99,8 @@ final class OtherClients {
   }
 
   private String side(ProbeReads one) {
-    if (comparison.values().size() == 1) {
-      return "";
-    }
-    return (comparison.key() instanceof ComparedKey.OfResult ? " in " : " with ")
-        + Title.named(comparison.key(), one.row().value());
+    return comparison.values().size() == 1
+        ? ""
+        : " " + Title.side(comparison.key(), one.row().value());
   }
 }

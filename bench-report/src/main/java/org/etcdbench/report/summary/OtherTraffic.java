@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.ResultNames;
 import org.etcdbench.report.compare.internal.ComparedRows;
 import org.etcdbench.report.compare.internal.OtherWrites;
+import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Says how much other clients wrote during the results, and whether that differs between them. */
@@ -36,9 +35,9 @@ final class OtherTraffic {
             .map(Comparison.Row::value)
             .distinct()
             .toList();
-    return values.size() == 1 && !(comparison.key() instanceof ComparedKey.OfResult)
-        ? "with " + Title.named(comparison.key(), values.get(0))
-        : "in " + ResultNames.of(results).get(source);
+    return values.size() == 1
+        ? Title.side(comparison.key(), values.get(0))
+        : SideNames.within(SideNames.of(results).get(source));
   }
 
   boolean differs() {

@@ -4,10 +4,13 @@ import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -19,8 +22,10 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.ComparedKey;
+import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Describes the load that a cluster handled, for results without a {@link Headline}. */
@@ -32,33 +37,40 @@ final class RunSentences {
   private final String members;
   private final String latencyName;
   private final List<TestRow> tests;
-  private final Map<KeyFigure, Figures> throughputs;
-  private final Set<Figures> singleClient;
-  private final Map<String, Phase> ramps;
 
-  /**
-   * Creates the answer for the given tests.
-   *
-   * @param members such as {@code 3 members}; empty if the size varies or is unknown
-   * @param throughputs the key figures that are throughputs, with their table rows
-   * @param singleClient the figures of tests with one client
-   * @param ramps the phases whose rate changes, by label
-   */
-  RunSentences(
-      ComparedKey key,
-      String members,
-      Metric latency,
-      List<TestRow> tests,
-      Map<KeyFigure, Figures> throughputs,
-      Set<Figures> singleClient,
-      Map<String, Phase> ramps) {
-    this.ramps = Map.copyOf(ramps);
-    this.singleClient = Set.copyOf(singleClient);
-    this.key = key;
-    this.members = members.isEmpty() ? "The cluster" : members;
+  /** The key figures that are throughputs, with their table rows. */
+  private final Map<KeyFigure, Figures> throughputs = new HashMap<>();
+
+  /** The figures of tests with one client. */
+  private final Set<Figures> singleClient = new HashSet<>();
+
+  /** The phases whose rate changes, by label. */
+  private final Map<String, Phase> ramps = new HashMap<>();
+
+  RunSentences(Comparison comparison, Metric latency, List<KeyFigure> figures, TestRows rows) {
+    this.key = comparison.key();
+    this.members = Title.members(comparison).isEmpty() ? "The cluster" : Title.members(comparison);
     this.latencyName = latency.name().replace("latency.", "");
-    this.tests = List.copyOf(tests);
-    this.throughputs = Map.copyOf(throughputs);
+    this.tests =
+        KeyFigures.headlineGroups(comparison)
+            .filter(group -> !ImportedChecks.judge(group))
+            .map(rows::of)
+            .toList();
+    for (KeyFigure figure : figures) {
+      KeyFigure.Source source = figure.source();
+      if (source.base() == null && source.metric().equals(Metrics.QPS)) {
+        throughputs.put(figure, rows.of(figure).of(source.row().value()).orElseThrow());
+      }
+    }
+    for (Comparison.Group group : comparison.groups()) {
+      for (Comparison.Row row : group.rows()) {
+        if (row.result().clients().equals(OptionalInt.of(1))) {
+          rows.of(group).of(row.value()).ifPresent(singleClient::add);
+        }
+        ramps.putAll(TestRows.phasesByLabel(row.result()));
+      }
+    }
+    ramps.values().removeIf(phase -> phase.fromPerSec() == phase.toPerSec());
   }
 
   /** The answer; empty if no figures are usable. */

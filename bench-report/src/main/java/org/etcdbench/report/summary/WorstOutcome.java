@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Difference;
@@ -98,8 +99,7 @@ record WorstOutcome(
   /** The worst first. */
   private List<Setback> setbacks() {
     List<Setback> all =
-        comparison.groups().stream()
-            .filter(group -> KeyFigures.inHeadline(group.rows().get(0).result().scenario()))
+        KeyFigures.headlineGroups(comparison)
             .filter(
                 group ->
                     applies() && comparison.base().equals(Optional.of(group.rows().get(0).value())))
@@ -189,7 +189,7 @@ record WorstOutcome(
         ChangeClauses.side(comparison, loss.base().value(), loss.other().value())
             + ChangeClauses.figures(loss, Setback.name(test))
             + RunSentences.inParentheses(Setback.conditions(test))
-            + (loss.change().significant() ? "" : ", which may be noise"));
+            + (loss.change().significant() ? "" : ", which " + ChangeFormat.MEANING));
   }
 
   private Headline.Line line(HeadlineChange loss) {

@@ -36,7 +36,8 @@ class DistantMembersTest {
             profile("zones"),
             new PeerDelayResult(100, 0, 100.1, 1));
 
-    assertThat(Summary.of(result).title()).isEqualTo("etcd 3.6.4, 3 members, peer delay 100ms");
+    assertThat(Summary.of(result).title())
+        .isEqualTo("etcd 3.6.4, 3 members, peer delay 100ms, simulated");
   }
 
   @Test

@@ -11,10 +11,10 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.ResultNames;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.Omission;
 import org.etcdbench.report.compare.internal.ParameterKeys;
+import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 
@@ -33,7 +33,7 @@ public final class OmissionView {
     this.comparison = comparison;
     this.results = List.copyOf(results);
     this.omissions = Omission.of(comparison, results);
-    this.resultNames = ResultNames.of(results);
+    this.resultNames = SideNames.of(results);
     this.words = results.stream().map(result -> RowWords.of(result.scenarios(), Set.of())).toList();
   }
 
@@ -95,7 +95,7 @@ public final class OmissionView {
     if (several
         && comparison.key() instanceof ComparedKey.OfResult
         && omission.reason() == Omission.Reason.NO_COUNTERPART) {
-      return "Not compared (only in " + result + "):";
+      return "Not compared (only " + SideNames.within(result) + "):";
     }
     String reason =
         switch (omission.reason()) {

@@ -14,6 +14,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Differences;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.compare.internal.ComparedRows;
+import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Block.KeyLine;
 import org.etcdbench.report.internal.doc.Document;
@@ -56,7 +57,8 @@ public final class InterimView {
           results.get(0).scenarios().stream().anyMatch(ScenarioResult::measuredAnything);
       return measured || !summary.headline().isEmpty() ? of(summary, runs) : Optional.empty();
     }
-    Comparison comparison = Comparison.by(new ComparedKey.OfResult(), results);
+    Comparison comparison =
+        SideNames.in(Comparison.by(new ComparedKey.OfResult(), results), results);
     boolean sideBySide =
         results.get(0).environment().sharesOfMembers().filter(MemberCpus::sideBySide).isPresent();
     return sideBySide

@@ -24,15 +24,17 @@ public record InterleavedView(Summary summary, Optional<GateReport> decision, bo
   /** The document has no title, so that the decision comes first. */
   public Document document() {
     List<Block> blocks = new ArrayList<>(verdict().stream().map(Block.Prose::new).toList());
-    decision.map(InterleavedView::reasons).ifPresent(blocks::addAll);
-    blocks.add(new Block.Group(summary.title(), SummaryView.ofVariants(summary).summary()));
+    List<Block> evidence =
+        new ArrayList<>(decision.map(InterleavedView::reasons).orElse(List.of()));
+    evidence.addAll(SummaryView.ofVariants(summary).summary());
+    blocks.add(new Block.Group(summary.title(), evidence));
     decision.map(this::details).ifPresent(blocks::addAll);
     return Document.of("", blocks);
   }
 
   private List<String> verdict() {
     if (allUsable) {
-      return decision.map(InterleavedView::sentences).orElse(List.of());
+      return decision.map(this::sentences).orElse(List.of());
     }
     return decision
         .map(
@@ -43,9 +45,14 @@ public record InterleavedView(Summary summary, Optional<GateReport> decision, bo
         .orElse(List.of("NO DECISION: the results are incomplete or invalid."));
   }
 
-  private static List<String> sentences(GateReport report) {
+  private List<String> sentences(GateReport report) {
     if (report.blind()) {
-      return List.of("INCONCLUSIVE: there are too few runs to detect a regression.");
+      return List.of(
+          "INCONCLUSIVE: there are too few runs to tell whether "
+              + summary.values().get(summary.values().size() - 1)
+              + " is worse than "
+              + summary.values().get(0)
+              + ".");
     }
 
     return Stream.of(GateSentences.decision(report), GateSentences.detectable(report))

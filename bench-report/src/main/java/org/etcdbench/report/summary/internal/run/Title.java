@@ -12,6 +12,7 @@ import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.ComparedRows;
+import org.etcdbench.report.compare.internal.SideNames;
 
 /** Builds the title of a summary. */
 public final class Title {
@@ -47,6 +48,13 @@ public final class Title {
         : name(key) + value;
   }
 
+  /** Such as {@code with 7 members}, or {@code in} and the name of a result. */
+  public static String side(ComparedKey key, String value) {
+    return key instanceof ComparedKey.OfResult
+        ? SideNames.within(value)
+        : "with " + named(key, value);
+  }
+
   /** Whether the key is a count whose value precedes its name, as in {@code 7 members}. */
   static boolean counts(ComparedKey key) {
     return key.ofScenario()
@@ -61,6 +69,7 @@ public final class Title {
     boolean imported = results.stream().allMatch(BenchResult::imported);
     return Texts.join(", ", etcd, members(comparison))
         + peerDelay(results)
+        + (Simulation.sentences(results).isEmpty() ? "" : ", simulated")
         + mix(comparison)
         + (imported ? ", imported results" : "");
   }

@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
-import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.IterationResult;
 import org.etcdbench.core.result.MemberStatus;
@@ -22,7 +20,6 @@ import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.internal.status.SlowWatchers;
@@ -52,10 +49,13 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
           Finding.Code.NO_SPACE,
           Finding.Code.QUOTA_NEAR);
 
-  private record PhaseResult(
-      String name, Measured measured, List<IterationResult> runs, double limitMs) {
+  record PhaseResult(String name, Measured measured, List<IterationResult> runs, double limitMs) {
     double p99Ms() {
       return measured.response().quantileNs(P99_PERMILLE) / Units.NS_PER_MS;
+    }
+
+    double shareOfLimit() {
+      return p99Ms() / limitMs;
     }
 
     boolean late() {
@@ -89,57 +89,15 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
         .anyMatch(finding -> finding.code() == Finding.Code.OVERLOADED);
   }
 
-  /** Describes the Kubernetes loads among these rows; empty if there are none. */
-  public static String of(List<Comparison.Row> rows, Environment environment) {
-    List<Comparison.Row> loads =
-        rows.stream().filter(one -> applies(one.result().scenario())).toList();
-    List<KubernetesAnswer> answers =
-        loads.stream()
-            .map(one -> new KubernetesAnswer(one.result(), watchersBehind(one.result(), rows)))
-            .toList();
-    String setup =
-        KubernetesSetup.sentence(
-                loads.stream().map(one -> one.result().scenario()).toList(), environment)
-            .map(" "::concat)
-            .orElse("");
-    if (loads.size() == 1) {
-      return answers.get(0).sentences(setup);
-    }
-    boolean byMembers =
-        answers.stream().map(KubernetesAnswer::members).distinct().count() == loads.size();
-    boolean byNodes =
-        answers.stream().map(KubernetesAnswer::nodes).distinct().count() == loads.size();
-    return loads.isEmpty()
-        ? ""
-        : IntStream.range(0, loads.size())
-            .mapToObj(
-                i ->
-                    answers.get(i).sufficient().map(yes -> yes ? "yes" : "no").orElse("unknown")
-                        + (byMembers
-                            ? " with " + answers.get(i).members()
-                            : byNodes
-                                ? " for " + answers.get(i).nodes()
-                                : " for "
-                                    + loads.get(i).value()
-                                    + " with "
-                                    + answers.get(i).members()))
-            .collect(
-                Collectors.joining(", ", "Sufficient: ", "." + setup + requiredQuota(answers)));
+  /** The answer for a row, among all rows of its result; empty unless it is a Kubernetes load. */
+  static Optional<KubernetesAnswer> of(ScenarioResult row, List<Comparison.Row> rows) {
+    return applies(row.scenario())
+        ? Optional.of(new KubernetesAnswer(row, watchersBehind(row, rows)))
+        : Optional.empty();
   }
 
   private static boolean watchersBehind(ScenarioResult mix, List<Comparison.Row> rows) {
     return SlowWatchers.of(mix, rows.stream().map(Comparison.Row::result)).findAny().isPresent();
-  }
-
-  /** The quota advice for the largest database, with a leading space; may be empty. */
-  private static String requiredQuota(List<KubernetesAnswer> answers) {
-    return answers.stream()
-        .flatMap(answer -> answer.largest().stream())
-        .map(MemberStatus::dbSizeBytes)
-        .max(Long::compare)
-        .flatMap(RequiredQuota::sentence)
-        .map(" "::concat)
-        .orElse("");
   }
 
   private static boolean applies(Scenario test) {
@@ -148,39 +106,19 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
         && !test.phases().isEmpty();
   }
 
-  private String sentences(String setup) {
-    String details =
-        Stream.of(worstPhase(), database(), memory())
-            .flatMap(Optional::stream)
-            .collect(Collectors.joining("; "));
-    return verdict()
-        + setup
-        + requiredQuota(List.of(this))
-        + (details.isEmpty() ? "" : " " + RowWords.capitalized(details) + ".")
-        + String.format(
-            Locale.ROOT,
-            " Targets: p99 under %s in %s and %s otherwise, errors under %.0f%%, database under %.0f%% of quota.",
-            Units.time(ApiServers.SUSTAINED_TARGET.limit()),
-            name(0),
-            Units.time(PEAK_LIMIT_MS),
-            ERRORS_PCT,
-            QUOTA_PCT);
-  }
-
-  private String members() {
-    return Units.count(row.scenario().members(), "member");
-  }
-
-  private String nodes() {
-    return row.scenario()
-        .apiServers()
-        .map(ApiServers::nodes)
-        .map(nodes -> Units.number(nodes) + (nodes == 1 ? " node" : " nodes"))
-        .orElse("this load");
+  String targets() {
+    return String.format(
+        Locale.ROOT,
+        "Targets: p99 under %s in %s and %s otherwise, errors under %.0f%%, database under %.0f%% of quota.",
+        Units.time(ApiServers.SUSTAINED_TARGET.limit()),
+        name(0),
+        Units.time(PEAK_LIMIT_MS),
+        ERRORS_PCT,
+        QUOTA_PCT);
   }
 
   /** Empty if the run is incomplete, or invalid for a reason other than the cluster's limits. */
-  private Optional<Boolean> sufficient() {
+  Optional<Boolean> sufficient() {
     boolean trusted =
         row.verdict().findings().stream()
             .filter(Finding::invalidates)
@@ -199,20 +137,8 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
             || Metrics.SERVICE_P99.of(phase.measured()) / Units.NS_PER_MS > phase.limitMs());
   }
 
-  private String verdict() {
-    String subject = members() + (row.scenario().members() == 1 ? " is" : " are");
-    String what = " sufficient for " + nodes();
-    return sufficient()
-        .map(
-            yes ->
-                yes
-                    ? subject + what + "."
-                    : subject + " not" + what + ": " + miss().orElseThrow() + ".")
-        .orElse("This run does not show whether " + subject + what + ".");
-  }
-
   /** The most serious reason why the cluster is not sufficient. */
-  private Optional<String> miss() {
+  Optional<String> miss() {
     List<PhaseResult> phases = phases();
     if (has(Finding.Code.NO_SPACE)
         || has(Finding.Code.QUOTA_NEAR)
@@ -279,14 +205,15 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
     return row.scenario().phases().get(phase).named().orElse("phase " + (phase + 1));
   }
 
-  private Optional<String> worstPhase() {
+  /** The phase whose p99 takes the largest share of its limit. */
+  Optional<PhaseResult> worstPhase() {
     return phases().stream()
         .filter(phase -> phase.measured().okCount() > 0)
-        .max(Comparator.comparingDouble(PhaseResult::p99Ms))
-        .map(phase -> "the worst phase is " + phase.name() + ", where " + phase.text());
+        .max(Comparator.comparingDouble(PhaseResult::shareOfLimit));
   }
 
-  private Optional<MemberStatus> largest() {
+  /** The member with the largest database. */
+  Optional<MemberStatus> largest() {
     return row.runs().stream()
         .flatMap(run -> run.after().members().stream())
         .filter(MemberStatus::answered)
@@ -301,23 +228,11 @@ public record KubernetesAnswer(ScenarioResult row, boolean watchersBehind) {
                     .map(quota -> 100.0 * member.dbSizeBytes() / quota));
   }
 
-  private Optional<String> database() {
-    return largest()
-        .map(
-            member ->
-                "the database reached "
-                    + Units.bytes(member.dbSizeBytes())
-                    + (member.quotaBytes() == null
-                        ? " (quota unknown)"
-                        : " of a quota of " + Units.bytes(member.quotaBytes())));
-  }
-
-  private Optional<String> memory() {
+  Optional<Double> mostResidentBytes() {
     return row.runs().stream()
         .flatMap(run -> run.observations().stream())
         .flatMap(observed -> observed.members().stream())
         .flatMap(member -> member.mostResidentBytes().stream().boxed())
-        .max(Double::compare)
-        .map(bytes -> "a member used up to " + Units.bytes(Math.round(bytes)) + " of memory");
+        .max(Double::compare);
   }
 }
