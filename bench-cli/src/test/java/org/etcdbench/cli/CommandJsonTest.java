@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.api.JsonContract;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,11 +48,15 @@ class CommandJsonTest {
   @Test
   void compareKeepsItsFields() throws IOException {
     String capacity = STORED + "e668f1c/capacity";
+    String table = Repo.root().resolve("docs/examples/hand-made-table.md").toString();
+    Path imported = directory.resolve("imported");
+    CliRun.runBare("import", table, "--out", imported.toString()).endsWith(ExitCode.OK);
 
     new JsonContract("compare", "comparison.json")
         .requireMetBy(
             json("compare", copyOf(REFERENCE)),
             json("compare", copyOf(REFERENCE), "--by", "consistency"),
+            json("compare", Repo.list(imported).get(0).toString(), copyOf(REFERENCE)),
             json("compare", copyOf(capacity), copyOf(capacity)));
   }
 

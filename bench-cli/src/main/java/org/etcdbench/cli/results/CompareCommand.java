@@ -35,14 +35,17 @@ import org.etcdbench.report.compare.internal.ImportMatching;
 import org.etcdbench.report.compare.internal.InvocationSpread;
 import org.etcdbench.report.compare.internal.ParameterKeys;
 import org.etcdbench.report.compare.internal.QuotaBoundary;
+import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.view.run.ComparisonView;
 import org.etcdbench.report.internal.view.run.OmissionView;
+import org.etcdbench.report.internal.view.summary.SizeChangesView;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.internal.sizes.SizeChanges;
 import org.etcdbench.report.text.JsonText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -170,20 +173,20 @@ public final class CompareCommand implements Callable<Integer> {
                 .map(check -> check.in(comparison))
                 .toList()
             : List.of();
+    Comparison named = SideNames.in(comparison, results);
     if (!format.isText()) {
       CommandOutput.print(
           spec,
           format.content(
-              () -> ComparisonView.page(comparison, results, checks, warnings),
+              () -> ComparisonView.page(named, results, checks, warnings),
               out -> ComparisonJson.write(comparison, results, checks, out)));
       return ExitCode.OK;
     }
     if (detail.full()) {
-      DocumentPrinter.FULL.print(
-          ComparisonView.of(comparison, results), spec.commandLine().getOut());
+      DocumentPrinter.FULL.print(ComparisonView.of(named, results), spec.commandLine().getOut());
       printChecks(checks);
     } else {
-      summarize(comparison, results, checks);
+      summarize(named, results, checks);
     }
     new SummaryOutput(surroundings.screen(), spec.commandLine().getOut())
         .printProfileChanges(
@@ -218,13 +221,21 @@ public final class CompareCommand implements Callable<Integer> {
       Comparison comparison, List<BenchResult> results, List<PredictionCheck> checks) {
     boolean several = results.size() > 1;
     PrintWriter out = spec.commandLine().getOut();
-    new SummaryOutput(surroundings.screen(), out)
-        .print(Summary.of(several ? comparison.shared() : comparison, results), results, paths);
+    SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
+    SizeChanges.of(comparison, results)
+        .map(SizeChangesView::of)
+        .ifPresentOrElse(
+            output::print,
+            () ->
+                output.print(
+                    Summary.of(several ? comparison.shared() : comparison, results),
+                    results,
+                    paths));
     printChecks(checks);
     OmissionView omissions = new OmissionView(comparison, results);
     if (!omissions.paragraphs().isEmpty()) {
       out.println();
-      new SummaryOutput(surroundings.screen(), out).print(omissions.summary());
+      output.print(omissions.summary());
     }
     out.println();
     out.println("Details: run the same command with --full, or with -o html for a page");

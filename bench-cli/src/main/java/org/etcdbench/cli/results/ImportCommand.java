@@ -240,6 +240,10 @@ public final class ImportCommand implements Callable<Integer> {
       if (OmissionView.compares(ScenarioKey.VARIANT, result)) {
         printVariantsCommand(store.directory());
       }
+      PrintWriter out = spec.commandLine().getOut();
+      SizeAdvice.lines(result, summary, store.directory(), surroundings.screen().program())
+          .forEach(out::println);
+      out.flush();
     }
     err.println("# Result: " + store.directory());
     long usable = ImportedResult.usable(result);

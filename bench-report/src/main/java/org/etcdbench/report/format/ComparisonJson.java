@@ -19,6 +19,7 @@ import org.etcdbench.report.format.internal.export.JsonFormat;
 import org.etcdbench.report.internal.json.AnswerJson;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.internal.sizes.SizeChanges;
 
 /** Writes a comparison as JSON, with the same row fields as {@code comparison.json}. */
 public final class ComparisonJson {
@@ -42,6 +43,8 @@ public final class ComparisonJson {
     Comparison compared = results.size() > 1 ? comparison.shared() : comparison;
     Summary summary = Summary.of(compared, results);
     AnswerJson.putHeadline(object, summary.headline().changes());
+    SizeChanges.of(comparison, results)
+        .ifPresent(changes -> AnswerJson.putSizeChanges(object, changes));
     if (InvocationSpread.appliesTo(comparison)) {
       object.put("start_spread", InvocationSpread.isAssumed(comparison) ? "assumed" : "given");
     }

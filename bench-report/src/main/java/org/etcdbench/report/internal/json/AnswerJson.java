@@ -14,6 +14,7 @@ import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.internal.sizes.SizeChanges;
 
 /** Writes the headline and the verdicts of targets, with the same fields for every command. */
 public final class AnswerJson {
@@ -44,6 +45,23 @@ public final class AnswerJson {
   /** Adds the field {@code headline}. */
   public static void putHeadline(ObjectNode object, List<HeadlineChange> changes) {
     array(object, "headline", changes, AnswerJson::put);
+  }
+
+  /** Adds the field {@code size_changes}. */
+  public static void putSizeChanges(ObjectNode object, SizeChanges changes) {
+    array(
+        object,
+        "size_changes",
+        changes.pairs(),
+        (node, pair) -> {
+          node.put("decision", lower(pair.decision()));
+          put(
+              node.putObject("subject").put("result", changes.subject().result().id()),
+              pair.subject());
+          put(
+              node.putObject("reference").put("result", changes.reference().result().id()),
+              pair.reference());
+        });
   }
 
   private static void put(ObjectNode node, HeadlineChange change) {

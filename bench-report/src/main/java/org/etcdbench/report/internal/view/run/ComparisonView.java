@@ -2,13 +2,14 @@ package org.etcdbench.report.internal.view.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.compare.ResultNames;
 import org.etcdbench.report.compare.SizeSentence;
 import org.etcdbench.report.compare.SizeSentences;
 import org.etcdbench.report.compare.internal.CompletedRuns;
+import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.doc.Section;
@@ -16,10 +17,12 @@ import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.view.summary.AnswerView;
+import org.etcdbench.report.internal.view.summary.SizeChangesView;
 import org.etcdbench.report.internal.view.summary.SummaryView;
 import org.etcdbench.report.internal.view.summary.SweepCurves;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.internal.sizes.SizeChanges;
 import org.etcdbench.report.table.Row;
 
 /** The full report of a comparison, within one result or across several. */
@@ -38,7 +41,10 @@ public final class ComparisonView {
                     result -> FindingNotes.partial(result, several ? result.id() : "").stream())
                 .toList()));
     Summary summary = Summary.of(compared, results);
-    opening.addAll(AnswerView.ofComparison(summary));
+    opening.addAll(
+        SizeChanges.of(comparison, results)
+            .map(changes -> SizeChangesView.of(changes).summary())
+            .orElseGet(() -> AnswerView.ofComparison(summary)));
     opening.addAll(Groups.map(SizeSentences.of(shown), SizeSentence::step, ComparisonView::step));
     if (shown.groups().isEmpty()) {
       opening.add(new Block.Prose("There is nothing to compare."));
@@ -62,12 +68,11 @@ public final class ComparisonView {
     Comparison compared = results.size() > 1 ? comparison.shared() : comparison;
     Comparison shown = CompletedRuns.of(compared, results);
     Summary summary = Summary.of(compared, results);
+    Optional<Document> ofChanges = SizeChanges.of(comparison, results).map(SizeChangesView::of);
+    Document first = ofChanges.orElseGet(() -> SummaryView.withCharts(summary, shown));
     List<Block> blocks =
         new ArrayList<>(
-            SummaryView.withCharts(summary, shown)
-                .withoutCommand()
-                .withRemarks(PredictionCheckView.verdicts(checks))
-                .summary());
+            first.withoutCommand().withRemarks(PredictionCheckView.verdicts(checks)).summary());
     blocks.add(warnings(warnings));
     blocks.addAll(new OmissionView(comparison, results).full());
     List<String> context =
@@ -75,7 +80,8 @@ public final class ComparisonView {
             .flatMap(result -> SummaryView.context(result).stream())
             .distinct()
             .toList();
-    return SweepCurves.lead(Document.of(summary.title(), blocks), shown, results, summary)
+    Document page = Document.of(first.title(), blocks);
+    return (ofChanges.isPresent() ? page : SweepCurves.lead(page, shown, results, summary))
         .withContext(context)
         .plus(() -> checks.isEmpty() ? List.of() : List.of(PredictionCheckView.section(checks)))
         .plus(() -> sections(ReportContext.of(shown, summary), results));
@@ -110,7 +116,7 @@ public final class ComparisonView {
     results.forEach(result -> common.retainAll(new EnvironmentFacts(result).list()));
     List<Block> findings = new ArrayList<>();
     List<Block> environments = new ArrayList<>();
-    List<String> names = ResultNames.of(results);
+    List<String> names = SideNames.of(results);
     for (int i = 0; i < names.size(); i++) {
       String title = results.size() == 1 ? "" : "Findings for " + names.get(i);
       findings.add(new Block.Group(title, new FindingNotes(results.get(i)).findings()));

@@ -1,0 +1,142 @@
+package org.etcdbench.report.internal.view.summary;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.etcdbench.core.internal.Words;
+import org.etcdbench.report.chart.IntervalChart;
+import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.report.compare.RowWords;
+import org.etcdbench.report.internal.doc.Block;
+import org.etcdbench.report.internal.doc.ChangeCells;
+import org.etcdbench.report.internal.doc.Document;
+import org.etcdbench.report.internal.doc.Figure;
+import org.etcdbench.report.internal.doc.Table;
+import org.etcdbench.report.internal.doc.Table.Cell;
+import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.summary.HeadlineChange;
+import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.internal.run.Sentences;
+import org.etcdbench.report.summary.internal.sizes.ChangePair;
+import org.etcdbench.report.summary.internal.sizes.SizeChanges;
+import org.etcdbench.report.summary.internal.sizes.SizeChangesAnswer;
+
+/** The first screen of a comparison of changes: the answer, and both changes for each test. */
+public final class SizeChangesView {
+  private final SizeChanges changes;
+  private final SizeChangesAnswer answer;
+  private final String subject;
+  private final String reference;
+
+  private SizeChangesView(SizeChanges changes) {
+    this.changes = changes;
+    this.answer = new SizeChangesAnswer(changes);
+    this.subject = answer.name(changes.subject());
+    this.reference = answer.name(changes.reference());
+  }
+
+  public static Document of(SizeChanges changes) {
+    return new SizeChangesView(changes).document();
+  }
+
+  private Document document() {
+    Sentences sentences = answer.sentences();
+    Block chart = new Block.Graphic(this::chart, List.of());
+    List<String> sizes = summary().values();
+    return Document.of(
+        "etcd: change from "
+            + sizes.get(0)
+            + " to "
+            + Words.list(sizes.subList(1, sizes.size()))
+            + " members in two results",
+        List.of(
+            new Block.Answer(
+                AnswerView.tone(answer.badge()),
+                answer.badge().name(),
+                sentences.opening(),
+                sentences.conditions(),
+                List.of(),
+                List.of(chart),
+                sentences.explanation(),
+                answer.reason(),
+                ""),
+            table(),
+            new Block.Facts(SummaryView.warnings(changes.reference().summary()))));
+  }
+
+  private Summary summary() {
+    return changes.subject().summary();
+  }
+
+  private String metric() {
+    return Texts.common(changes.pairs().stream().map(pair -> pair.subject().metric().title()));
+  }
+
+  private String load() {
+    return Texts.common(changes.pairs().stream().map(pair -> pair.subject().load()));
+  }
+
+  private String label(ChangePair pair) {
+    HeadlineChange change = pair.subject();
+    return Texts.join(
+        ", ",
+        RowWords.capitalized(answer.test(change)),
+        load().isEmpty() ? change.load() : "",
+        summary().values().size() > 2 ? SummaryLabels.value(summary(), change.other().value()) : "",
+        metric().isEmpty() ? change.metric().title() : "");
+  }
+
+  private Table table() {
+    List<Head> heads = new ArrayList<>(List.of(Head.text("")));
+    for (String side : List.of(subject, reference)) {
+      heads.add(Head.figures("change").under(side));
+      heads.add(Head.figures("95% interval").under(side).asOptional());
+    }
+    List<Table.Line> lines =
+        changes.pairs().stream()
+            .map(
+                pair ->
+                    new Table.Line(
+                        false,
+                        List.of(
+                            Cell.of(label(pair)),
+                            ChangeCells.of(pair.subject().change()),
+                            Cell.of(pair.subject().change().interval()),
+                            ChangeCells.of(pair.reference().change()),
+                            Cell.of(pair.reference().change().interval()))))
+            .toList();
+    return new Table(
+        Texts.join(", ", Texts.join(" in ", "Change", metric()), load()),
+        note(),
+        heads,
+        List.of(new Table.Body("", lines)));
+  }
+
+  private String note() {
+    boolean estimated =
+        changes.pairs().stream()
+            .anyMatch(pair -> pair.reference().basis() == HeadlineChange.Basis.ESTIMATED);
+    String source = changes.reference().result().id();
+    return Texts.join(
+        " ",
+        "The results are from different machines, so only their changes are compared.",
+        source.equals(reference)
+            ? ""
+            : "\"" + reference + "\" is " + (estimated ? "estimated from " : "") + source + ".",
+        ChangeCells.legend(
+                changes.pairs().stream()
+                    .flatMap(pair -> Stream.of(pair.subject().change(), pair.reference().change())))
+            .orElse(""));
+  }
+
+  private List<Block> chart() {
+    List<IntervalChart.Row> rows = new ArrayList<>();
+    for (ChangePair pair : changes.pairs()) {
+      rows.add(HeadlineChart.row(label(pair) + ": " + subject, pair.subject().change()));
+      rows.add(HeadlineChart.row(label(pair) + ": " + reference, pair.reference().change()));
+    }
+    String title = Texts.join(" in ", "Change", metric()) + " (95% confidence interval)";
+    return List.of(
+        new Block.Plots(List.of(Figure.of(new IntervalChart(title, 0, rows), "headline"))));
+  }
+}
