@@ -37,8 +37,8 @@
 @for(Figure figure : plots.figures())
 <figure>
 <figcaption>${figure.caption()}</figcaption>
-$unsafe{figure.chart().svg(figure.id())}
-@for(String narrow : figure.chart().narrowSvg(figure.id() + "-narrow").stream().toList())
+$unsafe{figure.chart().svg(figure.id(), plots.charts())}
+@for(String narrow : figure.chart().narrowSvg(figure.id() + "-narrow", plots.charts()).stream().toList())
 <div class="narrow" hidden="hidden">$unsafe{narrow}</div>
 @endfor
 </figure>

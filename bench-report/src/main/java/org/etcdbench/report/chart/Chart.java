@@ -1,6 +1,7 @@
 package org.etcdbench.report.chart;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,12 +37,25 @@ public sealed interface Chart
    */
   String svg(String id);
 
-  /** Like {@link #svg}, in a layout for phones; empty if the usual one fits them. */
+  /**
+   * Like {@link #svg(String)}, on a scale that also covers the neighbors of the same kind and unit.
+   * A kind whose neighbors show unrelated quantities keeps its own scale.
+   */
+  default String svg(String id, List<Chart> neighbors) {
+    return svg(id);
+  }
+
+  /** Like {@link #svg(String)}, in a layout for phones; empty if the usual one fits them. */
   default Optional<String> narrowSvg(String id) {
     return Optional.empty();
   }
 
-  /** Writes {@link #svg}. */
+  /** Like {@link #svg(String, List)}, in a layout for phones; empty if the usual one fits them. */
+  default Optional<String> narrowSvg(String id, List<Chart> neighbors) {
+    return narrowSvg(id);
+  }
+
+  /** Writes {@link #svg(String)}. */
   default void write(Appendable out, String id) throws IOException {
     out.append(svg(id));
   }

@@ -107,15 +107,18 @@ public record CurveChart(
 
   @Override
   public String svg(String id) {
+    return svg(id, List.of());
+  }
+
+  @Override
+  public String svg(String id, List<Chart> neighbors) {
     Legend legend = new Legend(Legend.lines(lines.stream().map(Line::label).toList()));
     double bottom = TOP + PLOT_HEIGHT;
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW + legend.height());
     DoubleStream figures =
-        DoubleStream.concat(
-            values()
-                .filter(Value::known)
-                .flatMapToDouble(one -> DoubleStream.of(one.figure(), one.min(), one.max())),
-            targets.stream().mapToDouble(RateChart.Target::ms));
+        Neighbors.alike(CurveChart.class, this, neighbors)
+            .filter(one -> one.unit == unit)
+            .flatMapToDouble(CurveChart::figures);
     Scale ys =
         unit == Unit.MS
             ? Scale.fitting(figures, bottom, TOP, MAX_TICKS)
@@ -133,6 +136,14 @@ public record CurveChart(
     }
     legend.draw(svg, bottom + BELOW);
     return svg.finish();
+  }
+
+  private DoubleStream figures() {
+    return DoubleStream.concat(
+        values()
+            .filter(Value::known)
+            .flatMapToDouble(one -> DoubleStream.of(one.figure(), one.min(), one.max())),
+        targets.stream().mapToDouble(RateChart.Target::ms));
   }
 
   private Scale settings(Frame frame) {

@@ -82,16 +82,22 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
 
   @Override
   public String svg(String id) {
-    double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
+    return svg(id, List.of());
+  }
+
+  @Override
+  public String svg(String id, List<Chart> neighbors) {
+    List<Row> all = rowsOfAll(neighbors);
+    double labels = TextWidth.widest(all.stream().map(Row::label).toList(), Svg.FONT);
     double left = Math.min(labels, MAX_LABEL) + 16;
-    double words = Svg.WIDE - SIGN - widest(Row::verdict);
-    double right = words - 3 * GAP - widest(Row::figures);
+    double words = Svg.WIDE - SIGN - widest(all, Row::verdict);
+    double right = words - 3 * GAP - widest(all, Row::figures);
     boolean twoLines = labels > MAX_LABEL;
     double height = twoLines ? ROW_OF_TWO_LINES : ROW;
     double bottom = TOP + Math.max(1, rows.size()) * height;
     Frame frame = new Frame(left, TOP, right, bottom);
     Svg svg = Svg.of(this, id, Svg.WIDE, bottom + BELOW);
-    Scale scale = scale(frame);
+    Scale scale = scale(all, frame);
     Axes axes = new Axes(svg, frame);
     axes.grid(
         IntStream.range(1, rows.size())
@@ -105,13 +111,18 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     return svg.finish();
   }
 
-  /** Each row's label, figures and interval are below one another. */
   @Override
   public Optional<String> narrowSvg(String id) {
+    return narrowSvg(id, List.of());
+  }
+
+  /** Each row's label, figures and interval are below one another. */
+  @Override
+  public Optional<String> narrowSvg(String id, List<Chart> neighbors) {
     double bottom = Math.max(1, rows.size()) * STACKED_ROW;
     Frame frame = new Frame(SIGN, 0, Svg.NARROW - SIGN, bottom);
     Svg svg = Svg.of(this, id, Svg.NARROW, bottom + BELOW);
-    Scale scale = scale(frame);
+    Scale scale = scale(rowsOfAll(neighbors), frame);
     Axes axes = new Axes(svg, frame);
     axes.grid(
         IntStream.range(1, rows.size())
@@ -132,15 +143,21 @@ public record IntervalChart(String title, double tolerancePct, List<Row> rows) i
     return Optional.of(svg.finish());
   }
 
-  private double widest(Function<Row, String> text) {
+  private List<Row> rowsOfAll(List<Chart> neighbors) {
+    return Neighbors.alike(IntervalChart.class, this, neighbors)
+        .flatMap(chart -> chart.rows.stream())
+        .toList();
+  }
+
+  private static double widest(List<Row> rows, Function<Row, String> text) {
     return TextWidth.widest(rows.stream().map(text).toList(), Svg.FONT);
   }
 
-  private Scale scale(Frame frame) {
-    double estimates = span(rows.stream().mapToDouble(Row::ratio)) * 1.1;
+  private Scale scale(List<Row> all, Frame frame) {
+    double estimates = span(all.stream().mapToDouble(Row::ratio)) * 1.1;
     double intervals =
         span(
-            rows.stream()
+            all.stream()
                 .map(Row::interval)
                 .filter(interval -> interval != null)
                 .flatMapToDouble(i -> DoubleStream.of(i.low(), i.high())));

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 record Legend(List<Entry> entries) {
   private static final double LINE = 18;
   private static final double SAMPLE = 26;
-  private static final double GAP = 16;
+  private static final double GAP = 8;
 
   record Entry(String label, LineStyle style, Kind kind) {}
 
@@ -81,7 +81,7 @@ record Legend(List<Entry> entries) {
     for (Entry entry : entries) {
       double sample = sampleWidth(entry);
       String text = TextWidth.cut(entry.label(), Svg.WIDTH - sample, Svg.FONT);
-      double needed = sample + TextWidth.of(text, Svg.FONT);
+      double needed = sample + TextWidth.of(text, Svg.PHONE_FONT);
       if (x > 0 && x + needed > Svg.WIDTH) {
         x = 0;
         line++;

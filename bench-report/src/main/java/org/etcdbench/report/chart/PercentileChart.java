@@ -120,16 +120,23 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
 
   @Override
   public String svg(String id) {
+    return svg(id, List.of());
+  }
+
+  @Override
+  public String svg(String id, List<Chart> neighbors) {
+    List<PercentileChart> alike = Neighbors.alike(PercentileChart.class, this, neighbors).toList();
     List<String> labels = curves.stream().map(Curve::label).toList();
     boolean atEnds = EndLabels.fit(labels, PLOT_HEIGHT);
     Legend legend = new Legend(atEnds ? List.of() : Legend.lines(labels));
     double bottom = TOP + PLOT_HEIGHT;
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW + legend.height());
-    Scale ys = Scale.fitting(latencies(), bottom, TOP, 8);
+    Scale ys =
+        Scale.fitting(alike.stream().flatMapToDouble(PercentileChart::latencies), bottom, TOP, 8);
     double left = Axes.widthOf(ys, Unit.MS);
     double right = Svg.WIDTH - (atEnds ? EndLabels.width(labels) : 16);
     Frame frame = new Frame(left, TOP, right, bottom);
-    Scale xs = percentiles(frame);
+    Scale xs = percentiles(alike, frame);
     Axes axes = new Axes(svg, frame);
     axes.left(ys, Unit.MS, ys.logarithmic() ? "response time (log)" : "response time");
     axes.bottom(xs, x -> percent(percentileAt(x)), "percentile of requests");
@@ -154,9 +161,10 @@ public record PercentileChart(String title, List<Curve> curves, List<Target> tar
         .mapToDouble(At::ms);
   }
 
-  private Scale percentiles(Frame frame) {
+  private static Scale percentiles(List<PercentileChart> charts, Frame frame) {
     double high =
-        curves.stream()
+        charts.stream()
+            .flatMap(chart -> chart.curves.stream())
             .flatMap(curve -> curve.points().stream())
             .mapToDouble(At::x)
             .max()

@@ -142,20 +142,20 @@ public record RateChart(
 
   @Override
   public String svg(String id) {
+    return svg(id, List.of());
+  }
+
+  @Override
+  public String svg(String id, List<Chart> neighbors) {
+    List<RateChart> alike = Neighbors.alike(RateChart.class, this, neighbors).toList();
     Legend legend = legend();
     double bottom = TOP + PLOT_HEIGHT;
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW + legend.height());
-    Scale ys = Scale.fitting(shown(), bottom, TOP, 8);
+    Scale ys = Scale.fitting(alike.stream().flatMapToDouble(RateChart::shown), bottom, TOP, 8);
     Frame frame = new Frame(Axes.widthOf(ys, Unit.MS), TOP, Svg.WIDTH - 16, bottom);
     Scale xs =
         Scale.fromZero(
-            Stream.concat(
-                    trials.stream().map(Trial::perSec),
-                    Stream.ofNullable(capacity).map(Range::toPerSec))
-                .mapToDouble(perSec -> perSec),
-            frame.left(),
-            frame.right(),
-            7);
+            alike.stream().flatMapToDouble(RateChart::rates), frame.left(), frame.right(), 7);
     band(svg, frame, xs);
     Axes axes = new Axes(svg, frame);
     axes.left(ys, Unit.MS, figure + " response time" + (ys.logarithmic() ? " (log)" : ""));
@@ -180,6 +180,12 @@ public record RateChart(
   /** Plots off-scale and unknown latencies at the top of the axis. */
   private static double place(Scale ys, Trial trial) {
     return ys.has(trial.ms()) ? ys.at(trial.ms()) : ys.to();
+  }
+
+  private DoubleStream rates() {
+    return Stream.concat(
+            trials.stream().map(Trial::perSec), Stream.ofNullable(capacity).map(Range::toPerSec))
+        .mapToDouble(perSec -> perSec);
   }
 
   private DoubleStream shown() {

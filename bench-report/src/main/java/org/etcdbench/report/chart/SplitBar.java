@@ -56,6 +56,11 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
         throw new IllegalArgumentException("value must be finite, at least 0, got: " + value);
       }
     }
+
+    /** The name without the explanation that may follow a colon. */
+    private String shortName() {
+      return name.replaceFirst(":.*", "");
+    }
   }
 
   public SplitBar {
@@ -100,6 +105,14 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
 
   @Override
   public String svg(String id) {
+    return svg(id, List.of());
+  }
+
+  @Override
+  public String svg(String id, List<Chart> neighbors) {
+    List<SplitBar> alike =
+        Neighbors.alike(SplitBar.class, this, neighbors).filter(one -> one.unit == unit).toList();
+    List<Row> all = alike.stream().flatMap(one -> one.rows.stream()).toList();
     List<String> names =
         rows.stream().flatMap(row -> row.parts().stream()).map(Part::name).distinct().toList();
     List<Legend.Entry> entries =
@@ -110,14 +123,15 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
     Legend legend = new Legend(entries);
     double top = legend.height() + 4;
     double bottom = top + Math.max(1, rows.size()) * STEP + (divider == null ? 0 : DIVIDER);
-    double labels = TextWidth.widest(rows.stream().map(Row::label).toList(), Svg.FONT);
-    List<String> wholes = rows.stream().map(row -> text(row.whole())).toList();
-    double right = Svg.WIDTH - TextWidth.widest(wholes, Svg.FONT) - GAP;
+    double labels = TextWidth.widest(all.stream().map(Row::label).toList(), Svg.PHONE_FONT);
+    List<String> wholes =
+        alike.stream().flatMap(one -> one.rows.stream().map(row -> one.text(row.whole()))).toList();
+    double right = Svg.WIDTH - TextWidth.widest(wholes, Svg.PHONE_FONT) - GAP;
     Frame frame = new Frame(Math.min(MAX_LABEL, labels) + GAP, top, right, bottom);
     Svg svg = Svg.of(this, id, Svg.WIDTH, bottom + BELOW);
     Scale scale =
         Scale.fromZero(
-            rows.stream().mapToDouble(Row::whole),
+            all.stream().mapToDouble(Row::whole),
             frame.left(),
             frame.right(),
             (int) Math.max(3, frame.width() / 70));
@@ -147,6 +161,7 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
   private void draw(Svg svg, Row row, List<String> names, double y, Frame frame, Scale scale) {
     RowLabel.draw(svg, row.label(), y, frame.left() - GAP);
     double before = 0;
+    boolean labeled = false;
     for (Part part : row.parts()) {
       if (part.value() == 0) {
         continue;
@@ -160,11 +175,31 @@ public record SplitBar(String title, Unit unit, List<Row> rows, @Nullable Divide
       String text = fitting(part, width - 6);
       if (!text.isEmpty()) {
         svg.labelAround(from + width / 2, y + 4, text);
+        labeled = true;
       }
       svg.end();
     }
     svg.textAt(scale.at(before) + 6, y + 4).attr("font-weight", "600");
     svg.text(text(row.whole())).end();
+    if (!labeled) {
+      listParts(svg, row, scale.at(before) + GAP, y);
+    }
+  }
+
+  /** Lists the parts after the total, for a bar that is too short to hold their figures. */
+  private void listParts(Svg svg, Row row, double end, double y) {
+    List<String> parts =
+        row.parts().stream()
+            .filter(part -> part.value() > 0)
+            .map(part -> part.shortName() + " " + unit.numberBeside(greatest(), part.value()))
+            .toList();
+    String text = String.join(", ", parts);
+    double x = end + TextWidth.of(text(row.whole()), Svg.PHONE_FONT);
+    if (parts.size() > 1 && x + TextWidth.of(text, Svg.FONT) <= Svg.WIDTH) {
+      svg.group().ink(Ink.MUTED).attr("font-size", Svg.SMALL_FONT);
+      svg.label(x, y + 4, text);
+      svg.end();
+    }
   }
 
   /** Returns the longest label that fits: name and value, value, bare number or nothing. */

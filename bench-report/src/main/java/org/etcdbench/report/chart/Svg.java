@@ -19,6 +19,9 @@ final class Svg {
   static final double FONT = 12;
   static final double SMALL_FONT = 11;
 
+  /** The page enlarges {@link #FONT} to this size on a phone, where the chart itself shrinks. */
+  static final double PHONE_FONT = 16;
+
   private static final double TINT = 0.28;
   private static final Pattern ID = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 

@@ -5,6 +5,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.report.chart.Chart;
 
 /** An element of a {@link Document}. */
 public sealed interface Block
@@ -107,8 +108,12 @@ public sealed interface Block
   /** A group that HTML and Markdown show collapsed. */
   record Folded(String title, List<Block> blocks) implements Block {}
 
-  /** Charts side by side. Text formats omit them. */
-  record Plots(List<Figure> figures) implements Block {}
+  /** Charts side by side, of which those of one unit share a scale. Text formats omit them. */
+  record Plots(List<Figure> figures) implements Block {
+    public List<Chart> charts() {
+      return figures.stream().map(Figure::chart).toList();
+    }
+  }
 
   /** The bar charts of the page's first screen. Text formats omit them. The title may be empty. */
   record Bars(String title, List<BarTable> tables) implements Block {}
