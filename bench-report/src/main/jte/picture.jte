@@ -8,7 +8,7 @@
 @for(BarTable.Entry test : picture.tests())
 <tbody>
 @for(var each : gg.jte.support.ForSupport.of(test.lines()))
-<tr>@if(each.isFirst())<th scope="rowgroup" rowspan="${test.lines().size()}">${test.name()}</th>@endif @if(!picture.key().isEmpty())<th scope="row">${each.get().value()}</th>@endif <td class="value">@if(each.get().bar().isEmpty())<s>${each.get().figure()}</s>@else$unsafe{each.get().bar()} ${each.get().figure()}@endif</td> @if(picture.compares())@template.cell(cell = each.get().change(), numeric = true)@endif <td class="n" align="right">${each.get().besides()}</td></tr>
+<tr>@if(each.isFirst())<th scope="rowgroup" rowspan="${test.lines().size()}">${test.name()}</th>@endif @if(!picture.key().isEmpty())<th scope="row">${each.get().value()}</th>@endif @if(each.get().bar().isEmpty())<td class="dim">@if(!each.get().figure().isEmpty())<s>${each.get().figure()}</s> @endif${each.get().missing()}</td>@else<td class="value">$unsafe{each.get().bar()} ${each.get().figure()}</td>@endif @if(picture.compares())@template.cell(cell = each.get().change(), numeric = true)@endif <td class="n" align="right">${each.get().besides()}</td></tr>
 @endfor
 </tbody>
 @endfor

@@ -214,6 +214,15 @@ class ClusterInUseTest {
   }
 
   @Test
+  void theBarsOfTheProbeHaveTheScaleOfTheTests() throws IOException {
+    String page = CliRun.runBare("compare", withPredictions(), result(BEHIND), "-o", "html").out();
+
+    assertThat(page)
+        .containsPattern("width=\"85%\"[^\n]*</svg> 47.5 ms")
+        .containsPattern("width=\"64.[5-7]%\"[^\n]*</svg> 36.1 ms");
+  }
+
+  @Test
   void aChangeOfTrafficKeepsSlowDisksFromBeingCalledTheCause() throws IOException {
     // the later result was measured with another Java version
     CliRun compared =

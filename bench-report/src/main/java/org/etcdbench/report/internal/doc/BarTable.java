@@ -18,7 +18,10 @@ public record BarTable(
   /**
    * The figures for one compared value.
    *
-   * @param bar an {@code svg} element; empty if the figure is unusable
+   * @param bar an {@code svg} element; empty if the figure is unknown or unusable
+   * @param figure may be empty; without a bar, it is struck out
+   * @param missing why there is no bar; shown only in its place
    */
-  public record Line(String value, String bar, String figure, Table.Cell change, String besides) {}
+  public record Line(
+      String value, String bar, String figure, String missing, Table.Cell change, String besides) {}
 }

@@ -49,14 +49,14 @@ final class CapacityCharts {
   }
 
   private static Line line(CapacityAnswer answer, int series, double greatest) {
-
     return new Line(
         Integer.toString(answer.members()),
         answer
             .capacityPerSec()
             .map(perSec -> ValueBar.svg(series, LONGEST_BAR * perSec / greatest))
             .orElse(""),
-        CapacityCells.capacity(answer),
+        answer.capacityPerSec().isPresent() ? CapacityCells.capacity(answer) : "",
+        "no rate passed",
         Table.Cell.EMPTY,
         CapacityCells.interval(answer));
   }

@@ -20,32 +20,37 @@ import org.etcdbench.report.summary.Summary;
  */
 record ProbeBars(Summary summary, List<ProbeReads> reads) {
 
-  Optional<BarTable> table() {
-    if (reads.isEmpty()) {
-      return Optional.empty();
-    }
+  /** Empty without reads. */
+  Optional<SummaryBars.Latencies> table() {
+    return reads.stream()
+        .map(ProbeReads::meanMs)
+        .max(Double::compare)
+        .map(greatestMs -> new SummaryBars.Latencies(greatestMs, this::table));
+  }
+
+  private BarTable table(double greatestMs) {
+    List<BarTable.Line> lines = reads.stream().map(one -> line(one, greatestMs)).toList();
     String load =
         summary.tests().size() > 1
             ? RowWords.uncapitalized(summary.tests().get(reads.get(0).group()).label())
             : "this load";
-    return Optional.of(
-        new BarTable(
-            "During " + load,
-            summary.values().size() > 1 ? SummaryLabels.key(summary) : "",
-            Metrics.LATENCY_MEAN.title(),
-            "slowest",
-            summary.compares(),
-            List.of(new BarTable.Entry("Probe reads", reads.stream().map(this::line).toList()))));
+    return new BarTable(
+        "During " + load,
+        summary.values().size() > 1 ? SummaryLabels.key(summary) : "",
+        Metrics.LATENCY_MEAN.title(),
+        "slowest",
+        summary.compares(),
+        List.of(new BarTable.Entry("Probe reads", lines)));
   }
 
-  private BarTable.Line line(ProbeReads one) {
-    double greatestMs = reads.stream().mapToDouble(ProbeReads::meanMs).max().orElseThrow();
+  private BarTable.Line line(ProbeReads one, double greatestMs) {
     return new BarTable.Line(
         new SummaryBars(summary).label(one.row().value()),
         ValueBar.svg(
             summary.values().indexOf(one.row().value()),
             SummaryBars.LONGEST_BAR * one.meanMs() / greatestMs),
         Units.time(one.meanMs()),
+        "",
         SummaryLabels.changeCell(
             summary.tests().get(one.group()), one.difference().map(Change::of).orElse(Change.NONE)),
         Units.time(one.maxMs()));

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.chart.ValueBar;
@@ -25,7 +25,7 @@ import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.TestRow;
 
-/** The bar charts on the first screen of the HTML page. */
+/** The bar charts on the first screen of the HTML page. Those of one unit share a scale. */
 record SummaryBars(Summary summary) {
   /** More bars do not fit on one printed page. */
   private static final int MAX_BARS = 28;
@@ -33,8 +33,15 @@ record SummaryBars(Summary summary) {
   /** The share of a cell that the longest bar fills. The rest holds its figure. */
   static final double LONGEST_BAR = 0.85;
 
+  /**
+   * A chart of latencies that is drawn once the common scale is known.
+   *
+   * @param chart takes the latency of the longest bar on the page, in milliseconds
+   */
+  record Latencies(double greatestMs, DoubleFunction<BarTable> chart) {}
+
   /** The tests' charts, followed by that of the probe. */
-  List<Block> blocks(Optional<BarTable> probe) {
+  List<Block> blocks(Optional<Latencies> probe) {
     int maxTests = Math.max(1, MAX_BARS / Math.max(1, summary.values().size()));
     int omitted = summary.tests().size() - maxTests;
     List<String> notes = new ArrayList<>();
@@ -49,16 +56,24 @@ record SummaryBars(Summary summary) {
         SummaryLabels.uncertainLegend(
             summary, shown.stream().flatMap(test -> test.figures().stream().map(test::telling))));
     summary.marks().forEach(mark -> notes.add(SummaryLabels.footnote(summary, mark)));
+    List<Group> groups = groups(shown);
+    if (figures(groups, true).anyMatch(this::lacksPercentile)) {
+      notes.add(percentileNote());
+    }
+    double greatestMs =
+        Math.max(greatest(groups, true), probe.map(Latencies::greatestMs).orElse(0.0));
+    double greatestPerSec = greatest(groups, false);
+    List<BarTable> charts = new ArrayList<>();
+    groups.forEach(group -> charts.add(chart(group, group.timed() ? greatestMs : greatestPerSec)));
+    probe.ifPresent(reads -> charts.add(reads.chart().apply(greatestMs)));
     return List.of(
-        new Block.Bars(
-            SummaryLabels.measuredTitle(summary),
-            Stream.concat(charts(shown).stream(), probe.stream()).toList()),
-        new Block.Prose(String.join(" ", notes).strip()));
+        new Block.Bars(SummaryLabels.measuredTitle(summary), charts),
+        new Block.Prose(Texts.join(" ", notes.toArray(String[]::new))));
   }
 
   /** Each mix has a separate chart, together with its request kinds. */
-  private List<BarTable> charts(List<TestRow> tests) {
-    List<BarTable> charts = new ArrayList<>();
+  private List<Group> groups(List<TestRow> tests) {
+    List<Group> groups = new ArrayList<>();
     List<TestRow> others = new ArrayList<>();
     for (int from = 0; from < tests.size(); ) {
       int end = from + 1;
@@ -66,35 +81,33 @@ record SummaryBars(Summary summary) {
         end++;
       }
       if (end > from + 1) {
-        charts.add(ofMix(tests.subList(from, end)));
+        groups.add(ofMix(tests.subList(from, end)));
       } else {
         others.add(tests.get(from));
       }
       from = end;
     }
-    charts.addAll(ofOthers(others));
-    return charts;
+    groups.addAll(ofOthers(others));
+    return groups;
   }
 
-  private BarTable ofMix(List<TestRow> tests) {
+  private Group ofMix(List<TestRow> tests) {
     TestRow whole = tests.get(0);
     String title =
         Texts.join(", ", whole.name(), SummaryLabels.load(summary, whole), whole.details());
-    return chart(
-        new Group(withQuota(title, whole), tests),
-        test -> test.part() ? test.operation() : "All requests");
+    return new Group(
+        withQuota(title, whole), tests, test -> test.part() ? test.operation() : "All requests");
   }
 
   /** Groups tests by load or by name, whichever gives fewer charts. */
-  private List<BarTable> ofOthers(List<TestRow> tests) {
+  private List<Group> ofOthers(List<TestRow> tests) {
     boolean byLoad = distinct(tests, TestRow::load) <= distinct(tests, TestRow::name);
     Function<TestRow, String> title = test -> withQuota(byLoad ? test.load() : test.name(), test);
     Function<TestRow, String> name = byLoad ? TestRow::name : TestRow::load;
-    return Groups.map(tests, title, Group::new).stream()
+    return Groups.map(tests, title, (heading, own) -> new Group(heading, own, name)).stream()
         .sorted(
             Comparator.comparing((Group group) -> group.tests().get(0).quota().isEmpty())
                 .thenComparingDouble(Group::order))
-        .map(group -> chart(group, name))
         .toList();
   }
 
@@ -110,12 +123,16 @@ record SummaryBars(Summary summary) {
     return tests.stream().map(of).distinct().count();
   }
 
-  /** Tests that share a scale. */
-  private record Group(String title, List<TestRow> tests) {
-    private double greatest(ToDoubleFunction<Figures> of) {
+  /** The tests of one chart. */
+  private record Group(String title, List<TestRow> tests, Function<TestRow, String> name) {
+    private boolean mixed() {
+      return tests.stream().anyMatch(TestRow::part);
+    }
+
+    private double greatestPerSec() {
       return tests.stream()
           .flatMap(test -> test.figures().stream())
-          .mapToDouble(of)
+          .mapToDouble(Figures::perSec)
           .filter(Double::isFinite)
           .max()
           .orElse(Double.NaN);
@@ -123,28 +140,94 @@ record SummaryBars(Summary summary) {
 
     /** Whether the bars show latency, because the throughput is fixed or unknown. */
     private boolean timed() {
-      return tests.stream().allMatch(TestRow::open) || Double.isNaN(greatest(Figures::perSec));
+      return tests.stream().allMatch(TestRow::open) || Double.isNaN(greatestPerSec());
     }
 
     /** Sorts by descending throughput. Fixed rates keep their order. */
     private double order() {
-      return timed() ? 0 : -greatest(Figures::perSec);
+      return timed() ? 0 : -greatestPerSec();
     }
   }
 
-  private BarTable chart(Group group, Function<TestRow, String> name) {
+  /** The phases that have bars of their own. */
+  private Stream<Figures> phases(Group group, TestRow test) {
+    return group.mixed() && !test.part() && !summary.compares()
+        ? test.figures().stream().flatMap(one -> one.phases().stream())
+        : Stream.empty();
+  }
+
+  /** The figures of every line in the charts of latency, or in those of throughput. */
+  private Stream<Figures> figures(List<Group> groups, boolean timed) {
+    return groups.stream()
+        .filter(group -> group.timed() == timed)
+        .flatMap(
+            group ->
+                group.tests().stream()
+                    .flatMap(test -> Stream.concat(phases(group, test), test.figures().stream())));
+  }
+
+  private double greatest(List<Group> groups, boolean timed) {
+    return figures(groups, timed)
+        .filter(one -> hasBar(one, timed))
+        .mapToDouble(one -> value(one, timed))
+        .max()
+        .orElse(0);
+  }
+
+  private static double value(Figures figures, boolean timed) {
+    return timed ? figures.latencyMs() : figures.perSec();
+  }
+
+  private static boolean valid(Figures figures, boolean timed) {
+    return timed ? SummaryLabels.hasLatency(figures) : figures.usable();
+  }
+
+  private static boolean hasBar(Figures figures, boolean timed) {
+    return valid(figures, timed) && Double.isFinite(value(figures, timed));
+  }
+
+  /** Why figures have no bar. */
+  private String missing(Figures figures, boolean timed) {
+    if (figures.runs() == 0) {
+      return "no data";
+    }
+    if (!valid(figures, timed)) {
+      return "invalid: " + figures.problem();
+    }
+    if (figures.perSec() == 0) {
+      return "no request completed";
+    }
+    // the maximum is never withheld, so only an imported test lacks it
+    if (!timed || Double.isNaN(figures.longestMs())) {
+      return "not reported";
+    }
+    return lacksPercentile(figures)
+        ? "no " + SummaryLabels.latency(summary) + "; slowest " + Units.time(figures.longestMs())
+        : "withheld: load generator delays";
+  }
+
+  private boolean lacksPercentile(Figures figures) {
+    return summary.latency().leastOk() > 1
+        && valid(figures, true)
+        && Double.isNaN(figures.latencyMs())
+        && Double.isFinite(figures.longestMs());
+  }
+
+  private String percentileNote() {
+    return "A test has no "
+        + SummaryLabels.latency(summary)
+        + " if it made fewer than "
+        + Units.number(summary.latency().leastOk())
+        + " requests, or if delays of the load generator distorted it.";
+  }
+
+  private BarTable chart(Group group, double greatest) {
     boolean timed = group.timed();
-    double greatest = group.greatest(timed ? Figures::latencyMs : Figures::perSec);
     List<BarTable.Entry> tests = new ArrayList<>();
     for (TestRow test : group.tests()) {
-      boolean mixed = group.tests().stream().anyMatch(TestRow::part);
-      String label = Texts.join(", ", name.apply(test), mixed ? "" : test.details());
-      if (mixed && !test.part() && !summary.compares()) {
-        test.figures().stream()
-            .flatMap(one -> one.phases().stream())
-            .map(phase -> phase(test, phase, timed, greatest))
-            .forEach(tests::add);
-      }
+      String label =
+          Texts.join(", ", group.name().apply(test), group.mixed() ? "" : test.details());
+      phases(group, test).map(phase -> phase(test, phase, timed, greatest)).forEach(tests::add);
       List<Line> lines =
           test.figures().stream().map(one -> line(test, one, timed, greatest)).toList();
       String mark = test.marks().contains(Mark.SHARED_CPUS) ? " " + Mark.SHARED_CPUS.symbol() : "";
@@ -165,27 +248,24 @@ record SummaryBars(Summary summary) {
   }
 
   private Line line(TestRow test, Figures figures, boolean timed, double greatest) {
-    double value = timed ? figures.latencyMs() : figures.perSec();
     String ms =
         timed ? SummaryLabels.latencyText(summary, test, figures) : test.latencyText(figures);
     boolean throttled = !ms.isEmpty() && figures.throttled();
     String latency =
         (ms.equals(Units.ms(figures.latencyMs())) ? Units.time(figures.latencyMs()) : ms + " ms")
             + (throttled ? " " + Mark.THROTTLED.symbol() : "");
-    boolean drawn =
-        (timed ? SummaryLabels.hasLatency(figures) : figures.usable())
-            && value <= greatest
-            && greatest > 0;
+    boolean drawn = hasBar(figures, timed);
     return new Line(
         label(figures.value()),
         drawn
             ? ValueBar.svg(
                 Math.max(0, summary.values().indexOf(figures.value())),
-                LONGEST_BAR * value / greatest)
+                greatest > 0 ? LONGEST_BAR * value(figures, timed) / greatest : 0)
             : "",
         timed
             ? latency
             : SummaryLabels.marked(test, figures, SummaryLabels.rateText(summary, test, figures)),
+        drawn ? "" : missing(figures, timed),
         change(test, figures, timed ? figures.latency() : figures.throughput()),
         timed ? rate(figures) : latency);
   }

@@ -86,6 +86,7 @@ final class TrendOverview {
         line.row().members(),
         values.length == 0 ? "" : Spark.svg(values),
         values.length == 0 ? "" : TrendHistory.text(series, level),
+        "no usable result",
         line.finding().map(FindingTable::change).orElse(Table.Cell.EMPTY),
         withLatency ? TrendCells.latencyMs(line.row()).map(Units::time).orElse("") : "");
   }
