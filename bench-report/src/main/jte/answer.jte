@@ -2,7 +2,7 @@
 @param Block.Answer answer
 <p class="badge ${answer.tone().cssClass()}"><strong>${answer.word()}</strong> ${answer.reason()}@if(!answer.command().isEmpty()) <code>${answer.command()}</code>@endif</p>
 @if(!answer.text().isEmpty())
-<p class="answer${answer.figures().isEmpty() && answer.evidence().isEmpty() ? "" : " heading"}">${answer.text()}</p>
+<p class="answer">${answer.text()}</p>
 @endif
 @for(String condition : answer.conditions())
 <p>${condition}</p>
@@ -15,10 +15,6 @@
 </div>
 @endif
 @template.blocks(blocks = answer.evidence())
-@if(!answer.remarks().isEmpty())
-<div class="headline">
 @for(String remark : answer.remarks())
 <p>${remark}</p>
 @endfor
-</div>
-@endif

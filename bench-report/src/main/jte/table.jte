@@ -1,7 +1,9 @@
 @import org.etcdbench.report.internal.doc.Table
 @import org.etcdbench.report.internal.doc.Table.Cell
+@import org.etcdbench.report.internal.write.StackedTable
 @param Table table
-<div class="scroll" role="region" tabindex="0" aria-label="${table.caption().isEmpty() ? "Table" : table.caption()}">
+!{boolean stacked = StackedTable.applies(table);}
+<div class="scroll${stacked ? " stacked" : ""}" style="${stacked ? StackedTable.variables(table) : null}" role="region" tabindex="0" aria-label="${table.caption().isEmpty() ? "Table" : table.caption()}">
 <table border="1" cellpadding="4" cellspacing="0">
 @if(!table.caption().isEmpty())
 <caption>${table.caption()}</caption>

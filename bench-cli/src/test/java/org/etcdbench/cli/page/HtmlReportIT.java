@@ -36,6 +36,10 @@ class HtmlReportIT {
   private static final String JENKINS =
       "sandbox; default-src 'none'; img-src 'self'; style-src 'self';";
 
+  private static final String QUICK = "results/reference/20261230T235017Z-quick";
+  private static final String STORED =
+      "bench-core/src/test/resources/org/etcdbench/core/result/store/";
+
   @TempDir private static Path directory;
   private static Chromium browser;
   private static String html;
@@ -273,10 +277,8 @@ class HtmlReportIT {
 
   @Test
   void anEstimateIsChartedOnTheFirstScreenPrintedOnOnePageAndCopied() throws Exception {
-    String page =
-        EtcdBench.load(Repo.root().resolve("results/reference/20261230T235017Z-quick")).as("html");
     browser.resize(1366, 768);
-    browser.open(Files.writeString(directory.resolve("quick.html"), page).toUri().toString());
+    openStored(QUICK);
     browser.evaluate(
         "document.addEventListener('copy', () => window.copied = getSelection().toString()); 0");
 
@@ -288,6 +290,43 @@ class HtmlReportIT {
     assertThat(browser.evaluate("copied").asText()).containsSubsequence("123", "147", "10,196");
     assertThat(violations("'#sheet'")).isEmpty();
     assertThat(printedPages()).isOne();
+  }
+
+  private static void openStored(String result) throws Exception {
+    String page = EtcdBench.load(Repo.root().resolve(result)).as("html");
+    browser.open(
+        Files.writeString(Files.createTempFile(directory, "page", ".html"), page)
+            .toUri()
+            .toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {QUICK, STORED + "e668f1c/capacity", STORED + "e668f1c/disturb"})
+  void theAnswerIsTheOnlyLargeText(String result) throws Exception {
+    openStored(result);
+
+    String large =
+        """
+        [...document.querySelectorAll('#sheet *')]
+          .map(each => each.className + ' ' + getComputedStyle(each).fontSize)
+          .filter(text => parseFloat(text.split(' ').pop()) > 16).join()\
+        """;
+    assertThat(browser.evaluate(large).asText()).isEqualTo("answer 22.4px");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {QUICK, STORED + "e668f1c/capacity", STORED + "e668f1c/disturb"})
+  void aPhoneShowsIntervalsAndVerdictsWithoutScrolling(String result) throws Exception {
+    browser.resize(390, 800);
+    openStored(result);
+    openAll();
+
+    String cutOff =
+        """
+        [...document.querySelectorAll(':is(#sheet, #comparison, #capacity, #steps) td')]
+          .filter(cell => cell.getBoundingClientRect().right > 390).map(cell => cell.textContent)\
+        """;
+    assertThat(browser.evaluate(cutOff)).isEmpty();
   }
 
   /** The accessibility rules that a part of the page violates. */

@@ -33,7 +33,8 @@ public final class HtmlWriter {
         resource("page.css")
             .replace("/*light*/", Palette.lightVariables())
             .replace("/*dark*/", Palette.darkVariables())
-            .replace("/*charts*/", Palette.rules());
+            .replace("/*charts*/", Palette.rules())
+            .replace("/*headings*/", StackedTable.rules());
     // an unescaped "<" could end the script element
     String data = json.replace("<", "\\u003c");
     StringOutput html = new StringOutput();
