@@ -1,5 +1,7 @@
 package org.etcdbench.core.verdict;
 
+import static org.etcdbench.core.internal.Units.PERCENT;
+
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,6 +23,7 @@ final class MemberCpuChecks {
 
   private MemberCpuChecks() {}
 
+  /** The waiting time is summed over the member's threads, so it can exceed 100%. */
   private record Waited(int run, String member, double pct) {}
 
   /** Reports CPU contention between members; empty if it was low or not measured. */
@@ -39,11 +42,11 @@ final class MemberCpuChecks {
                     Code.MEMBERS_SHARED_CPU,
                     String.format(
                         Locale.ROOT,
-                        "members competed for CPU: %s waited the longest, %.0f%% of the time in run %d (limit %.0f%%); dedicated machines would avoid this",
+                        "members competed for CPU: on average, %.2f threads of %s were waiting for one in run %d (limit %.2f); dedicated machines would avoid this",
+                        worst.pct() / PERCENT,
                         worst.member(),
-                        worst.pct(),
                         worst.run(),
-                        LIMIT_PCT)));
+                        LIMIT_PCT / PERCENT)));
   }
 
   private static Optional<Waited> waited(RunResult run, MemberMetrics member) {

@@ -32,7 +32,7 @@ import org.etcdbench.report.summary.internal.run.DiskTimes;
 final class Caveats {
   private static final String NO_CAPACITY = ", so these results do not measure capacity";
 
-  private static final String SEPARATE_MACHINES = "; for that, see docs/guides/ssh.md.";
+  private static final String SEPARATE_MACHINES = "; for that, use separate --hosts.";
 
   private static final int FEW_TESTS = 2;
 

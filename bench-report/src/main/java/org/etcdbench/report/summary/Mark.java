@@ -9,7 +9,7 @@ public enum Mark {
   THROTTLED("(q)", "Latency includes pauses imposed by the CPU quota."),
 
   /** Sizes are compared, and the members of the larger cluster queue for the same cores. */
-  SHARED_CPUS("(s)", "Members queue for the same CPUs, which favors the smaller cluster.");
+  SHARED_CPUS("(*)", "Members queue for the same CPUs, which favors the smaller cluster.");
 
   private final String symbol;
   private final String explanation;

@@ -199,7 +199,7 @@ public record StorageAnswer(
     }
     if (Results.verdictHas(result, Finding.Code.SHARED_HOST)) {
       caveats.add(
-          "Members and the load shared one machine; for your own hardware, see docs/guides/ssh.md.");
+          "Members and the load shared one machine; to measure your own machines, use --hosts.");
     }
     return caveats;
   }

@@ -47,7 +47,7 @@ class SummaryTest {
         .isEqualTo("With 3 members the cluster tolerates 1 failure; with 7 it tolerates 3.");
     assertThat(summary.caveats())
         .containsExactly(
-            "All members shared one machine with 8 CPUs, so these results do not measure capacity; for that, see docs/guides/ssh.md.");
+            "All members shared one machine with 8 CPUs, so these results do not measure capacity; for that, use separate --hosts.");
     assertThat(summary.notes()).isOne();
   }
 

@@ -50,7 +50,7 @@ record EstimateTable(List<HeadlineChange> estimates) {
   }
 
   Table table(String caption) {
-    boolean cpuTime = first(Quantity.BUSIEST_MEMBER_CPU_US).isPresent();
+    boolean cpuTime = has(Quantity.BUSIEST_MEMBER_CPU_US);
     String figures = cpuTime ? "CPU (\u00b5s)" : "members";
     List<Head> heads =
         List.of(
@@ -68,32 +68,16 @@ record EstimateTable(List<HeadlineChange> estimates) {
     return sizes().size() > 1 ? Units.count(change.scenario().members(), "member") + ":" : "";
   }
 
-  /** For each kind of figure, shows with its first row how two figures give a change. */
+  /** For each kind of figure, says how it gives the estimate. */
   List<String> calculations() {
     List<String> sentences = new ArrayList<>();
-    first(Quantity.BUSIEST_MEMBER_CPU_US)
-        .map(
-            change ->
-                "Throughput follows the busiest member's CPU per request: " + quotient(change))
-        .ifPresent(sentences::add);
-    first(Quantity.SERVING_MEMBERS)
-        .map(
-            change ->
-                "Serializable reads follow the serving members, in parentheses: "
-                    + quotient(change))
-        .ifPresent(sentences::add);
+    if (has(Quantity.BUSIEST_MEMBER_CPU_US)) {
+      sentences.add("Throughput is estimated from the busiest member's CPU time per request.");
+    }
+    if (has(Quantity.SERVING_MEMBERS)) {
+      sentences.add("Serializable reads grow with the number of serving members, in parentheses.");
+    }
     return sentences;
-  }
-
-  private static String quotient(HeadlineChange change) {
-    List<String> figures = figures(change);
-    boolean inverse = change.quantity() == Quantity.BUSIEST_MEMBER_CPU_US;
-    return figures.get(inverse ? 0 : 1)
-        + " / "
-        + figures.get(inverse ? 1 : 0)
-        + " = "
-        + Units.fixed(change.ratio(), 2)
-        + ".";
   }
 
   private static Table.Line line(HeadlineChange estimate) {
@@ -138,7 +122,7 @@ record EstimateTable(List<HeadlineChange> estimates) {
     return bytes.isEmpty() ? "" : bytes + " bytes";
   }
 
-  private Optional<HeadlineChange> first(Quantity quantity) {
-    return estimates.stream().filter(change -> change.quantity() == quantity).findFirst();
+  private boolean has(Quantity quantity) {
+    return estimates.stream().anyMatch(change -> change.quantity() == quantity);
   }
 }

@@ -120,7 +120,7 @@ public record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
     if (Results.runs(result)
         .anyMatch(run -> Results.has(run.findings(), Finding.Code.SHARED_HOST))) {
       sentences.add(
-          "Members shared a machine, which favors the smaller cluster. For your own hosts, see docs/guides/ssh.md.");
+          "Members shared a machine, which favors the smaller cluster. To measure your own machines, use --hosts.");
     }
     if (answers.stream().anyMatch(CapacityAnswer::throttled)) {
       sentences.add(Mark.THROTTLED.explanation());
