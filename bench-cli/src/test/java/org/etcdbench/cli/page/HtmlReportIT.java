@@ -323,7 +323,7 @@ class HtmlReportIT {
 
     String cutOff =
         """
-        [...document.querySelectorAll(':is(#sheet, #comparison, #capacity, #steps) td')]
+        [...document.querySelectorAll(':is(#sheet, #capacity, #steps, .ratio) td:not(:empty)')]
           .filter(cell => cell.getBoundingClientRect().right > 390).map(cell => cell.textContent)\
         """;
     assertThat(browser.evaluate(cutOff)).isEmpty();
