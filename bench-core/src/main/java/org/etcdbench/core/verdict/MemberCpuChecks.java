@@ -42,7 +42,7 @@ final class MemberCpuChecks {
                     Code.MEMBERS_SHARED_CPU,
                     String.format(
                         Locale.ROOT,
-                        "members competed for CPU: on average, %.2f threads of %s were waiting for one in run %d (limit %.2f); dedicated machines would avoid this",
+                        "members competed for CPU: on average, %.2f threads of %s were waiting for a CPU in run %d (limit %.2f); dedicated machines would avoid this",
                         worst.pct() / PERCENT,
                         worst.member(),
                         worst.run(),

@@ -1,6 +1,8 @@
 package org.etcdbench.report.compare.internal;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.ResultNames;
@@ -42,11 +45,17 @@ public final class SideNames {
 
   /** Returns a comparison of these results with their names as values; others are unchanged. */
   public static Comparison in(Comparison comparison, List<BenchResult> results) {
-    if (!(comparison.key() instanceof ComparedKey.OfResult)) {
+    List<String> names = of(results);
+    // the description of a cluster is a long name for the setting that changed it
+    boolean byCluster =
+        comparison.key().ofEnvironment().equals(Optional.of(EnvironmentKey.CLUSTER))
+            && comparison.values().size() == results.size()
+            && !names.equals(ResultNames.of(results));
+    if (!byCluster && !(comparison.key() instanceof ComparedKey.OfResult)) {
       return comparison;
     }
-    List<String> plain = ResultNames.of(results);
-    List<String> names = of(results);
+    Map<String, String> byValue = new HashMap<>();
+    ComparedRows.of(comparison).forEach(row -> byValue.put(row.value(), names.get(row.source())));
     Comparison renamed =
         ComparedRows.map(
             comparison,
@@ -58,8 +67,8 @@ public final class SideNames {
                     row.startSpreads(),
                     row.separateQuota()));
     return new Comparison(
-        comparison.key(),
-        comparison.values().stream().map(value -> names.get(plain.indexOf(value))).toList(),
+        new ComparedKey.OfResult(),
+        comparison.values().stream().map(value -> byValue.getOrDefault(value, value)).toList(),
         renamed.groups());
   }
 

@@ -262,9 +262,7 @@ record SummaryBars(Summary summary) {
                 Math.max(0, summary.values().indexOf(figures.value())),
                 greatest > 0 ? LONGEST_BAR * value(figures, timed) / greatest : 0)
             : "",
-        timed
-            ? latency
-            : SummaryLabels.marked(test, figures, SummaryLabels.rateText(summary, test, figures)),
+        timed ? latency : SummaryLabels.marked(test, figures, test.rateText(figures)),
         drawn ? "" : missing(figures, timed),
         change(test, figures, timed ? figures.latency() : figures.throughput()),
         timed ? rate(figures) : latency);

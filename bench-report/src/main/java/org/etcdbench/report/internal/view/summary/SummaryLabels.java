@@ -2,9 +2,7 @@ package org.etcdbench.report.internal.view.summary;
 
 import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
@@ -159,29 +157,17 @@ public final class SummaryLabels {
         .orElse("");
   }
 
-  /** Requests per second, with enough digits to check a printed change. */
-  static String rateText(Summary summary, TestRow test, Figures of) {
-    return comparesSizes(summary) && !test.open()
-        ? checkable(test, of, Figures::perSec, ComparedFigures::rates).orElse(test.rateText(of))
-        : test.rateText(of);
-  }
-
-  /** The latency in milliseconds, with enough digits to check a printed change. */
+  /** The latency in milliseconds. Tables of sizes also print its change for a closed load. */
   static String latencyText(Summary summary, TestRow test, Figures of) {
-    return comparesSizes(summary)
-        ? checkable(test, of, Figures::latencyMs, ComparedFigures::ms).orElse(test.latencyText(of))
+    int index = test.figures().indexOf(of);
+    boolean checkable =
+        comparesSizes(summary)
+            && index >= 0
+            && test.figures().stream().anyMatch(one -> one.latency().printedAsNumber());
+    return checkable
+        ? ComparedFigures.ms(test.figures().stream().mapToDouble(Figures::latencyMs).toArray())
+            .get(index)
         : test.latencyText(of);
-  }
-
-  /** Empty for a phase, and without two valid figures, because these have no change. */
-  private static Optional<String> checkable(
-      TestRow test,
-      Figures of,
-      ToDoubleFunction<Figures> figure,
-      Function<double[], List<String>> format) {
-    return Optional.of(test.figures().indexOf(of))
-        .filter(index -> index >= 0 && test.figures().stream().filter(Figures::usable).count() > 1)
-        .map(format.apply(test.figures().stream().mapToDouble(figure).toArray())::get);
   }
 
   static Cell latencyCell(Summary summary, TestRow test, String value) {

@@ -159,10 +159,7 @@ final class SummaryTable {
               SummaryLabels.validFigure(
                   row.test(),
                   value,
-                  one ->
-                      means
-                          ? Units.ms(one.meanMs())
-                          : SummaryLabels.rateText(summary, row.test(), one)));
+                  one -> means ? Units.ms(one.meanMs()) : row.test().rateText(one)));
       if (!any(TestRow::open)) {
         addChange(value, Head.figures("change").under(first), TestRow::telling);
       }
@@ -213,7 +210,7 @@ final class SummaryTable {
     }
     add(
         Head.figures("requests/s"),
-        row -> SummaryLabels.figure(SummaryLabels.rateText(summary, row.test(), row.figures())));
+        row -> SummaryLabels.figure(row.test().rateText(row.figures())));
     add(
         Head.figures("\u00b1").asOptional(),
         row -> Cell.of(Units.error(row.figures().perSecErrorPct())));

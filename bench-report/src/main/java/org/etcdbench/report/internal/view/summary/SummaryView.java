@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.SharedCluster;
 import org.etcdbench.core.scenario.Data;
 import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison;
@@ -86,7 +87,10 @@ public final class SummaryView {
     List<String> parts = new ArrayList<>();
     parts.add((result.imported() ? "imported " : "") + DAY.format(result.startedAt()));
     // the first screen is meant to be shared, so it omits the cluster's addresses
-    parts.add(environment.existingCluster() ? "existing cluster" : environment.cluster());
+    parts.add(
+        environment.existingCluster()
+            ? "existing cluster"
+            : environment.cluster().replace(SharedCluster.TOLD, ""));
     if (!environment.usableCpus().isEmpty()) {
       String model = environment.cpuModel().isBlank() ? "" : " (" + environment.cpuModel() + ")";
       boolean elsewhere = environment.existingCluster() || environment.hosts() != null;
