@@ -2,6 +2,7 @@ package org.etcdbench.report.internal.view.summary;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.report.chart.IntervalChart;
@@ -14,6 +15,7 @@ import org.etcdbench.report.internal.doc.Figure;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Cell;
 import org.etcdbench.report.internal.doc.Table.Head;
+import org.etcdbench.report.summary.Change;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.internal.run.Sentences;
@@ -60,7 +62,8 @@ public final class SizeChangesView {
                 sentences.explanation(),
                 answer.reason(),
                 ""),
-            table(),
+            new Block.Graphic(List::of, List.of(table())),
+            new Block.Prose(note()),
             new Block.Facts(SummaryView.warnings(changes.reference().summary()))));
   }
 
@@ -86,30 +89,42 @@ public final class SizeChangesView {
         metric().isEmpty() ? change.metric().title() : "");
   }
 
+  /** The chart's figures, for formats that have no charts. */
   private Table table() {
     List<Head> heads = new ArrayList<>(List.of(Head.text("")));
-    for (String side : List.of(subject, reference)) {
-      heads.add(Head.figures("change").under(side));
-      heads.add(Head.figures("95% interval").under(side).asOptional());
-    }
+    List<Function<ChangePair, Cell>> columns = new ArrayList<>();
+    columns.add(pair -> Cell.of(label(pair)));
+    addColumns(subject, pair -> pair.subject().change(), heads, columns);
+    addColumns(reference, pair -> pair.reference().change(), heads, columns);
     List<Table.Line> lines =
         changes.pairs().stream()
             .map(
                 pair ->
-                    new Table.Line(
-                        false,
-                        List.of(
-                            Cell.of(label(pair)),
-                            ChangeCells.of(pair.subject().change()),
-                            Cell.of(pair.subject().change().interval()),
-                            ChangeCells.of(pair.reference().change()),
-                            Cell.of(pair.reference().change().interval()))))
+                    new Table.Line(false, columns.stream().map(cell -> cell.apply(pair)).toList()))
             .toList();
-    return new Table(
-        Texts.join(", ", Texts.join(" in ", "Change", metric()), load()),
-        note(),
-        heads,
-        List.of(new Table.Body("", lines)));
+    String legend =
+        ChangeCells.legend(
+                changes.pairs().stream()
+                    .flatMap(pair -> Stream.of(pair.subject().change(), pair.reference().change())))
+            .orElse("");
+    return new Table(title(), legend, heads, List.of(new Table.Body("", lines)));
+  }
+
+  private void addColumns(
+      String name,
+      Function<ChangePair, Change> side,
+      List<Head> heads,
+      List<Function<ChangePair, Cell>> columns) {
+    heads.add(Head.figures("change").under(name));
+    columns.add(side.andThen(ChangeCells::of));
+    if (changes.pairs().stream().map(side).anyMatch(change -> !change.interval().isEmpty())) {
+      heads.add(Head.figures("95% interval").under(name).asOptional());
+      columns.add(side.andThen(change -> Cell.of(change.interval())));
+    }
+  }
+
+  private String title() {
+    return Texts.join(", ", Texts.join(" in ", "Change", metric()), load());
   }
 
   private String note() {
@@ -122,11 +137,7 @@ public final class SizeChangesView {
         "The results are from different machines, so only their changes are compared.",
         source.equals(reference)
             ? ""
-            : "\"" + reference + "\" is " + (estimated ? "estimated from " : "") + source + ".",
-        ChangeCells.legend(
-                changes.pairs().stream()
-                    .flatMap(pair -> Stream.of(pair.subject().change(), pair.reference().change())))
-            .orElse(""));
+            : "\"" + reference + "\" is " + (estimated ? "estimated from " : "") + source + ".");
   }
 
   private List<Block> chart() {
@@ -135,7 +146,7 @@ public final class SizeChangesView {
       rows.add(HeadlineChart.row(label(pair) + ": " + subject, pair.subject().change()));
       rows.add(HeadlineChart.row(label(pair) + ": " + reference, pair.reference().change()));
     }
-    String title = Texts.join(" in ", "Change", metric()) + " (95% confidence interval)";
+    String title = title() + " (95% confidence interval)";
     return List.of(
         new Block.Plots(List.of(Figure.of(new IntervalChart(title, 0, rows), "headline"))));
   }
