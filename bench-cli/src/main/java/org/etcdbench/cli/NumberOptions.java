@@ -1,6 +1,7 @@
 package org.etcdbench.cli;
 
 import java.util.function.Function;
+import org.etcdbench.core.internal.NumberRange;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -36,6 +37,9 @@ final class NumberOptions {
   private static String problem(String text, String kind) {
     if (text.matches("[+-]?\\d+")) {
       return "is out of range";
+    }
+    if (NumberRange.of(text).isPresent()) {
+      return "is a range; specify one number";
     }
     boolean decorated = text.matches("\\d.*") && !text.matches("[\\d.]+");
     return decorated ? "must be " + kind + " without commas or a unit" : "is not " + kind;

@@ -24,7 +24,7 @@ import org.etcdbench.core.scenario.internal.setting.Settings;
 import org.etcdbench.core.scenario.internal.setting.StatedValue;
 import org.etcdbench.core.scenario.internal.setting.StatedValue.Origin;
 
-/** Warns of each setting that the user gave and a run does not apply. */
+/** Warns of each setting that the user gave and a run does not apply, or may misread. */
 final class UnusedSettings {
   private final Plan plan;
   private final Set<RunKind> kinds;
@@ -96,7 +96,7 @@ final class UnusedSettings {
     return kinds;
   }
 
-  /** Returns the warnings. Each setting occurs in at most one of them. */
+  /** Returns the warnings. A setting that is not applied occurs in only one of them. */
   List<String> warnings() {
     SetMultimap<RunKind, String> ignored = LinkedHashMultimap.create();
     SetMultimap<String, StatedValue> unused = LinkedHashMultimap.create();
@@ -111,6 +111,7 @@ final class UnusedSettings {
     List<String> warnings = new ArrayList<>();
     ignored.asMap().forEach((kind, names) -> warnings.add(ignoredBy(kind, Words.list(names))));
     unused.asMap().forEach((name, values) -> warnings.add(unusedByTests(name, values)));
+    warnings.addAll(DecimalSizes.warnings(given));
     warnings.addAll(
         OverriddenDelays.warnings(plan, given.stream().map(StatedValue::name).toList()));
     return warnings;

@@ -17,6 +17,7 @@ import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.console.Version;
+import org.etcdbench.cli.internal.OptionValues;
 import org.etcdbench.cli.internal.benchmark.Arguments;
 import org.etcdbench.cli.internal.benchmark.BenchmarkHelp;
 import org.etcdbench.cli.internal.benchmark.FlagOptions;
@@ -110,6 +111,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   @Option(
       names = "--members",
       paramLabel = "N",
+      converter = OptionValues.ClusterSize.class,
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =

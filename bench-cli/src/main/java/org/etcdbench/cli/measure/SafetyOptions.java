@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.internal.OptionValues;
 import org.etcdbench.cli.options.FitnessOptions;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.run.StopRules;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -170,7 +170,7 @@ final class SafetyOptions {
     String text = hashUpTo;
     return text == null
         ? ExistingSettings.DEFAULT_HASH_UP_TO_BYTES
-        : Options.read("--hash-up-to", () -> ByteSizes.parse(text));
+        : Options.read("--hash-up-to", () -> OptionValues.bytes(text));
   }
 
   OptionalLong quotaBytes() {

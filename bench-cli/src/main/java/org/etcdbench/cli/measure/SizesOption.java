@@ -3,6 +3,7 @@ package org.etcdbench.cli.measure;
 import java.util.ArrayList;
 import java.util.List;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.internal.OptionValues;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.scenario.Scenario;
@@ -16,6 +17,7 @@ final class SizesOption {
   @Option(
       names = NAME,
       paramLabel = "N",
+      converter = OptionValues.ClusterSize.class,
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =

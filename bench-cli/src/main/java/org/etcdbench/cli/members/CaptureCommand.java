@@ -5,14 +5,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.OptionValues;
 import org.etcdbench.cli.internal.Steps;
 import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.internal.help.Usage.Exit;
@@ -26,7 +25,6 @@ import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.internal.match.ForeignPageException;
 import org.etcdbench.core.run.ObserveSettings;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +69,6 @@ public final class CaptureCommand implements Callable<Integer> {
   private static final String TIME = "--time";
   private static final Duration MIN_TIME = Duration.ofSeconds(1);
   private static final Duration MAX_TIME = Duration.ofHours(24);
-  private static final Pattern DECIMAL = Pattern.compile("(\\d{1,9})\\s?([MG])B");
-  private static final long MB = 1_000_000;
-  private static final long GB = 1000 * MB;
 
   private final Surroundings surroundings;
 
@@ -161,13 +156,8 @@ public final class CaptureCommand implements Callable<Integer> {
     return parsed;
   }
 
-  /** Also accepts MB and GB, because network traffic is usually given in decimal units. */
   private static long bytes(String text) {
-    Matcher decimal = DECIMAL.matcher(text.strip());
-    long bytes =
-        decimal.matches()
-            ? Long.parseLong(decimal.group(1)) * (decimal.group(2).equals("G") ? GB : MB)
-            : ByteSizes.parse(text);
+    long bytes = OptionValues.bytes(text);
     if (bytes < 1) {
       throw new IllegalArgumentException("must be at least 1 byte, got: " + text);
     }

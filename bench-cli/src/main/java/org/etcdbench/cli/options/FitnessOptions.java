@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.internal.OptionValues;
 import org.etcdbench.core.cluster.Allowance;
-import org.etcdbench.core.scenario.ByteSizes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -49,7 +49,7 @@ public final class FitnessOptions {
     if (text == null) {
       return OptionalLong.empty();
     }
-    long bytes = Options.read("--quota", () -> ByteSizes.parse(text));
+    long bytes = Options.read("--quota", () -> OptionValues.bytes(text));
     if (bytes < MIN_QUOTA_BYTES) {
       throw new UsageException(
           "--quota must be at least 1MiB and include a unit, such as 8GiB, got: '" + text + "'");

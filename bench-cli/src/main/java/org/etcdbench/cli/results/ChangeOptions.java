@@ -8,6 +8,7 @@ import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.cli.console.UsageException;
+import org.etcdbench.cli.internal.OptionValues;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.Options;
 import org.etcdbench.core.internal.Units;
@@ -28,6 +29,7 @@ final class ChangeOptions {
   @Option(
       names = "--members",
       paramLabel = "N",
+      converter = OptionValues.ClusterSize.class,
       split = Options.COMMA,
       splitSynopsisLabel = ",",
       description =

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.etcdbench.core.internal.NumberRange;
 import org.etcdbench.core.scenario.internal.setting.Setting;
+import org.etcdbench.core.scenario.internal.setting.Settings;
 import org.etcdbench.core.scenario.internal.setting.ValueParser;
 
 /** Reads typed values from one YAML map, recording errors as problems. */
@@ -158,22 +160,37 @@ final class Section {
     }
     return node.get() instanceof ListNode list
         ? values(key, list.items(), parser)
-        : values(key, List.of(node.get()), (name, text) -> suggestingList(parser, name, text));
+        : values(key, List.of(node.get()), suggestingList(parser, node.get().place()));
   }
 
-  /** YAML reads {@code 3,5,7} as one value. */
-  private static <T> T suggestingList(ValueParser<T> parser, String name, String text) {
-    try {
-      return parser.parse(name, text);
-    } catch (IllegalArgumentException e) {
-      if (!text.contains(",") || THOUSANDS.matcher(text).matches()) {
-        throw e;
+  private static <T> ValueParser<T> suggestingList(ValueParser<T> parser, SourceLocation place) {
+    return (name, text) -> {
+      try {
+        return parser.parse(name, text);
+      } catch (IllegalArgumentException e) {
+        List<String> items = intendedItems(name, text);
+        if (items.isEmpty()) {
+          throw e;
+        }
+        String list =
+            place.overrides() ? String.join(",", items) : "[" + String.join(", ", items) + "]";
+        throw new IllegalArgumentException(
+            e.getMessage() + "; for several values, write " + list, e);
       }
-      String items =
-          String.join(", ", Splitter.on(',').trimResults().omitEmptyStrings().split(text));
-      throw new IllegalArgumentException(
-          e.getMessage() + "; for several values, write [" + items + "]", e);
-    }
+    };
+  }
+
+  /** YAML reads both {@code 3,5,7} and {@code 3-7} as one value. Empty for other text. */
+  private static List<String> intendedItems(String key, String text) {
+    String list =
+        NumberRange.of(text)
+            .map(
+                range ->
+                    key.equals(Settings.MEMBERS.key()) ? range.asClusterSizes() : range.asEnds())
+            .orElse(THOUSANDS.matcher(text).matches() ? "" : text);
+    return list.contains(",")
+        ? Splitter.on(',').trimResults().omitEmptyStrings().splitToList(list)
+        : List.of();
   }
 
   <T> Axis<T> single(Setting<T> setting) {

@@ -103,7 +103,7 @@ class ProblemsTest {
           measurement: {requests: 0}    | 25 | requests must be 1..1000000000000, got: 0
           measurement: {requests: many} | 25 | measurement.requests must be a whole number, got: 'many'
           key-size: 0                   | 11 | key-size must be 1..32768, got: 0
-          key-size: 1KB                 | 11 | key-size must be a number of bytes like 256, 64KiB or 1MiB, got: '1KB'
+          key-size: 1XB                 | 11 | key-size must be a number of bytes like 256, 64KiB or 1MiB, got: '1XB'
           value-size: 2MiB              | 13 | value-size must be 0..1500000, got: 2097152
           key-space: 0                  | 12 | key-space must be >= 1, got: 0
           key-size: 2                   | 11 | key-space 10000 does not fit in key-size 2, which allows at most 3844 keys

@@ -77,7 +77,7 @@ class ProfileKeysPageTest {
       This page lists every key of a profile. For the built-in profiles, the operations and complete examples, see [Profiles](profiles.md). Editors can show the same descriptions from [profile.schema.json](../profile.schema.json).
 
       - A duration has the unit `ms`, `s`, `m` or `h`, such as `500ms`, `2.5s` or `1m30s`. It must equal a whole number of milliseconds.
-      - A size is a number of bytes, optionally with a unit: `4KiB`, `1MiB`, or a Kubernetes quantity such as `4Ki`.
+      - A size is a number of bytes, optionally with a unit: `4KiB`, `1MiB`, or a Kubernetes quantity such as `4Ki`. Units without an `i` are powers of 1,000, so `4KB` is 4,000 bytes.
       - Numbers may contain underscores, such as `10_000`.
       - A command-line option overrides the key of the same name.
 

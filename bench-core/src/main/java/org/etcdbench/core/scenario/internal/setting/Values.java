@@ -57,7 +57,7 @@ public final class Values {
     if (isWhole(text)) {
       return count(name, text);
     }
-    OptionalLong bytes = Quantities.unambiguousBytes(text);
+    OptionalLong bytes = Quantities.bytes(text);
     if (bytes.isEmpty()) {
       throw new IllegalArgumentException(
           name + " must be a number of bytes like 256, 64KiB or 1MiB, got: '" + text + "'");
