@@ -3,6 +3,7 @@ package org.etcdbench.cli.results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.etcdbench.core.result.internal.SavedFiles;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
 
@@ -13,12 +14,15 @@ import org.etcdbench.core.result.store.ResultStore;
  */
 record ResultLocation(Path file, Path directory) {
 
-  /** Accepts a result directory or its {@code run.json}. */
+  /** Accepts a result directory or one of its files. */
   static ResultLocation of(Path path) {
-    Path absolute = resolveLatest(path.toAbsolutePath().normalize());
-    return Files.isDirectory(absolute)
-        ? new ResultLocation(absolute.resolve(ResultStore.RUN_JSON), absolute)
-        : new ResultLocation(absolute, absolute.resolveSibling(""));
+    Path absolute = SavedFiles.runJsonFor(path.toAbsolutePath().normalize());
+    boolean isDirectory = Files.isDirectory(absolute);
+    Path directory = resolveLatest(isDirectory ? absolute : absolute.resolveSibling(""));
+    return new ResultLocation(
+        directory.resolve(
+            isDirectory ? ResultStore.RUN_JSON : String.valueOf(absolute.getFileName())),
+        directory);
   }
 
   /** Resolves the {@code latest} link, whose target changes with every run. */

@@ -50,7 +50,11 @@ record ResultsDirectory(List<ResultSummary> results, List<String> problems, List
    */
   static ResultsDirectory read(Path directory, Summaries summaries) {
     if (!Files.isDirectory(directory)) {
-      throw new UsageException(directory + ": no such directory");
+      throw new UsageException(
+          directory
+              + (Files.exists(directory)
+                  ? ": this is a file; specify the directory that contains the results"
+                  : ": no such directory"));
     }
     if (Files.exists(directory.resolve(ResultStore.RUN_JSON))) {
       throw new UsageException(

@@ -28,6 +28,7 @@ import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.SeriesEntry;
 import org.etcdbench.core.result.SeriesPoint;
+import org.etcdbench.core.result.internal.SavedFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +114,7 @@ public final class ResultStore implements Closeable {
   /**
    * Reads a result.
    *
-   * @param path a result's directory, or its {@code run.json} under any name
+   * @param path a result's directory, one of its reports, or its {@code run.json} under any name
    * @throws ResultFormatException if there is no result, or none that this version can read
    */
   public static BenchResult load(Path path) throws IOException {
@@ -146,7 +147,7 @@ public final class ResultStore implements Closeable {
 
   private static Path runJson(Path path) throws ResultFormatException {
     if (!Files.isDirectory(path)) {
-      return path;
+      return SavedFiles.runJsonFor(path);
     }
     Path file = path.resolve(RUN_JSON);
     if (Files.notExists(file)) {
@@ -157,7 +158,8 @@ public final class ResultStore implements Closeable {
           path,
           begun
               ? "no result: the run ended before its first checkpoint"
-              : "not an etcd-bench result: the directory has no " + RUN_JSON);
+              : ResultPaths.choiceIn(path)
+                  .orElse("not an etcd-bench result: the directory has no " + RUN_JSON));
     }
     return file;
   }

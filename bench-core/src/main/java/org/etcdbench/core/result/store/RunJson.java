@@ -109,6 +109,7 @@ final class RunJson {
       if (usual.isPresent()) {
         return usual.get();
       }
+      requireObject(content);
       int version = version(content);
       if (version < BenchResult.SCHEMA_VERSION) {
         try (Reader text = content.text()) {
@@ -149,6 +150,23 @@ final class RunJson {
       return Optional.of(FAST.readValue(text, BenchResult.class));
     } catch (JsonProcessingException e) {
       return Optional.empty();
+    }
+  }
+
+  /** A syntax error helps only if the file is meant to be JSON, unlike a report or a table. */
+  private static void requireObject(RunJsonSource content) throws IOException {
+    if (content.file().toString().endsWith(".json")) {
+      return;
+    }
+    try (Reader text = content.text()) {
+      int first = text.read();
+      while (Character.isWhitespace(first)) {
+        first = text.read();
+      }
+      if (first != '{') {
+        throw new ResultFormatException(
+            content.file(), "not an etcd-bench result; " + ResultPaths.WHAT_TO_NAME);
+      }
     }
   }
 
