@@ -24,6 +24,7 @@ import org.etcdbench.core.internal.Units;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -132,6 +133,7 @@ final class Cli {
       err.println(withoutPassword(String.valueOf(e.getMessage()), e, args));
       nearMiss(command, List.of(args))
           .or(() -> commandForTask(e))
+          .or(() -> listWithCommas(command, List.of(args)))
           .ifPresentOrElse(err::println, () -> UnmatchedArgumentException.printSuggestions(e, err));
     }
     err.println("Try '" + command.qualifiedName() + " --help'.");
@@ -146,6 +148,21 @@ final class Cli {
     return unknown.getUnmatched().stream()
         .findFirst()
         .flatMap(word -> CommandList.hint(word, surroundings.screen().program()));
+  }
+
+  /** A hint for {@code --members 3 5 7}, whose further numbers are taken for operands. */
+  private static Optional<String> listWithCommas(CommandSpec command, List<String> words) {
+    OptionSpec members = command.findOption("--members");
+    List<String> sizes =
+        words.stream()
+            .dropWhile(word -> !word.equals("--members"))
+            .skip(1)
+            .takeWhile(word -> word.matches("\\d,?"))
+            .map(word -> word.replace(",", ""))
+            .toList();
+    return members != null && members.isMultiValue() && sizes.size() > 1
+        ? Optional.of("List the sizes with commas: --members " + String.join(",", sizes))
+        : Optional.empty();
   }
 
   /** Gives no hint if a word may be a password, because a hint repeats the command line. */
@@ -196,7 +213,8 @@ final class Cli {
         return ExitCode.INTERRUPTED;
       }
       if (refused) {
-        err.println(e.getMessage());
+        err.println(
+            new TypedOptions(command.getParseResult()).nameIn(String.valueOf(e.getMessage())));
         DiagnoseHint.of(command, surroundings.screen().program()).ifPresent(err::println);
         nearMiss(command.getCommandSpec(), result.originalArgs()).ifPresent(err::println);
         return ExitCode.USAGE;
