@@ -199,8 +199,10 @@ abstract class GuardContract {
     start(1);
     long before = raw.revision();
 
-    requireStop(
-        slowedDuring("operation: range, target: all, key-space: 100_000"), "prefill was stopped");
+    EntryPoint.Outcome outcome = slowedDuring("operation: range, target: all, key-space: 100_000");
+
+    requireStop(outcome, "prefill was stopped");
+    assertThat(outcome.text()).containsPattern("--stop-if\\s+'p99>\\w+'");
 
     assertThat(raw.revision() - before).as("transactions of 100 keys").isLessThan(500);
   }

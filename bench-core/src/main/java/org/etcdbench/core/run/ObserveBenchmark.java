@@ -191,7 +191,8 @@ public final class ObserveBenchmark {
       slowdowns.add(new SeenChange(atSeconds, "requests were slow at the end", null, null));
       return;
     }
-    listener.paused(why);
+    // the result has the same advice, but only after the whole observation
+    listener.paused(slowdowns.isEmpty() ? why + GuardMonitor.limitAdvice(cause.probe) : why);
     slowdowns.add(new SeenChange(atSeconds, "slow requests paused the load", null, null));
     boolean resumed = false;
     // a guard ends at its first violation, so it would miss the slowest part of the pause

@@ -28,6 +28,11 @@ public final class StopLimits {
         .orElse(MAX_LIMIT);
   }
 
+  /** A clause to append to the reason for a stop, which suggests a limit above the slowest read. */
+  public static String advice(double slowestNs) {
+    return "; if other clients tolerate that, use --stop-if '" + rule(above(slowestNs)) + "'";
+  }
+
   /** The value of {@code --stop-if} for a limit. */
   public static String rule(Duration limit) {
     return "p99>" + Durations.format(limit);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.etcdbench.core.capacity.Recovery;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
@@ -85,12 +86,19 @@ public final class RecoveryProbe {
   }
 
   private <T> T with(Measurement<T> measurement) throws ClusterException, InterruptedException {
-    try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
-        ActiveLoad lane =
-            ActiveLoad.unmeasured(
-                scenario, drivers.apply(scenario), prefill, plan.iterationLimit(), monitor)) {
+    try (GuardMonitor monitor = startGuards();
+        ActiveLoad lane = open(monitor)) {
       return measurement.measure(lane);
     }
+  }
+
+  private GuardMonitor startGuards() throws InterruptedException {
+    return RunGuards.all(cluster, plan.stopRules(), time).start();
+  }
+
+  private ActiveLoad open(GuardMonitor monitor) throws ClusterException, InterruptedException {
+    return ActiveLoad.unmeasured(
+        scenario, drivers.apply(scenario), prefill, plan.iterationLimit(), monitor);
   }
 
   /**
@@ -161,7 +169,7 @@ public final class RecoveryProbe {
     Workload workload = new Workload(puts, cluster.keyPrefix() + REFERENCE_KEYS);
     ActiveLoad.Spec spec =
         new ActiveLoad.Spec(puts, workload, 0, LoadWatch.NONE, plan.iterationLimit(), 0);
-    try (GuardMonitor monitor = RunGuards.all(cluster, plan.stopRules(), time).start();
+    try (GuardMonitor monitor = startGuards();
         ActiveLoad lane =
             ActiveLoad.connected(spec, drivers.apply(puts), cluster.endpoints(), monitor)) {
       return fullSpeedPerSec(lane, length);
@@ -176,14 +184,15 @@ public final class RecoveryProbe {
 
   /** Measures the median response time of the idle cluster. */
   public Duration usual() throws ClusterException, InterruptedException {
-    return with(
-        lane -> {
-          List<Duration> medians = new ArrayList<>();
-          for (int i = 0; i < Recovery.STEADY.toSeconds(); i++) {
-            medians.add(median(lane));
-          }
-          return Median.upper(medians);
-        });
+    try (GuardMonitor monitor = startGuards();
+        ActiveLoad lane = open(monitor)) {
+      List<Duration> medians = new ArrayList<>();
+      for (int i = 0; i < Recovery.STEADY.toSeconds(); i++) {
+        medians.add(
+            median(lane, why -> "stopped before the first trial: " + why + monitor.limitAdvice()));
+      }
+      return Median.upper(medians);
+    }
   }
 
   /** Waits for latency to return to normal. Returns the time taken, or empty on timeout. */
@@ -194,7 +203,7 @@ public final class RecoveryProbe {
         lane -> {
           boolean recovered = false;
           while (!recovered && time.nanoTime() - beganNs < Recovery.LIMIT.toNanos()) {
-            recovered = recovery.after(median(lane));
+            recovered = recovery.after(median(lane, why -> "stopped between trials: " + why));
           }
           // exclude the seconds that only confirmed the recovery
           Duration took = Duration.ofNanos(time.nanoTime() - beganNs).minus(Recovery.STEADY);
@@ -204,13 +213,14 @@ public final class RecoveryProbe {
         });
   }
 
-  private Duration median(ActiveLoad lane) throws ClusterException, InterruptedException {
+  private Duration median(ActiveLoad lane, UnaryOperator<String> describeStop)
+      throws ClusterException, InterruptedException {
     LoopResult result = lane.runAtInitialRate(SECOND, ++second);
     Optional<StopReason> stopped =
         result.stopped().filter(why -> why.kind() == StopReason.Kind.CLUSTER);
     // a managed cluster that lost a member counts as not recovered, and the next search continues
     if (stopped.isPresent() && !cluster.managed()) {
-      throw new ClusterException("stopped between trials: " + stopped.get().message());
+      throw new ClusterException(describeStop.apply(stopped.get().message()));
     }
     Latency ok = result.recording().ok();
     // a second without a success counts as a timeout

@@ -20,6 +20,7 @@ import org.etcdbench.core.observe.probe.LatencyProbe;
 import org.etcdbench.core.quota.WriteRoom;
 import org.etcdbench.core.result.Latency;
 import org.etcdbench.core.result.MemberLatency;
+import org.etcdbench.core.result.internal.StopLimits;
 import org.etcdbench.core.run.StopRules;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.Scenario;
@@ -112,6 +113,19 @@ public final class GuardMonitor implements AutoCloseable {
                 found.kind() == Trouble.Kind.QUOTA_NEAR
                     ? new Trouble(found.kind(), found.sentence() + guards.quotaAdvice())
                     : found);
+  }
+
+  /** A clause that suggests a higher limit; empty unless slow reads stopped the load. */
+  public String limitAdvice() {
+    return probe == null
+            || trouble().filter(found -> found.kind() == Trouble.Kind.PROBE_LATENCY).isEmpty()
+        ? ""
+        : limitAdvice(probe);
+  }
+
+  /** A clause that suggests a limit above the slowest read of a probe. */
+  public static String limitAdvice(LatencyProbe probe) {
+    return StopLimits.advice((double) probe.latency(sentNs -> true).map(Latency::maxNs).orElse(0L));
   }
 
   /** The latency of the probes sent at these clock readings, as a sentence; empty if none was. */

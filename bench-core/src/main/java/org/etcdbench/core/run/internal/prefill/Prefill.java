@@ -137,7 +137,7 @@ public final class Prefill {
         progress.report((from + count) * set.pairBytes(), set.bytes());
         Optional<Trouble> trouble = monitor.check();
         if (trouble.isPresent()) {
-          throw new PrefillStoppedException(trouble.get());
+          throw new PrefillStoppedException(trouble.get(), monitor.limitAdvice());
         }
       }
     }

@@ -110,9 +110,7 @@ public final class PreLoadProbe {
             + ", which exceeds stop-if "
             + limit
             + slowDisks(members).map("; "::concat).orElse("")
-            + "; if other clients tolerate that, use --stop-if '"
-            + StopLimits.rule(StopLimits.above((double) reads.maxNs()))
-            + "'");
+            + StopLimits.advice((double) reads.maxNs()));
   }
 
   /** A clause that names the members with slow disks; empty if there are none, or too few syncs. */
