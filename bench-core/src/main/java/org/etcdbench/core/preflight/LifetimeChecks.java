@@ -1,7 +1,5 @@
 package org.etcdbench.core.preflight;
 
-import static org.etcdbench.core.internal.Units.NS_PER_S;
-
 import java.util.Optional;
 import org.etcdbench.core.diagnosis.internal.LatencyMetric;
 import org.etcdbench.core.internal.Units;
@@ -9,6 +7,7 @@ import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.preflight.internal.MemberFiles;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.MetricReading.Quantile;
+import org.etcdbench.core.result.internal.DiskP99;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
@@ -84,18 +83,8 @@ final class LifetimeChecks {
 
   private static String text(Quantile p99) {
     return p99.lowerLimitOnly()
-        ? "p99 above " + text(p99.atLeast())
-        : "p99 about "
-            + text(p99.value())
-            + " (between "
-            + text(p99.atLeast())
-            + " and "
-            + text(p99.atMost())
-            + ")";
-  }
-
-  private static String text(double sec) {
-    return Units.shortTime(Math.round(sec * NS_PER_S));
+        ? DiskP99.above(p99.atLeast())
+        : DiskP99.about(p99.value(), p99.atLeast(), p99.atMost());
   }
 
   /** Formats the uptime as a suffix such as {@code " 3 h ago"}; empty if unknown. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.etcdbench.core.result.internal.DiskP99;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
@@ -167,11 +168,29 @@ class PreflightReportTest {
     assertThat(summary.toString().replaceAll("\\s+", " "))
         .contains(
             "8 WARN",
-            "wal-fsync (cp-4, cp-5, cp-6, cp-7): for example on cp-4, p99 about 34.00 ms",
-            "backend-commit (the same members): for example on cp-4, p99 about 64.00 ms")
-        .containsOnlyOnce("cp-7");
+            "wal-fsync (cp-4, cp-5, cp-6, cp-7): worst on cp-7, p99 about 37.00 ms",
+            "backend-commit (the same members): worst on cp-7, p99 about 67.00 ms")
+        .containsOnlyOnce("cp-4");
     assertThat(text(report, OperatorFormat.TABLE).lines().filter(line -> line.startsWith("WARN")))
         .hasSize(8);
+  }
+
+  @Test
+  void theWorstDiskIsChosenByItsFigureAndNotByItsText() throws IOException {
+    List<String> found =
+        List.of(
+            DiskP99.about(0.090, 0.064, 0.128),
+            DiskP99.above(8.192),
+            DiskP99.about(0.120, 0.064, 0.128));
+    List<Check> checks = new ArrayList<>();
+    found.forEach(
+        p99 ->
+            checks.add(new Check(Topic.WAL_FSYNC, "m" + checks.size(), Verdict.WARN, p99, "", "")));
+    StringBuilder summary = new StringBuilder();
+
+    new PreflightReport(checks).writeSummary(summary);
+
+    assertThat(summary.toString()).contains("on m1,", "8192.00").doesNotContain("90.00", "120.00");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.etcdbench.report.internal.view.diagnosis;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.internal.DiskP99;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.report.common.internal.StoredTexts;
@@ -133,10 +135,11 @@ public record PreflightView(List<Check> checks) {
   }
 
   private static Block.Note note(List<Check> group, String subjects, boolean full) {
-    Check check = group.get(0);
+    Check check =
+        Collections.max(
+            group, Comparator.comparingDouble(one -> DiskP99.ms(one.found()).orElse(0)));
     boolean same = group.stream().allMatch(one -> one.found().equals(check.found()));
-    String which =
-        (check.verdict() == Verdict.WARN ? "for example on " : "on ") + check.subject() + ", ";
+    String which = (check.verdict() == Verdict.WARN ? "worst on " : "on ") + check.subject() + ", ";
     String text = (same ? "" : which) + StoredTexts.clause(check.found()) + ".";
     if (full || check.verdict() != Verdict.UNKNOWN) {
       text += " Expected: " + check.limit() + (full ? " (" + check.source() + ")." : ".");
