@@ -14,12 +14,14 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
 import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.scenario.ApiServers;
 import org.etcdbench.core.scenario.Call;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.summary.CapacityAnswer.Standing;
+import org.etcdbench.report.summary.internal.sizing.CapacityValues;
 
 /** Builds the sentences of a capacity answer. */
 record CapacitySentences(CapacityAnswer answer) {
@@ -34,10 +36,15 @@ record CapacitySentences(CapacityAnswer answer) {
   /** The time at which simulated API servers first compact and list. */
   private static final double FIRST_COMPACTION_SECONDS = 150;
 
+  private static final double P99_ALLOWED_LATE_PCT = 1;
+
   String headline() {
     CapacityResult first = answer.searches().get(0);
     if (first.asked().isPresent()) {
       return asked(first.asked().get());
+    }
+    if (isUndecidedEstimate()) {
+      return nodes().orElse("") + range(answer.estimate().orElseThrow());
     }
     return nodes().orElse("")
         + capacity()
@@ -93,16 +100,37 @@ record CapacitySentences(CapacityAnswer answer) {
     return new BigDecimal(nodes).round(new MathContext(2, RoundingMode.DOWN)).longValue();
   }
 
+  private boolean isUndecidedEstimate() {
+    return answer.standing() == Standing.UNDECIDED && answer.estimate().isPresent();
+  }
+
+  /** Omits the estimate itself, which would claim more than the trials show. */
+  private String range(CapacityEstimate estimate) {
+    return Units.count(answer.members(), "member")
+        + (answer.holds().isPresent() ? " can" : " may")
+        + " sustain between "
+        + Units.number(estimate.lowPerSec())
+        + " and "
+        + rateWithinTargets(estimate.highPerSec())
+        + (isFitted() ? " (90% interval)" : "")
+        + answer
+            .planningPerSec()
+            .map(perSec -> ", so plan for up to " + Units.number(perSec) + "/s.")
+            .orElse(", but no tested rate was shown to pass.");
+  }
+
+  private boolean isFitted() {
+    return answer.searches().get(0).estimate() != null;
+  }
+
   private String capacity() {
     String subject = Units.count(answer.members(), "member");
     Optional<CapacityEstimate> estimate = answer.estimate();
     if (estimate.isPresent()) {
       return subject
           + " can sustain about "
-          + rate(estimate.get().perSec())
-          + " with "
-          + targets()
-          + (answer.searches().get(0).estimate() == null ? " (range: " : " (90% interval: ")
+          + rateWithinTargets(estimate.get().perSec())
+          + (isFitted() ? " (90% interval: " : " (range: ")
           + Units.number(estimate.get().lowPerSec())
           + " to "
           + Units.number(estimate.get().highPerSec())
@@ -110,7 +138,7 @@ record CapacitySentences(CapacityAnswer answer) {
     }
     return answer
         .holds()
-        .map(perSec -> subject + " sustained at least " + rate(perSec) + " with " + targets() + ".")
+        .map(perSec -> subject + " sustained at least " + rateWithinTargets(perSec) + ".")
         .or(
             () ->
                 answer
@@ -122,6 +150,7 @@ record CapacitySentences(CapacityAnswer answer) {
                                 + targets()
                                 + " even at "
                                 + rate(perSec)
+                                + values().map(" with "::concat).orElse("")
                                 + "."))
         .orElse(
             "No tested rate was shown to meet "
@@ -130,6 +159,7 @@ record CapacitySentences(CapacityAnswer answer) {
                 + subject
                 + " ("
                 + answer.test()
+                + values().map(", "::concat).orElse("")
                 + ").");
   }
 
@@ -137,9 +167,17 @@ record CapacitySentences(CapacityAnswer answer) {
     return Units.number(perSec) + " " + RowWords.perSecond(answer.test());
   }
 
+  private String rateWithinTargets(double perSec) {
+    return rate(perSec) + " with " + values().map(size -> size + " and ").orElse("") + targets();
+  }
+
+  private Optional<String> values() {
+    return CapacityValues.of(answer.searches().get(0).scenario(), answer.test());
+  }
+
   private String asked(double perSec) {
     String subject = Units.count(answer.members(), "member");
-    String what = rate(perSec) + " with " + targets() + ".";
+    String what = rateWithinTargets(perSec) + ".";
     return switch (answer.askedVerdict()) {
       case HOLDS -> subject + " sustained " + what;
       case FAILS -> subject + " did not sustain " + what;
@@ -149,7 +187,7 @@ record CapacitySentences(CapacityAnswer answer) {
   }
 
   String targets() {
-    boolean several = answer.searches().get(0).scenario().operations().size() > 1;
+    boolean several = hasSeveralOperations();
     return answer.searches().get(0).targets().stream()
         .map(
             slo ->
@@ -182,6 +220,7 @@ record CapacitySentences(CapacityAnswer answer) {
       return remarks;
     }
     last.longestHeld().ifPresent(perSec -> remarks.add(held(last, perSec)));
+    passedAboveTarget().ifPresent(remarks::add);
     List<CapacityEstimate> estimates = answer.estimates();
     if (estimates.size() > 1) {
       remarks.add(
@@ -217,10 +256,39 @@ record CapacitySentences(CapacityAnswer answer) {
     if (search.end() == CapacityResult.End.HIGHEST_ALLOWED) {
       return Optional.of("The search reached its maximum rate without finding the limit.");
     }
-    return answer.standing() == Standing.UNDECIDED && answer.estimate().isPresent()
+    return isUndecidedEstimate()
         ? Optional.of(
-            "The interval is too wide to rely on. Search for longer, or relax the target if low rates miss it too.")
+            "For a narrower range, search for longer, or relax the target if low rates miss it too.")
         : Optional.empty();
+  }
+
+  /** Explains the passing trial whose p99 is highest, if that is above its target. */
+  private Optional<String> passedAboveTarget() {
+    return answer.searches().stream()
+        .flatMap(search -> search.trials().stream())
+        .filter(trial -> trial.verdict() == TrialVerdict.HOLDS && trial.exclusion().isEmpty())
+        .filter(trial -> trial.latePct() <= P99_ALLOWED_LATE_PCT && exceedsP99Target(trial))
+        .max(Comparator.comparingDouble(trial -> trial.p99().orElseThrow()))
+        .map(
+            trial ->
+                "A trial at "
+                    + Units.number(trial.perSec())
+                    + "/s passed despite a p99 of "
+                    + Units.time(trial.p99().orElseThrow())
+                    + ", because the share of late requests decides: "
+                    + Units.percent(trial.latePct(), 2)
+                    + " were counted as late, and 1% may be.");
+  }
+
+  private boolean exceedsP99Target(CapacityTrial trial) {
+    return answer.targetsHeld().stream()
+        .filter(slo -> slo.figure() == Slo.Figure.P99)
+        .filter(slo -> slo.only().equals(trial.only()) || !hasSeveralOperations())
+        .anyMatch(slo -> trial.p99().filter(ms -> ms > slo.limit()).isPresent());
+  }
+
+  private boolean hasSeveralOperations() {
+    return answer.searches().get(0).scenario().operations().size() > 1;
   }
 
   /** A target that most requests miss even at the lowest rate has no bottleneck to report. */

@@ -9,7 +9,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.CapacityEstimate;
 import org.etcdbench.core.result.CapacityResult;
+import org.etcdbench.core.result.CapacityTrial;
+import org.etcdbench.core.result.TrialReason;
+import org.etcdbench.core.result.TrialVerdict;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
 import org.etcdbench.report.internal.write.TerminalWriter;
@@ -18,6 +22,8 @@ import org.etcdbench.report.summary.CapacityAnswer.Standing;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.CapacitySamples;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CapacityTextTest {
   @Test
@@ -29,7 +35,7 @@ class CapacityTextTest {
 
     assertThat(out.toString().replaceAll("\\s+", " "))
         .containsSubsequence(
-            "PRELIMINARY 3 members can sustain about 5,300 writes/s to the leader with p99 < 20 ms (90% interval: 4,750 to 5,900). Plan for up to 3,800/s.",
+            "PRELIMINARY 3 members can sustain about 5,300 writes/s to the leader with 256 B values and p99 < 20 ms (90% interval: 4,750 to 5,900). Plan for up to 3,800/s.",
             "4,700/s passed for 40 s with a p99 of 15.8 ms, which is too short",
             "Steal time varied from 0% to 12%",
             "40 s passed",
@@ -143,6 +149,62 @@ class CapacityTextTest {
   void doesNotCallAnOpenQuestionAnAnswer() {
     assertThat(standing(search(3, 1500, 5100, 600))).isEqualTo(Standing.UNDECIDED);
     assertThat(standing(search(3, 4200, 4600, 40))).isEqualTo(Standing.PRELIMINARY);
+  }
+
+  @Test
+  void anUndecidedSearchStatesItsRangeAndPlanningRateInOneSentence() {
+    CapacityAnswer answer = CapacityAnswer.of(result(search(3, 780, 2400, 40))).get(0);
+
+    assertThat(answer.sentence())
+        .containsSubsequence("780", "2,400", "256 B", "20 ms", "620/s.")
+        .doesNotContain(". ", "1,370");
+  }
+
+  @Test
+  void anEstimateWithoutAPassingRateHasNoPlanningRate() {
+    CapacityResult none = CapacitySamples.noneHolds(3, 900);
+    CapacityResult fitted =
+        new CapacityResult(
+            none.scenario(),
+            1,
+            none.targets(),
+            null,
+            null,
+            900.0,
+            false,
+            none.end(),
+            "",
+            none.trials(),
+            new CapacityEstimate(500, 400, 700));
+
+    assertThat(CapacityAnswer.of(result(fitted)).get(0).sentence())
+        .containsSubsequence("400", "700")
+        .doesNotContain("plan", "500");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"p99<100ms, true", "p99<200ms, false", "p90<100ms, false"})
+  void aTrialThatPassedAboveItsP99TargetIsExplained(String target, boolean explained) {
+    CapacityResult plain = search(3, 4200, 4600, 40);
+    CapacityTrial passed =
+        new CapacityTrial(
+            4200, 1, TrialReason.FIRST, TrialVerdict.HOLDS, false, 10, 0.8, 1, 6.0, 127.0, null);
+    CapacityResult search =
+        new CapacityResult(
+            plain.scenario(),
+            1,
+            List.of(Slo.parse(target)),
+            null,
+            4200.0,
+            4600.0,
+            false,
+            plain.end(),
+            "",
+            List.of(passed));
+
+    assertThat(CapacityAnswer.of(result(search)).get(0).remarks())
+        .filteredOn(remark -> remark.contains("127 ms") && remark.contains("0.80%"))
+        .hasSize(explained ? 1 : 0);
   }
 
   private static Standing standing(CapacityResult search) {

@@ -252,7 +252,7 @@ public final class CapacityView {
       case RESULT ->
           estimated ? "The estimate is precise, and a rate near it passed for minutes." : "";
       case PRELIMINARY -> "The estimate has a wide interval, or rests on short trials.";
-      case UNDECIDED -> "The trials were too inconsistent for a useful interval.";
+      case UNDECIDED -> "The trials were too few or too inconsistent to narrow the answer down.";
       case NONE -> "A target was missed at every rate tested.";
       case GENERATOR ->
           "The load generator reached its limit, so the cluster's capacity is at least this rate.";

@@ -8,7 +8,7 @@ import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.ResultCommand;
 
 /**
- * The command that can decide a check of one rate.
+ * The command that can decide a check of one rate, or narrow the range of a quick search.
  *
  * @param purpose a sentence that introduces the command
  */
@@ -18,7 +18,6 @@ public record DecidingCheck(String purpose, ResultCommand command) {
     List<CapacityAnswer> undecided =
         answers.stream()
             .filter(one -> one.standing() == CapacityAnswer.Standing.UNDECIDED)
-            .filter(one -> one.searches().get(0).asked().isPresent())
             .toList();
     if (undecided.isEmpty()
         || !ResultCommand.isRecorded(result)
@@ -31,9 +30,15 @@ public record DecidingCheck(String purpose, ResultCommand command) {
             ? ResultCommand.of(result)
             : ResultCommand.of(result)
                 .withSizes(undecided.stream().map(CapacityAnswer::members).distinct().toList());
+    boolean checksRate = undecided.get(0).searches().get(0).asked().isPresent();
     if (command.has("--quick")) {
       return Optional.of(
-          new DecidingCheck("To decide, use longer trials:", command.without("--quick")));
+          new DecidingCheck(
+              checksRate ? "To decide, use longer trials:" : "To search for longer:",
+              command.without("--quick")));
+    }
+    if (!checksRate) {
+      return Optional.empty();
     }
     ResultCommand search = command.without("--at-least", "--thorough");
     if (existing && !command.has("--max-rate")) {

@@ -15,6 +15,7 @@ import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.summary.CapacityAnswer;
 import org.etcdbench.report.summary.Mark;
+import org.etcdbench.report.summary.internal.sizing.CapacityValues;
 import org.etcdbench.report.summary.internal.sizing.LinkCeiling;
 
 /**
@@ -102,10 +103,19 @@ public record SizeChoice(BenchResult result, List<CapacityAnswer> answers) {
 
   private String question() {
     String targets = Texts.common(answers.stream().map(CapacityAnswer::targetsText));
+    String values =
+        Texts.common(
+            answers.stream()
+                .map(
+                    one ->
+                        CapacityValues.of(one.searches().get(0).scenario(), one.test())
+                            .orElse("")));
+    String conditions = Texts.join(" and ", values, targets);
     return Units.number(perSec())
         + " "
         + (tests().size() == 1 ? RowWords.perSecond(tests().get(0)) : "requests/s in every test")
-        + (targets.isEmpty() ? " within its targets" : " with " + targets);
+        + (conditions.isEmpty() ? "" : " with " + conditions)
+        + (targets.isEmpty() ? " within its targets" : "");
   }
 
   private static String members(List<Integer> sizes) {
