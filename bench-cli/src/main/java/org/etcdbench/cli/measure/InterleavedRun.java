@@ -23,6 +23,7 @@ import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.core.run.Plan;
@@ -39,8 +40,11 @@ import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.view.run.ComparisonView;
 import org.etcdbench.report.internal.view.summary.InterleavedView;
 import org.etcdbench.report.internal.view.summary.SideBySideView;
+import org.etcdbench.report.stats.LogEstimate;
+import org.etcdbench.report.stats.internal.RankLimit;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.internal.status.ReliableResult;
 
 /**
  * Runs a profile on interleaved variants, saves a result for each, and reports regressions against
@@ -89,14 +93,15 @@ final class InterleavedRun {
     if (script.isPresent()) {
       return new DisturbRun(session, json, full).runOrPrint(runner, script.get(), names, dryRun);
     }
+    if (!isTuning(variants)) {
+      tooFewRuns(runner.preview().plans(), compared.get(0), variants.get(0))
+          .ifPresent(text -> session.say("WARNING: " + text));
+    }
     if (dryRun) {
       for (int i = 0; i < names.size(); i++) {
         out.println("# " + names.get(i));
         Plan plan = runner.preview().plans().get(i);
-        boolean sideBySide =
-            plan.machine().pairing() == Pairing.SIDE_BY_SIDE
-                && compared.get(i).site() instanceof Site.Local;
-        DryRun.printVariant(plan, sideBySide, out);
+        DryRun.printVariant(plan, sideBySide(plan, compared.get(i).site()), out);
       }
       return ExitCode.OK;
     }
@@ -104,6 +109,39 @@ final class InterleavedRun {
     List<RunOutcome> outcomes =
         session.run(runner, CommandListener.of(session, session.progress(runner, names)));
     return finish(variants, outcomes);
+  }
+
+  /** A worse value is a finding of a tuning run, not a regression. */
+  private static boolean isTuning(List<Variant> variants) {
+    return !variants.get(0).settings().isEmpty();
+  }
+
+  /** A warning if the gate will lack the runs for a decision; otherwise empty. */
+  private static Optional<String> tooFewRuns(
+      List<Plan> plans, Experiment.Compare.Variant base, Variant given) {
+    Plan first = plans.get(0);
+    int fewest = plans.stream().mapToInt(Plan::runs).min().orElseThrow();
+    // runs that are compared in pairs need no rank test
+    boolean paired = sideBySide(first, base.site()) && fewest >= LogEstimate.MIN_RUNS;
+    // all tests share their runs, unless some are replaced
+    if (paired
+        || plans.stream()
+            .skip(1)
+            .noneMatch(other -> RankLimit.tooFewRuns(first.runs(), other.runs(), 1))) {
+      return Optional.empty();
+    }
+    String problem = "too few runs to detect a regression: ";
+    String runs = Units.count(fewest, "run") + " per side";
+    if (first.source().runGoal().isPresent()) {
+      return Optional.of(problem + "the time limit allows about " + runs + "; raise --max-time");
+    }
+    boolean overridden = given.overrides().stream().anyMatch(one -> one.startsWith("runs="));
+    return Optional.of(
+        problem
+            + runs
+            + "; use "
+            + (overridden ? "-p runs=" : "--runs ")
+            + ReliableResult.MIN_RUNS);
   }
 
   private int finish(List<Variant> variants, List<RunOutcome> outcomes) {
@@ -124,8 +162,7 @@ final class InterleavedRun {
         directories.add(outcome.directory().map(Path::toString).orElse(""));
       }
     }
-    // A worse value is a finding of a tuning run, not a regression.
-    boolean tuning = !variants.get(0).settings().isEmpty();
+    boolean tuning = isTuning(variants);
     List<Gate> gates = code == ExitCode.OK && !tuning ? gates(results) : List.of();
     List<String> lacking =
         gates.stream()
@@ -201,6 +238,10 @@ final class InterleavedRun {
               new InterleavedView(Summary.of(comparison, pair), decision, allUsable), pair);
     }
     out.println();
+  }
+
+  private static boolean sideBySide(Plan plan, Site site) {
+    return plan.machine().pairing() == Pairing.SIDE_BY_SIDE && site instanceof Site.Local;
   }
 
   private static boolean sideBySide(BenchResult result) {

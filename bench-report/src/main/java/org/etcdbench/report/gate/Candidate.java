@@ -2,11 +2,11 @@ package org.etcdbench.report.gate;
 
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.commons.math3.util.CombinatoricsUtils;
 import org.etcdbench.report.compare.Difference;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.RatioEstimate;
 import org.etcdbench.report.stats.RunScores;
+import org.etcdbench.report.stats.internal.RankLimit;
 
 /**
  * One metric of one test, compared with the baseline but not yet judged.
@@ -93,8 +93,7 @@ public record Candidate(
 
   /** The smallest p-value that these run counts allow, reached when the sides do not overlap. */
   double minPValue() {
-    return Math.min(
-        1, 2 / CombinatoricsUtils.binomialCoefficientDouble(baseRuns() + runs(), runs()));
+    return RankLimit.minPValue(baseRuns(), runs());
   }
 
   private boolean inverted() {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.stats.RunsNeeded;
 import org.etcdbench.report.stats.StepDown;
+import org.etcdbench.report.stats.internal.RankLimit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +51,7 @@ public final class Family {
 
   /** The minimum detectable change; null if there are too few runs or their variance is unknown. */
   private @Nullable Double visible(Candidate candidate) {
-    boolean none = candidate.minPValue() * groups() > GateRules.ALPHA;
-    return none || Double.isNaN(candidate.cv())
+    return hasTooFewRuns(candidate) || Double.isNaN(candidate.cv())
         ? null
         : RunsNeeded.visibleChange(
             candidate.cv(),
@@ -81,8 +81,12 @@ public final class Family {
   public Optional<String> hopeless() {
     return candidates.stream()
         .max(Comparator.comparingDouble(Candidate::minPValue))
-        .filter(worst -> worst.minPValue() * groups() > GateRules.ALPHA)
+        .filter(this::hasTooFewRuns)
         .map(this::hopeless);
+  }
+
+  private boolean hasTooFewRuns(Candidate candidate) {
+    return RankLimit.tooFewRuns(candidate.baseRuns(), candidate.runs(), groups());
   }
 
   /** The number of groups of metrics that share runs, which bounds the p-value correction. */

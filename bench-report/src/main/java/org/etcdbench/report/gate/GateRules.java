@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.stats.internal.RankLimit;
 
 /**
  * The metrics and limits that the gate checks.
@@ -25,7 +26,7 @@ public record GateRules(List<Metric> metrics, Tolerances tolerances, double maxE
       List.of(Metrics.LATENCY_MEAN, Metrics.LATENCY_P50, Metrics.LATENCY_P90);
 
   /** The family-wise significance level for interleaved runs. */
-  static final double ALPHA = 0.05;
+  static final double ALPHA = RankLimit.ALPHA;
 
   /** The two-sided, family-wise significance level for comparisons with earlier results. */
   static final double ALPHA_OF_RESULTS = 0.02;
