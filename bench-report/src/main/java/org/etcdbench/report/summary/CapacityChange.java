@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.CapacityEstimate;
+import org.etcdbench.report.common.internal.Texts;
+import org.etcdbench.report.summary.internal.sizing.CapacityValues;
 
 /**
  * The difference between two capacities of the same test.
@@ -73,7 +76,7 @@ public record CapacityChange(
 
   public String sentence() {
     if (base.capacityPerSec().isEmpty() || other.capacityPerSec().isEmpty()) {
-      return test
+      return subject()
           + ": "
           + to
           + " and "
@@ -86,7 +89,7 @@ public record CapacityChange(
       return String.format(
           Locale.ROOT,
           "%s: no measurable difference between %s and %s (%s/s and %s/s).",
-          test,
+          subject(),
           to,
           from,
           Units.number(after),
@@ -95,7 +98,7 @@ public record CapacityChange(
     return String.format(
         Locale.ROOT,
         "%s: %s can sustain %s %s/s, %s%.0f%% %s than %s (%s/s).",
-        test,
+        subject(),
         to,
         other.estimate().isPresent() ? "about" : "at least",
         Units.number(after),
@@ -104,6 +107,16 @@ public record CapacityChange(
         after < before ? "less" : "more",
         from,
         Units.number(before));
+  }
+
+  /** The test, with the value size if both sides have the same. */
+  private String subject() {
+    String values =
+        Texts.common(
+            Stream.of(base, other)
+                .map(
+                    side -> CapacityValues.of(side.searches().get(0).scenario(), test).orElse("")));
+    return Texts.join(" with ", test, values);
   }
 
   /**

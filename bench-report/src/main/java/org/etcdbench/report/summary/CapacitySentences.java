@@ -277,7 +277,7 @@ record CapacitySentences(CapacityAnswer answer) {
                     + Units.time(trial.p99().orElseThrow())
                     + ", because the share of late requests decides: "
                     + Units.percent(trial.latePct(), 2)
-                    + " were counted as late, and 1% may be.");
+                    + " were counted as late, and the target allows 1%.");
   }
 
   private boolean exceedsP99Target(CapacityTrial trial) {

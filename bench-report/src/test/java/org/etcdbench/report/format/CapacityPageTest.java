@@ -47,7 +47,7 @@ class CapacityPageTest {
     assertThat(page)
         .contains(
             "<strong>PRELIMINARY</strong>",
-            "Writes to the leader: 7 members can sustain about 2,200/s, 50% less than 3 members (4,400/s).");
+            "Writes to the leader with 256 B values: 7 members can sustain about 2,200/s, 50% less than 3 members (4,400/s).");
   }
 
   @Test

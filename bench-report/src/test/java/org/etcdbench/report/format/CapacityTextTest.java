@@ -217,7 +217,7 @@ class CapacityTextTest {
             CapacityChange.bySize(result(search(3, 4000, 4200, 600), search(7, 2000, 2100, 600))))
         .extracting(CapacityChange::sentence)
         .containsExactly(
-            "writes to the leader: 7 members can sustain about 2,050/s, 50% less than 3 members (4,100/s).");
+            "writes to the leader with 256 B values: 7 members can sustain about 2,050/s, 50% less than 3 members (4,100/s).");
     assertThat(
             CapacityChange.bySize(result(search(3, 4000, 4200, 600), search(7, 4100, 4300, 600))))
         .extracting(CapacityChange::sentence)
