@@ -2,12 +2,12 @@ package org.etcdbench.core.preflight;
 
 import java.util.Optional;
 import org.etcdbench.core.diagnosis.internal.LatencyMetric;
+import org.etcdbench.core.internal.DiskP99;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.preflight.internal.MemberFiles;
 import org.etcdbench.core.result.MetricReading.Histogram;
 import org.etcdbench.core.result.MetricReading.Quantile;
-import org.etcdbench.core.result.internal.DiskP99;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;

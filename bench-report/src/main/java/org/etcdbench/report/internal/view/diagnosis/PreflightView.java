@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.result.internal.DiskP99;
+import org.etcdbench.core.internal.DiskP99;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.report.common.internal.StoredTexts;

@@ -1,9 +1,8 @@
-package org.etcdbench.core.result.internal;
+package org.etcdbench.core.internal;
 
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.etcdbench.core.internal.Units;
 
 /**
  * Writes a disk's p99 into a preflight check and reads it back, because a check holds only text.
