@@ -27,6 +27,7 @@ class ConstructorRulesTest {
   /** Allowed convenience constructors, as record name and parameter count. */
   private static final Set<String> SHORTHANDS =
       Set.of(
+          "Check/6",
           "Database/1",
           "Difference/5",
           "Fact/2",

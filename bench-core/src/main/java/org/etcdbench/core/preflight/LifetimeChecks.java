@@ -1,8 +1,9 @@
 package org.etcdbench.core.preflight;
 
+import static org.etcdbench.core.internal.Units.NS_PER_S;
+
 import java.util.Optional;
 import org.etcdbench.core.diagnosis.internal.LatencyMetric;
-import org.etcdbench.core.internal.DiskP99;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.LifetimeReader.Lifetime;
 import org.etcdbench.core.preflight.internal.MemberFiles;
@@ -11,6 +12,7 @@ import org.etcdbench.core.result.MetricReading.Quantile;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a member's metrics since startup. Slow values only warn, because their cause may have
@@ -58,8 +60,18 @@ final class LifetimeChecks {
     }
 
     Check check(String member, Verdict verdict, String found) {
+      return check(member, verdict, found, null);
+    }
+
+    private Check check(String member, Verdict verdict, String found, @Nullable Double p99Ms) {
       return new Check(
-          topic, member, verdict, found, "p99 < " + limitMs + " ms", "etcd FAQ: '" + warning + "'");
+          topic,
+          member,
+          verdict,
+          found,
+          "p99 < " + limitMs + " ms",
+          "etcd FAQ: '" + warning + "'",
+          p99Ms);
     }
 
     Check check(String member, Lifetime lifetime) {
@@ -77,14 +89,25 @@ final class LifetimeChecks {
       return check(
           member,
           p99.orElseThrow().value() < limitSec ? Verdict.PASS : Verdict.WARN,
-          text(p99.orElseThrow()) + " over " + of);
+          text(p99.orElseThrow()) + " over " + of,
+          1e3 * p99.orElseThrow().value());
     }
   }
 
   private static String text(Quantile p99) {
     return p99.lowerLimitOnly()
-        ? DiskP99.above(p99.atLeast())
-        : DiskP99.about(p99.value(), p99.atLeast(), p99.atMost());
+        ? "p99 above " + text(p99.atLeast())
+        : "p99 about "
+            + text(p99.value())
+            + " (between "
+            + text(p99.atLeast())
+            + " and "
+            + text(p99.atMost())
+            + ")";
+  }
+
+  private static String text(double sec) {
+    return Units.shortTime(Math.round(sec * NS_PER_S));
   }
 
   /** Formats the uptime as a suffix such as {@code " 3 h ago"}; empty if unknown. */

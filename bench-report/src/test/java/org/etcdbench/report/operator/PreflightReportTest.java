@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.etcdbench.core.internal.DiskP99;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Topic;
 import org.etcdbench.core.result.member.Check.Verdict;
@@ -146,19 +145,19 @@ class PreflightReportTest {
         .contains("m1, m2, m3");
   }
 
-  private static Check slow(Topic topic, int member, String p99) {
+  private static Check slow(Topic topic, int member, double p99Ms) {
     String found =
-        "p99 about %s over %d syncs since the member started %s ago"
-            .formatted(p99, 1000 + member, member == 7 ? "90 s" : "3 min");
-    return new Check(topic, "cp-" + member, Verdict.WARN, found, "p99 < 10 ms", "FAQ");
+        "p99 about %d.00 ms over %d syncs since the member started %s ago"
+            .formatted(Math.round(p99Ms), 1000 + member, member == 7 ? "90 s" : "3 min");
+    return new Check(topic, "cp-" + member, Verdict.WARN, found, "p99 < 10 ms", "FAQ", p99Ms);
   }
 
   @Test
   void theSummaryHasOneWarningOfEachKindForSlowDisks() throws IOException {
     List<Check> checks = new ArrayList<>(List.of(PASSED));
     for (int i = 4; i <= 7; i++) {
-      checks.add(slow(Topic.WAL_FSYNC, i, "3" + i + ".00 ms"));
-      checks.add(slow(Topic.BACKEND_COMMIT, i, "6" + i + ".00 ms"));
+      checks.add(slow(Topic.WAL_FSYNC, i, i == 5 ? 120 : 30 + i));
+      checks.add(slow(Topic.BACKEND_COMMIT, i, 60 + i));
     }
     PreflightReport report = new PreflightReport(checks);
     StringBuilder summary = new StringBuilder();
@@ -168,29 +167,11 @@ class PreflightReportTest {
     assertThat(summary.toString().replaceAll("\\s+", " "))
         .contains(
             "8 WARN",
-            "wal-fsync (cp-4, cp-5, cp-6, cp-7): worst on cp-7, p99 about 37.00 ms",
+            "wal-fsync (cp-4, cp-5, cp-6, cp-7): worst on cp-5, p99 about 120.00 ms",
             "backend-commit (the same members): worst on cp-7, p99 about 67.00 ms")
         .containsOnlyOnce("cp-4");
     assertThat(text(report, OperatorFormat.TABLE).lines().filter(line -> line.startsWith("WARN")))
         .hasSize(8);
-  }
-
-  @Test
-  void theWorstDiskIsChosenByItsFigureAndNotByItsText() throws IOException {
-    List<String> found =
-        List.of(
-            DiskP99.about(0.090, 0.064, 0.128),
-            DiskP99.above(8.192),
-            DiskP99.about(0.120, 0.064, 0.128));
-    List<Check> checks = new ArrayList<>();
-    found.forEach(
-        p99 ->
-            checks.add(new Check(Topic.WAL_FSYNC, "m" + checks.size(), Verdict.WARN, p99, "", "")));
-    StringBuilder summary = new StringBuilder();
-
-    new PreflightReport(checks).writeSummary(summary);
-
-    assertThat(summary.toString()).contains("on m1,", "8192.00").doesNotContain("90.00", "120.00");
   }
 
   @Test

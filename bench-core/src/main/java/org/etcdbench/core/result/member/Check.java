@@ -1,6 +1,7 @@
 package org.etcdbench.core.result.member;
 
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a preflight check.
@@ -9,9 +10,16 @@ import java.util.Objects;
  * @param found a description of the observed values
  * @param limit the threshold that was applied
  * @param source the origin of the threshold
+ * @param p99Ms the p99 of a member's disk, by which members are ranked; null for other checks
  */
 public record Check(
-    Topic topic, String subject, Verdict verdict, String found, String limit, String source) {
+    Topic topic,
+    String subject,
+    Verdict verdict,
+    String found,
+    String limit,
+    String source,
+    @Nullable Double p99Ms) {
 
   public Check {
     Objects.requireNonNull(topic, "topic is null");
@@ -20,6 +28,12 @@ public record Check(
     Objects.requireNonNull(found, "found is null");
     Objects.requireNonNull(limit, "limit is null");
     Objects.requireNonNull(source, "source is null");
+  }
+
+  /** Creates a check that is not about a member's disk. */
+  public Check(
+      Topic topic, String subject, Verdict verdict, String found, String limit, String source) {
+    this(topic, subject, verdict, found, limit, source, null);
   }
 
   /** The outcome of a check. */

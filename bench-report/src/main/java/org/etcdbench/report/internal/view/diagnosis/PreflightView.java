@@ -7,10 +7,10 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.DiskP99;
 import org.etcdbench.core.result.member.Check;
 import org.etcdbench.core.result.member.Check.Verdict;
 import org.etcdbench.report.common.internal.StoredTexts;
@@ -137,7 +137,7 @@ public record PreflightView(List<Check> checks) {
   private static Block.Note note(List<Check> group, String subjects, boolean full) {
     Check check =
         Collections.max(
-            group, Comparator.comparingDouble(one -> DiskP99.ms(one.found()).orElse(0)));
+            group, Comparator.comparingDouble(one -> Objects.requireNonNullElse(one.p99Ms(), 0.0)));
     boolean same = group.stream().allMatch(one -> one.found().equals(check.found()));
     String which = (check.verdict() == Verdict.WARN ? "worst on " : "on ") + check.subject() + ", ";
     String text = (same ? "" : which) + StoredTexts.clause(check.found()) + ".";
