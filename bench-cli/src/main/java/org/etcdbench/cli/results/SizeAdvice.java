@@ -3,7 +3,6 @@ package org.etcdbench.cli.results;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.cli.options.ResultFolder;
@@ -24,9 +23,6 @@ import org.etcdbench.report.summary.Summary;
 
 /** Suggests the commands that show whether the cluster size explains an imported change. */
 final class SizeAdvice {
-  /** The delays of {@code slow-members}, for the members of the smaller size and the added ones. */
-  private static final String SYNC_DELAY = "sync-delay=2ms,m%d-m%d=28ms";
-
   private final ScenarioResult writes;
   private final List<Integer> sizes;
 
@@ -111,10 +107,11 @@ final class SizeAdvice {
                         key -> writes.key(key).isEmpty() || writes.key(key).equals(key.of(test))));
   }
 
+  /** The delays of {@code slow-members}, moved to the added members. */
   private String syncDelay() {
     return sizes.equals(List.of(3, 7))
         ? ""
-        : " -p " + String.format(Locale.ROOT, SYNC_DELAY, sizes.get(0) + 1, sizes.get(1));
+        : " -p sync-delay=2ms,m" + (sizes.get(0) + 1) + "-m" + sizes.get(1) + "=28ms";
   }
 
   private static List<Scenario> tests(String profile) {

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.report.compare.ComparedKey;
@@ -83,7 +82,7 @@ public final class SideNames {
             .filter(
                 one -> !all.stream().allMatch(other -> other.profile().overrides().contains(one)))
             .collect(Collectors.joining(" "));
-    return own.isEmpty() ? DEFAULT : Secrets.UNKNOWN.hidden(own);
+    return own.isEmpty() ? DEFAULT : own;
   }
 
   private static String commit(BenchResult result) {

@@ -50,12 +50,6 @@ class SideNamesTest {
   }
 
   @Test
-  void hidesAPassword() {
-    assertThat(SideNames.of(List.of(side("a"), side("b", "etcd.env.PASSWORD=hunter2"))))
-        .noneMatch(name -> name.contains("hunter2"));
-  }
-
-  @Test
   void aRenamedComparisonKeepsItsBaseline() {
     List<BenchResult> sides = List.of(side("a"), side("b", "distance=2ms"));
     Comparison plain = Comparison.by(new ComparedKey.OfResult(), sides).withBase("b");

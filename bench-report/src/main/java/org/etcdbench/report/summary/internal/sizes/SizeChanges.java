@@ -80,7 +80,7 @@ public record SizeChanges(Side subject, Side reference, List<ChangePair> pairs, 
 
   /** Two imported results may well be from the same machines, such as before and after tuning. */
   private static boolean haveDifferentMachines(BenchResult one, BenchResult other) {
-    return one.imported() || other.imported()
+    return (one.imported() || other.imported())
         ? one.imported() != other.imported()
         : !machines(one.environment()).equals(machines(other.environment()));
   }
