@@ -16,9 +16,7 @@ final class ChangeText {
 
   /** Whether the interval leaves the direction open, and is too wide for its bound to matter. */
   static boolean boundsNothing(Change change) {
-    return change.kind() == Change.Kind.UNCLEAR
-        && !change.unconfirmed()
-        && change.high() > MAX_USEFUL_SPAN * change.low();
+    return omitsMetric(change) && change.high() > MAX_USEFUL_SPAN * change.low();
   }
 
   /**
@@ -43,6 +41,11 @@ final class ChangeText {
       case PRELIMINARY, UNKNOWN ->
           what + " " + change.format().change() + " (one run; " + ChangeFormat.MEANING + ")";
     };
+  }
+
+  /** Whether {@link #of} omits the metric, because the change may go either way. */
+  static boolean omitsMetric(Change change) {
+    return change.kind() == Change.Kind.UNCLEAR && !change.unconfirmed();
   }
 
   /** Such as {@code at most 7% worse}, for a change whose interval includes a loss. */

@@ -143,7 +143,12 @@ record LargestChanges(
     return new Headline.Line(
         cost ? "Members" : "Largest change",
         comparison.values().size() > 2 ? change.other().value() : "",
-        Texts.join(" ", ChangeText.of(change.change(), change.metric(), what), test, marks),
+        Texts.join(
+            " ",
+            cost && ChangeText.omitsMetric(change.change()) ? what : "",
+            ChangeText.of(change.change(), change.metric(), what),
+            test,
+            marks),
         change.change(),
         change.basis());
   }

@@ -38,7 +38,7 @@ final class OtherClients {
 
   private Headline.Line line(ProbeReads one, Change change) {
     // an undecided change names no metric, and the other lines may be about throughput
-    String metric = change.kind() == Change.Kind.UNCLEAR && !change.unconfirmed() ? "latency " : "";
+    String metric = ChangeText.omitsMetric(change) ? "latency " : "";
     return new Headline.Line(
         "Probe reads",
         comparison.values().size() > 2 ? one.row().value() : "",
