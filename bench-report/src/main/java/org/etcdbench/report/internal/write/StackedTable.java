@@ -14,7 +14,7 @@ import org.etcdbench.report.internal.doc.Table;
 final class StackedTable {
   private static final int MAX_COLUMNS = 24;
 
-  /** What fits a screen of 390 pixels in the widest of the usual fonts. */
+  /** The characters that fit a screen of 390 pixels in the widest of the usual fonts. */
   private static final int PHONE_CHARS = 44;
 
   private static final int PADDING_CHARS = 2;

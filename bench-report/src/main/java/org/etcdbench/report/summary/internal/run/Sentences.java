@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 
 /** The sentences of an answer. The role of each decides whether and where it is shown. */
 public final class Sentences {
-  /** What a sentence is for, in the order in which a reader meets it. */
+  /** The purposes of sentences, in the order in which they are shown. */
   public enum Role {
     /** Something that a reader must know before the answer, such as that it is a simulation. */
     PREMISE,
-    /** What was asked. */
+    /** The answer to the user's question. */
     ANSWER,
     /** The main reason for the answer. It is not shown without one. */
     CAUSE,
-    /** What else the decision depends on, such as fault tolerance. Not shown without an answer. */
+    /** Another effect, such as on fault tolerance. It is not shown without an answer. */
     CONSEQUENCE,
     /** When the answer holds. */
     CONDITION,
@@ -24,7 +24,7 @@ public final class Sentences {
     REMARK,
     /** Details of the cause. */
     EXPLANATION,
-    /** What to do or check. */
+    /** A suggested action or check. */
     NEXT_STEP
   }
 

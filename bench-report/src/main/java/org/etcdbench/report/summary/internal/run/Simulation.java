@@ -12,7 +12,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.MemberDelays;
 import org.etcdbench.report.compare.internal.SideNames;
 
-/** Says which delays were simulated, so that nobody takes their cost for that of etcd. */
+/** Says which delays were simulated, so that their cost is not attributed to etcd. */
 public final class Simulation {
   private final String settings;
   private final int members;
