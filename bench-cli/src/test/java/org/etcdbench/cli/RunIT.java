@@ -110,7 +110,7 @@ class RunIT {
 
     assertThat(run.code()).as(run.err()).isIn(ExitCode.INCONCLUSIVE, ExitCode.INVALID);
     assertThat(run.out())
-        .containsPattern(" a +b\\s")
+        .containsPattern(" #1 +#2\\s")
         .contains(" --work-dir " + work + " -p members=1 --against etcd.args=--snapshot-count=5000")
         .contains("b: like a, with etcd.args=--snapshot-count=5000");
   }

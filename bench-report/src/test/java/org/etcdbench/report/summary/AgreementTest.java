@@ -22,6 +22,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.tier.QuickSystemTest;
+import org.etcdbench.report.common.internal.ChangeFormat;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.format.KeptResultJson;
@@ -213,7 +214,9 @@ class AgreementTest {
               " ",
               Units.change(change.ratio()),
               change.interval(),
-              change.unconfirmed() ? "maybe" : WORDS.get(json.get("decision").asText()));
+              change.unconfirmed()
+                  ? ChangeFormat.MEANING
+                  : WORDS.get(json.get("decision").asText()));
       return "([(\\d.,)]+ ){2}" + Pattern.quote(row.replace("  ", " "));
     }
     boolean throughput = json.get("metric").asText().equals("qps");
