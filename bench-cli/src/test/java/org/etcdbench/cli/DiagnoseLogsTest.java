@@ -5,9 +5,16 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Collections2;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.etcdbench.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +76,7 @@ class DiagnoseLogsTest {
           incidents/kubectl-failed.txt      | warning  | failed-requests   | request timed out
           incidents/join-failed.txt         | warning  | failed-requests   | check-etcd
           incidents/voter-becomes-learner.txt | warning | membership       | 2b3c4d5e6f708192
+          incidents/pasted-excerpts.log     | warning  | slow-disk         | 8.4 s
           recorded/3.6.14/killed.log        | warning  | killed            | 22:52:09
           recorded/3.7.1/killed.log         | warning  | killed            | 22:41:21
           recorded/3.7.1/quota-disarmed.log | critical | quota             | alarm list
@@ -85,6 +93,62 @@ class DiagnoseLogsTest {
     if (name.endsWith(".log")) {
       assertThat(logs(path(name)).path("likelyCause").asText()).isEqualTo(code);
     }
+  }
+
+  /** The code and severity of each problem, except for the note that a log is mixed. */
+  private static List<String> problems(String... files) throws IOException {
+    List<String> problems = new ArrayList<>();
+    for (JsonNode one : DiagnoseCommandTest.json(files).path("problems")) {
+      problems.add(one.path("code").asText() + " " + one.path("severity").asText());
+    }
+    problems.remove("mixed-logs note");
+    return problems;
+  }
+
+  @Test
+  void pastedExcerptsAreJudgedLikeSeparateFilesInAnyOrder() throws IOException {
+    List<String> excerpts = List.of(text("incidents/pasted-excerpts.log").split("(?m)^(?=# )"));
+    List<String> files = new ArrayList<>();
+    for (String excerpt : excerpts) {
+      files.add(Files.writeString(directory.resolve(files.size() + ".log"), excerpt).toString());
+    }
+    List<String> separate = problems(files.toArray(String[]::new));
+
+    assertThat(separate).containsExactly("slow-disk warning", "elections note");
+    for (List<String> order : Collections2.permutations(excerpts)) {
+      assertThat(problems(file(String.join("", order)))).isEqualTo(separate);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3.3/none.rolling-restart",
+        "3.4/none.withdrawn-voter",
+        "3.5/none.rolling-restart",
+        "3.5/none.replaced-member",
+        "3.5/membership.unstarted-voter",
+        "3.7/none.failover"
+      })
+  void realLogsThatAreJoinedOrMergedWithoutNamesKeepTheirProblems(String name) throws IOException {
+    String named = "faults/" + name + ".log";
+    Map<String, String> logs = new TreeMap<>();
+    text(named)
+        .lines()
+        .map(line -> line.split(": ", 2))
+        .forEach(parts -> logs.merge(parts[0], parts[1] + "\n", String::concat));
+    List<String> separate = problems(path(named));
+
+    for (List<String> order : Collections2.permutations(logs.values())) {
+      assertThat(problems(file(String.join("", order)))).isEqualTo(separate);
+    }
+    assertThat(problems(file(byTime(String.join("", logs.values()))))).isEqualTo(separate);
+  }
+
+  private static String byTime(String log) {
+    return log.lines()
+        .sorted(Comparator.comparing(line -> line.replaceFirst("^\\D*", "").replace('/', '-')))
+        .collect(Collectors.joining("\n"));
   }
 
   @ParameterizedTest

@@ -2,9 +2,11 @@ package org.etcdbench.core.observe.logs;
 
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.etcdbench.core.fault.internal.MembershipChange;
@@ -44,10 +46,14 @@ final class AdditionLines {
   private final Map<String, Newcomer> waiting = new LinkedHashMap<>();
   private String configuration = "";
   private @Nullable Place lastAdded;
+  private String lastAddedId = "";
   private boolean awaitsPromotion;
 
-  /** Whether the member is starting, and so repeats the changes of the past. */
-  private boolean replaying;
+  /**
+   * The IDs of the members that are starting, and so repeat the changes of the past. The ID is
+   * empty until a line of the start names it.
+   */
+  private final Set<String> starting = new HashSet<>();
 
   AdditionLines(String member, AdditionTally tally) {
     this.member = member;
@@ -60,7 +66,9 @@ final class AdditionLines {
     if (refusal.isPresent()) {
       tally.refused(member, refusal.get(), entry, place);
       // only this refusal is an entry of the WAL; the others show that the member serves clients
-      replaying &= entry.foreign() || refusal.get() == RefusedChange.LEARNER_LIMIT;
+      if (!entry.foreign() && refusal.get() != RefusedChange.LEARNER_LIMIT) {
+        serves(entry);
+      }
     } else if (entry.foreign()) {
       ForeignLines.change(entry.message()).ifPresent(change -> tally.changed(change, place));
       if (ForeignLines.isReady(entry)) {
@@ -88,23 +96,27 @@ final class AdditionLines {
   private void follow(LogEntry entry, Place place) {
     String message = entry.message();
     if (LogMessage.DATA_LOADED.begins(message) || LogMessage.READY.begins(message)) {
-      replaying = !LogMessage.READY.begins(message);
+      if (LogMessage.READY.begins(message)) {
+        serves(entry);
+      } else {
+        starts(entry);
+      }
       lastAdded = null;
       tally.joined(member, place);
     } else if (LogMessage.SERVER_STARTS.begins(message) || LogMessage.RAFT_STARTS.begins(message)) {
-      replaying = true;
+      starts(entry);
     } else if (LogMessage.MEMBER_ADDED.begins(message) && !message.endsWith("from store")) {
       added(entry, place);
     } else if (LogMessage.MEMBER_PROMOTED.begins(message)) {
       if (!awaitsPromotion) {
         // the excerpt lacks the addition of this learner
-        changed(MembershipChange.ADDED, place);
+        changed(MembershipChange.ADDED, entry, place);
       }
       awaitsPromotion = false;
-      changed(MembershipChange.PROMOTED, place);
+      changed(MembershipChange.PROMOTED, entry, place);
     } else if (LogMessage.MEMBER_REMOVED.begins(message)) {
-      changed(MembershipChange.REMOVED, place);
-      tally.removed(member, FaultLines.peer(entry));
+      changed(MembershipChange.REMOVED, entry, place);
+      tally.removed(member, WriterIds.in(entry), FaultLines.peer(entry));
       settled(entry);
     } else if (PeerOutages.ends(entry) || PeerOutages.begins(entry)) {
       // only a peer that was active becomes inactive
@@ -114,8 +126,26 @@ final class AdditionLines {
     }
   }
 
-  private void changed(MembershipChange change, Place place) {
-    if (replaying) {
+  private void starts(LogEntry entry) {
+    if (starting.size() == LogAnalyzer.MAX_MEMBERS) {
+      starting.clear();
+    }
+    starting.remove("");
+    starting.add(WriterIds.in(entry));
+  }
+
+  private void serves(LogEntry entry) {
+    String writer = WriterIds.in(entry);
+    starting.removeIf(id -> WriterIds.mayBeSame(id, writer));
+  }
+
+  private boolean isReplayed(LogEntry entry) {
+    String writer = WriterIds.in(entry);
+    return starting.stream().anyMatch(id -> WriterIds.mayBeSame(id, writer));
+  }
+
+  private void changed(MembershipChange change, LogEntry entry, Place place) {
+    if (isReplayed(entry)) {
       tally.replayed(member, change, place);
     } else {
       tally.changed(change, place);
@@ -132,17 +162,20 @@ final class AdditionLines {
     Matcher text = ADDED_IN_TEXT.matcher(entry.message());
     boolean inText = text.lookingAt();
     String id = inText ? text.group(1) : entry.text("added-peer-id");
-    boolean ofItself = !id.isEmpty() && id.equals(MemberLife.idIn(entry));
+    boolean ofItself = !id.isEmpty() && id.equals(WriterIds.in(entry));
+    // in a log of several members, each logs the same addition
+    boolean ofAnother = id.isEmpty() || !id.equals(lastAddedId);
+    lastAddedId = id;
     // an excerpt may lack the first lines of a start, which adds all members at once
-    if (ofItself || (lastAdded != null && lastAdded.isWithin(AT_ONCE, place))) {
+    if (ofItself || (ofAnother && lastAdded != null && lastAdded.isWithin(AT_ONCE, place))) {
       waiting.values().removeIf(one -> one.added.isWithin(AT_ONCE, place));
       lastAdded = place;
       return;
     }
     lastAdded = place;
     awaitsPromotion = true;
-    changed(MembershipChange.ADDED, place);
-    if (!replaying && ID.matcher(id).matches() && waiting.size() < MAX_WAITING) {
+    changed(MembershipChange.ADDED, entry, place);
+    if (!isReplayed(entry) && ID.matcher(id).matches() && waiting.size() < MAX_WAITING) {
       Matcher url = URL.matcher(inText ? text.group(2) : entry.text("added-peer-peer-urls"));
       waiting.putIfAbsent(
           id, new Newcomer(entry, place, url.find() ? url.group() : "", role(id, entry)));

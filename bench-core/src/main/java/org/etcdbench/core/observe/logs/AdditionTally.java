@@ -48,6 +48,9 @@ final class AdditionTally {
 
   private record Refusal(String loggedBy, RefusedChange kind, LogEntry entry, Place place) {}
 
+  /** The log with a removal, and whether the line names a writer other than the removed member. */
+  private record Witness(String log, boolean otherId) {}
+
   private final Deque<Refusal> refusals = new ArrayDeque<>();
   private final List<Unstarted> unstarted = new ArrayList<>();
   private final Map<MembershipChange, Place> lastChanges = new EnumMap<>(MembershipChange.class);
@@ -56,7 +59,7 @@ final class AdditionTally {
   private final Set<String> settled = new HashSet<>();
 
   /** The members that logged the removal of each ID. */
-  private final SetMultimap<String, String> removals = HashMultimap.create();
+  private final SetMultimap<String, Witness> removals = HashMultimap.create();
 
   /** Whether any member's log has the level at which a success is logged. */
   private boolean hasInfo;
@@ -108,16 +111,16 @@ final class AdditionTally {
     }
   }
 
-  void removed(String member, String id) {
+  void removed(String member, String writerId, String id) {
     if (removals.size() < MAX_IDS) {
-      removals.put(id, member);
+      removals.put(id, new Witness(member, !writerId.isEmpty() && !writerId.equals(id)));
     }
   }
 
   /** Whether another member logged the removal of this ID, or of any if the ID is empty. */
   boolean wasRemoved(String member, String id) {
     return (id.isEmpty() ? removals.values() : removals.get(id))
-        .stream().anyMatch(other -> !other.equals(member));
+        .stream().anyMatch(one -> one.otherId() || !one.log().equals(member));
   }
 
   void unstarted(Unstarted member) {

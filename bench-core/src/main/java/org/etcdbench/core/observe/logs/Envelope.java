@@ -28,7 +28,10 @@ record Envelope(
     boolean partial) {
   private static final Pattern POD =
       Pattern.compile("\\[pod/([^/\\]\\s]{1,253})/[^\\]\\s]{1,253}\\] ");
-  private static final Pattern COMPOSE = Pattern.compile("([\\w.-]{2,100}) {1,100}\\| ");
+
+  /** Docker Compose names the container, and goreman the time and the process. */
+  private static final Pattern COMPOSE =
+      Pattern.compile("(?:\\d\\d:\\d\\d:\\d\\d {1,100})?([\\w.-]{2,100}) {1,100}\\| ");
 
   private static final String ENTRY =
       "(?=\\{\"|\\d{4}-\\d\\d-\\d\\d |raft\\d{4}/|" + CrashLines.GO_CRASH + ")";

@@ -59,7 +59,8 @@ final class LeaderLines {
   private long campaignNs;
   private int campaigns;
 
-  LeaderLines(Receiver receiver) {
+  LeaderLines(Receiver receiver, @Nullable Long startedNs) {
+    this.startedNs = startedNs;
     this.receiver = receiver;
   }
 
@@ -153,6 +154,11 @@ final class LeaderLines {
 
   private static boolean within(@Nullable Long sinceNs, long atNs, long ns) {
     return sinceNs != null && Math.abs(atNs - sinceNs) <= ns;
+  }
+
+  /** Whether the member was last seen with a leader, or starting. */
+  boolean hasLeaderOrStarts() {
+    return lostNs == null && (term != null || startedNs != null);
   }
 
   /** Closes any leaderless period when the member's log or process ends. */

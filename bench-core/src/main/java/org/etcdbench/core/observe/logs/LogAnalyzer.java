@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.HealthyCluster;
@@ -90,11 +91,13 @@ public final class LogAnalyzer {
    */
   public void read(String source, InputStream in) throws IOException, LogException {
     open.forEach(MemberTally::nextInput);
-    TimeOrder ordered = new TimeOrder(source, (member, entry) -> takeNamed(source, member, entry));
+    LogParts parts = new LogParts(source, (name, entry) -> false, new Parts(source));
+    TimeOrder ordered = new TimeOrder(source, parts);
     NeighborYears dated = new NeighborYears(ordered);
     LogSource read = new LogReader(source, latest, dated).read(in);
     dated.flush();
     ordered.flush();
+    parts.release();
     sources.add(read);
   }
 
@@ -110,7 +113,7 @@ public final class LogAnalyzer {
         source,
         latest,
         expected,
-        new LogParts(source, repeats, new Parts(source)),
+        new LogParts(source, repeats::repeats, new Parts(source)),
         sources::add,
         line -> takeClient(line.entry()));
   }
@@ -137,6 +140,11 @@ public final class LogAnalyzer {
         own.put(member, tally);
       }
       take(source, tally, entry);
+    }
+
+    @Override
+    public void interrupted(int member, LogEntry entry) {
+      Objects.requireNonNull(own.get(member)).mixedWith(entry);
     }
 
     @Override

@@ -4,10 +4,10 @@ import com.google.common.base.Suppliers;
 import com.google.common.hash.BloomFilter;
 import com.google.common.hash.Funnels;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +26,9 @@ final class LogParts implements LogReader.Receiver {
     /** Takes an entry of the member with this number, which counts from 1 in each input. */
     void unnamed(int member, LogEntry entry) throws LogException;
 
+    /** Takes the entry of another member that interrupts those of the member with this number. */
+    void interrupted(int member, LogEntry entry);
+
     void end();
   }
 
@@ -38,8 +41,11 @@ final class LogParts implements LogReader.Receiver {
         Suppliers.memoize(() -> BloomFilter.create(Funnels.longFunnel(), MAX_ENTRIES, 1e-3));
     private int entries;
 
-    /** Adds an entry, and returns whether it was there before. */
-    boolean repeats(long hash) {
+    /** Adds an entry with the name in its line, if any, and returns whether it was there before. */
+    boolean repeats(String name, LogEntry entry) {
+      Stamp stamp = entry.stamp();
+      long time = stamp == null ? 0 : stamp.at().toEpochMilli() + name.hashCode();
+      long hash = (time << Integer.SIZE) + entry.fields().hashCode();
       BloomFilter<Long> seen = filter.get();
       entries = Math.min(MAX_ENTRIES + 1, entries + 1);
       return entries <= MAX_ENTRIES ? !seen.put(hash) : seen.mightContain(hash);
@@ -47,7 +53,7 @@ final class LogParts implements LogReader.Receiver {
   }
 
   private final String source;
-  private final Memory memory;
+  private final BiPredicate<String, LogEntry> isRepetition;
   private final Receiver next;
   private final Map<String, Stamp> times = new HashMap<>();
   private final Map<String, Integer> numbers = new HashMap<>();
@@ -59,10 +65,11 @@ final class LogParts implements LogReader.Receiver {
   private boolean dropped;
   private boolean memberUnknown;
   private int member = 1;
+  private int members = 1;
 
-  LogParts(String source, Memory memory, Receiver next) {
+  LogParts(String source, BiPredicate<String, LogEntry> isRepetition, Receiver next) {
     this.source = source;
-    this.memory = memory;
+    this.isRepetition = isRepetition;
     this.next = next;
   }
 
@@ -76,8 +83,7 @@ final class LogParts implements LogReader.Receiver {
       repeating = true;
       memberUnknown |= unnamed && !numbers.isEmpty();
     }
-    long time = stamp == null ? 0 : stamp.at().toEpochMilli() + (unnamed ? 0 : name.hashCode());
-    boolean repeats = memory.repeats((time << Integer.SIZE) + entry.fields().hashCode());
+    boolean repeats = isRepetition.test(unnamed ? "" : name, entry);
     // several members may log the same line without a time, such as a panic
     repeating &= (stamp == null && !entry.foreign()) ? (dropped && repeats) : repeats;
     dropped = repeating;
@@ -99,13 +105,16 @@ final class LogParts implements LogReader.Receiver {
   }
 
   private void takeUnnamed(LogEntry entry) throws LogException {
-    String id = MemberLife.idIn(entry);
-    if (!id.isEmpty() && memberUnknown) {
-      member = numbers.getOrDefault(id, Collections.max(numbers.values()) + 1);
+    String id = WriterIds.in(entry);
+    if (!id.isEmpty()) {
+      int owner = owner(id);
+      if (!memberUnknown && owner != member) {
+        next.interrupted(member, entry);
+        next.unnamed(owner, entry);
+        return;
+      }
+      member = owner;
       memberUnknown = false;
-    }
-    if (!id.isEmpty() && numbers.size() < LogAnalyzer.MAX_MEMBERS) {
-      numbers.putIfAbsent(id, member);
     }
     waiting.add(entry);
     memberUnknown &= waiting.size() < MAX_WAITING;
@@ -114,14 +123,24 @@ final class LogParts implements LogReader.Receiver {
     }
   }
 
-  private void release() throws LogException {
+  /** An ID stays with one number. Without a new part, a new ID may be that of a replacement. */
+  private int owner(String id) {
+    if (numbers.size() < LogAnalyzer.MAX_MEMBERS && !numbers.containsKey(id)) {
+      members += memberUnknown ? 1 : 0;
+      numbers.put(id, memberUnknown ? members : member);
+    }
+    return numbers.getOrDefault(id, member);
+  }
+
+  /** Passes on what has been held back. */
+  void release() throws LogException {
     for (LogEntry entry : waiting) {
       next.unnamed(member, entry);
     }
     waiting.clear();
   }
 
-  /** Passes on what has been held back. Call it after the last entry. */
+  /** Ends the members of this input. Call it after the last entry. */
   void end() throws LogException {
     release();
     next.end();

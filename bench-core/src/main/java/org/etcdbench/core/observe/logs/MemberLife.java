@@ -57,6 +57,9 @@ final class MemberLife {
   /** The lines with a {@link #TEMPORARY} fault that has not ended yet. */
   private final List<FaultLine> obstacles = new ArrayList<>();
 
+  /** Starts during another start. They show a kill, unless they are those of several members. */
+  private final List<FaultLine> overlappingStarts = new ArrayList<>();
+
   private Phase phase = Phase.UNKNOWN;
   private @Nullable Place stop;
   private String id = "";
@@ -67,11 +70,15 @@ final class MemberLife {
   /** Whether the time has jumped back since then. */
   private boolean rewound;
 
+  /** Whether the log has several members, so that a line without an ID may be that of any. */
+  private boolean mixed;
+
   /** The most specific line of the current crash. */
   private @Nullable FaultLine crash;
 
   private Ending ending = Ending.STOPPED;
   private @Nullable FaultLine startWithoutStop;
+  private boolean startOverlaps;
 
   MemberLife(String member, FaultTally faults, LogClock clock) {
     this.member = member;
@@ -95,7 +102,6 @@ final class MemberLife {
 
   /** Returns the fault that the entry reports. */
   Optional<Fault> take(LogEntry entry) {
-    checkIdentity(entry);
     // a shutdown interrupts compactions, snapshots and connections
     Optional<Symptom> symptom =
         FaultLines.of(entry)
@@ -116,7 +122,7 @@ final class MemberLife {
 
   private void take(FaultLine line) {
     if (Removal.isReportedBy(line)) {
-      removal.take(line, id, phase == Phase.STARTING);
+      removal.take(line, mixed ? "" : id, phase == Phase.STARTING);
     } else if (!TEMPORARY.contains(line.fault())) {
       report(line);
     } else if (obstacles.size() < MAX_OBSTACLES) {
@@ -167,8 +173,11 @@ final class MemberLife {
     String message = entry.message();
     if (LogMessage.READY.begins(message)) {
       phase = Phase.RUNNING;
-      faults.served(member, clock.now());
-      removal.served(clock.now());
+      // a crash does not name its member, so the one that serves may be another
+      if (!mixed) {
+        faults.served(member, clock.now());
+        removal.served(clock.now());
+      }
       passedStart();
     } else if (LogMessage.ALARM_DISARMED.begins(message)) {
       faults.disarmed(member, entry, clock.now());
@@ -185,6 +194,7 @@ final class MemberLife {
       reportStartWithoutStop();
       if (phase == Phase.RUNNING || phase == Phase.STARTING) {
         startWithoutStop = line(Symptom.of(Fault.KILLED), entry);
+        startOverlaps = phase == Phase.STARTING;
       }
       start();
     } else if (LogMessage.SERVER_STARTS.begins(message)) {
@@ -228,7 +238,11 @@ final class MemberLife {
         && obstacles.stream()
             .map(FaultLine::fault)
             .noneMatch(fault -> fault == Fault.DATA_LOCKED || fault == Fault.UNRESOLVED_NAME)) {
-      report(startWithoutStop);
+      if (startOverlaps && overlappingStarts.size() < MAX_OBSTACLES) {
+        overlappingStarts.add(startWithoutStop);
+      } else {
+        report(startWithoutStop);
+      }
     }
     startWithoutStop = null;
   }
@@ -239,17 +253,13 @@ final class MemberLife {
     newProcess = true;
   }
 
-  /** A replaced member has a new ID in the same log. */
-  private void checkIdentity(LogEntry entry) {
-    String logged = idIn(entry);
-    if (logged.isEmpty()) {
-      return;
-    }
+  /** Takes the ID of an entry's writer. A replaced member has a new ID in the same log. */
+  void named(String logged, LogEntry entry) {
     if (!id.isEmpty() && !id.equals(logged)) {
       stops.clear();
       startWithoutStop = null;
       if (!newProcess || rewound) {
-        report(line(Symptom.of(Fault.MIXED_LOGS), entry));
+        mixedWith(entry);
       }
     }
     id = logged;
@@ -257,11 +267,12 @@ final class MemberLife {
     newProcess = false;
   }
 
-  /** The ID of the member that logged an entry; empty if it has none. */
-  static String idIn(LogEntry entry) {
-    String logged = entry.text("local-member-id");
-    // a member logs the ID 0 before it knows its own
-    return logged.length() <= 1 ? "" : logged;
+  /** Takes the line of another member among those of this one. */
+  void mixedWith(LogEntry entry) {
+    mixed = true;
+    stops.clear();
+    startWithoutStop = null;
+    report(line(Symptom.of(Fault.MIXED_LOGS), entry));
   }
 
   private void report(FaultLine line) {
@@ -277,6 +288,9 @@ final class MemberLife {
     removal.end(hasLeft);
     endCrash();
     reportStartWithoutStop();
+    if (!mixed) {
+      overlappingStarts.forEach(this::report);
+    }
     obstacles.forEach(this::report);
   }
 }

@@ -70,7 +70,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private final List<Delay> unexplained = new ArrayList<>();
 
   private final EventTally heartbeatRounds = new EventTally(LogEvents.Kind.LATE_HEARTBEAT);
-  private final LeaderLines leader = new LeaderLines(this);
+  private final LeaderViews leaders = new LeaderViews(this);
   private final LogClock clock = new LogClock();
   private final MemberLife life;
   private final MemberWarnings warnings;
@@ -82,6 +82,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private long slowLogins;
   private long nowNs;
   private boolean timed;
+  private @Nullable Long lastTerm;
 
   /** The last real timestamp. Leaderless periods must not use synthetic times. */
   private @Nullable Long stampNs;
@@ -127,6 +128,11 @@ final class MemberTally implements LeaderLines.Receiver {
       stampNs = nowNs;
       shared.timeline().cover(nowNs);
     }
+    String writer = WriterIds.in(entry);
+    if (!writer.isEmpty()) {
+      leaders.named(writer, leaderNs());
+      life.named(writer, entry);
+    }
     traces.advance(nowNs);
     settle(maxOpen, MAX_DELAYS);
     OptionalLong defragmentedNs = maintenance.take(entry, nowNs);
@@ -159,6 +165,11 @@ final class MemberTally implements LeaderLines.Receiver {
     clock.nextPart();
   }
 
+  /** Records that the lines without an ID may be those of several members. */
+  void mixedWith(LogEntry ofOther) {
+    life.mixedWith(ofOther);
+  }
+
   String name() {
     return name;
   }
@@ -177,7 +188,7 @@ final class MemberTally implements LeaderLines.Receiver {
       case SLOW_REQUEST -> requests.stats(entry, nowNs).ifPresent(this::warned);
       case SLOW_FDATASYNC -> stall(LogCount.SLOW_SYNCS, Kind.SLOW_DISK, tookNs(entry));
       case LATE_HEARTBEAT -> heartbeat(entry);
-      case LEADER_LOST -> leader.take(entry.message(), leaderNs());
+      case LEADER_LOST -> leaders.take(entry, leaderNs());
       case OVERLOADED_NETWORK -> {
         count(LogCount.PEER_ERRORS, 0);
         peers.dropped(entry);
@@ -211,9 +222,9 @@ final class MemberTally implements LeaderLines.Receiver {
       peers.probeFailed(entry, Instant.EPOCH.plusNanos(leaderNs()));
     } else {
       peers.take(entry, Instant.EPOCH.plusNanos(leaderNs()));
-      leader.take(message, leaderNs());
+      leaders.take(entry, leaderNs());
       if (PeerOutages.begins(entry) && !LogTexts.withError(entry).contains("timeout")) {
-        leader.peerStopped(FaultLines.peer(entry), leaderNs());
+        leaders.peerStopped(FaultLines.peer(entry), leaderNs());
       }
       return LogMessage.OVERLOADED.begins(message) || LogMessage.ALARM_DISARMED.begins(message);
     }
@@ -264,7 +275,11 @@ final class MemberTally implements LeaderLines.Receiver {
 
   @Override
   public void newTerm(long term, RaftTerms.Reason reason) {
-    counts.merge(LogCount.LEADER_CHANGES, 1L, Long::sum);
+    // each member in the log reports the term
+    if (lastTerm == null || lastTerm != term) {
+      counts.merge(LogCount.LEADER_CHANGES, 1L, Long::sum);
+    }
+    lastTerm = term;
     if (shared.terms().add(term, reason) && timed) {
       shared.timeline().count(LogCount.LEADER_CHANGES, nowNs, 0);
     }
@@ -403,7 +418,7 @@ final class MemberTally implements LeaderLines.Receiver {
 
   /** Attributes the remaining delays, after the last entry. */
   LoggedMember finish(HealthyCluster healthy) {
-    leader.end(leaderNs());
+    leaders.end(leaderNs());
     // a removed ID never returns, so a list without it cannot be earlier
     life.end(
         id ->

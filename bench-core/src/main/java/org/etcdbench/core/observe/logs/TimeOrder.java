@@ -54,13 +54,21 @@ final class TimeOrder implements LogReader.Receiver {
 
   /** Compares each member's times separately, because their logs may follow one another. */
   private boolean descends() {
-    Map<String, Stamp> previous = new HashMap<>();
+    Map<List<String>, Stamp> byId = new HashMap<>();
+    Map<String, LogEntry> previous = new HashMap<>();
     int up = 0;
     int down = 0;
     for (MemberLine one : held.subList(0, Math.min(SAMPLE, held.size()))) {
       Stamp stamp = one.entry().stamp();
-      Stamp before = stamp == null ? null : previous.put(one.member(), stamp);
-      if (stamp != null && before != null) {
+      if (stamp == null) {
+        continue;
+      }
+      String id = WriterIds.in(one.entry());
+      Stamp own = byId.put(List.of(one.member(), id), stamp);
+      LogEntry last = previous.put(one.member(), one.entry());
+      Stamp before =
+          last != null && WriterIds.mayBeSame(id, WriterIds.in(last)) ? last.stamp() : own;
+      if (before != null) {
         up += before.precedes(stamp) ? 1 : 0;
         down += stamp.precedes(before) ? 1 : 0;
       }

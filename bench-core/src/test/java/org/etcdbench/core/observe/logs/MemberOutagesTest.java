@@ -108,7 +108,7 @@ class MemberOutagesTest {
     "received signal; shutting down, 60, a1, ''",
     "saved snapshot, 60, a1, killed",
     "saved snapshot, 60, d4, ''",
-    "saved snapshot, -60, d4, mixed-logs"
+    "saved snapshot, -60, d4, ''"
   })
   void aStartWithoutAShutdownOfTheSameMemberIsAFault(
       String last, int startSec, String id, String fault) throws Exception {
