@@ -105,6 +105,17 @@ class DiagnoseLogsTest {
     return problems;
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "incidents/revocation-on-slow-disk.log, unexplained",
+    "recorded/3.5.30/small-lease-on-slow-disk.log, unexplained",
+    "recorded/3.5.30/writes-behind-large-lease.log, lease-revocations"
+  })
+  void aRevocationIsBlamedOnlyIfSmallWritesWereAppliedFaster(String name, String code)
+      throws IOException {
+    assertThat(problems(path(name))).containsExactly(code + " warning");
+  }
+
   @Test
   void pastedExcerptsAreJudgedLikeSeparateFilesInAnyOrder() throws IOException {
     List<String> excerpts = List.of(text("incidents/pasted-excerpts.log").split("(?m)^(?=# )"));

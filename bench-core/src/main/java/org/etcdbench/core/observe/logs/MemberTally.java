@@ -77,6 +77,7 @@ final class MemberTally implements LeaderLines.Receiver {
   private final PeerOutages peers;
   private final AdditionLines additions;
   private final LoneTraces traces = new LoneTraces(this::takeTrace);
+  private final Revocations revocations = new Revocations(this::markCause);
   private final MaintenanceLines maintenance;
   private long slowRequests;
   private long slowLogins;
@@ -134,6 +135,7 @@ final class MemberTally implements LeaderLines.Receiver {
       life.named(writer, entry);
     }
     traces.advance(nowNs);
+    revocations.advance(nowNs);
     settle(maxOpen, MAX_DELAYS);
     OptionalLong defragmentedNs = maintenance.take(entry, nowNs);
     defragmentedNs.ifPresent(ns -> event(LogCount.DEFRAGMENTATIONS, Kind.DEFRAGMENTATION, ns));
@@ -183,7 +185,9 @@ final class MemberTally implements LeaderLines.Receiver {
     switch (kind) {
       case SLOW_APPLY -> {
         count(LogCount.SLOW_APPLIES, 0);
-        warned(requests.applied(entry, nowNs));
+        OpenRequest request = requests.applied(entry, nowNs);
+        revocations.applied(request, tookNs(entry), nowNs);
+        warned(request);
       }
       case SLOW_REQUEST -> requests.stats(entry, nowNs).ifPresent(this::warned);
       case SLOW_FDATASYNC -> stall(LogCount.SLOW_SYNCS, Kind.SLOW_DISK, tookNs(entry));
@@ -309,6 +313,12 @@ final class MemberTally implements LeaderLines.Receiver {
   private void mark(OpenRequest request) {
     slowRequests++;
     slowLogins += request.isLogin() ? 1 : 0;
+    if (!request.isRevocation()) {
+      markCause(request);
+    }
+  }
+
+  private void markCause(OpenRequest request) {
     if (request.cost() == Cost.EXPENSIVE || request.isLogin()) {
       cause(ownCause(request)).active(request.fromNs(), request.toNs());
     }
@@ -349,6 +359,7 @@ final class MemberTally implements LeaderLines.Receiver {
 
   /** The first cause ranked before {@code last} that explains the period, or else {@code last}. */
   private Kind explanation(long fromNs, long toNs, Kind last) {
+    revocations.decideUntil(toNs);
     for (Map.Entry<Kind, CauseTally> cause : causes.entrySet()) {
       if (cause.getKey().compareTo(last) < 0
           && (cause.getKey() != Kind.AUTHENTICATION || loginStorm())

@@ -26,6 +26,12 @@ final class OpenRequest {
   /** Applying a revocation takes this long for tens of thousands of keys. */
   private static final long LARGE_REVOCATION_NS = 500_000_000;
 
+  /**
+   * On a slow disk, a put waits for one commit. A revocation waits for that, and then for its own,
+   * because a deletion is committed at once (batch_tx.go).
+   */
+  private static final int REVOCATION_RATIO = 3;
+
   private final LoggedRequest request;
   private final boolean timed;
   private long toNs;
@@ -37,6 +43,7 @@ final class OpenRequest {
   private @Nullable String error;
   private @Nullable Long applyNs;
   private @Nullable Long revision;
+  private long smallWriteNs;
   private boolean applied;
   private boolean stats;
   private Trace trace = Trace.NONE;
@@ -106,6 +113,28 @@ final class OpenRequest {
     return request.type() == LoggedRequest.Type.OTHER && request.key().equals("lease revoke");
   }
 
+  /** Whether it is a revocation that took long to apply, and far longer than small writes. */
+  boolean isLargeRevocation() {
+    return isRevocation()
+        && orZero(applyNs) >= Math.max(LARGE_REVOCATION_NS, REVOCATION_RATIO * smallWriteNs);
+  }
+
+  /** Takes the time in which its member applied a small write at about the same time. */
+  void compareWithSmallWrite(long ns) {
+    smallWriteNs = Math.max(smallWriteNs, ns);
+  }
+
+  /** Whether it is a small write that was applied slowly enough to explain a slow revocation. */
+  boolean isSlowSmallWrite() {
+    return isWrite()
+        && REVOCATION_RATIO * orZero(applyNs) > LARGE_REVOCATION_NS
+        && cost() == Cost.WAITING;
+  }
+
+  private boolean isWrite() {
+    return request.writes() > 0 || request.type() == LoggedRequest.Type.DELETE;
+  }
+
   /**
    * The bytes of a count in its response. The logged response has only the revision, in 3 bytes
    * plus its digits in base 128, and the count, in 1 byte plus its digits, or none if it is 0.
@@ -153,11 +182,12 @@ final class OpenRequest {
 
   /** Whether it is a write that took at least this long to apply, and whose trace is unknown. */
   boolean awaitsTraceOfWrite(long stepsNs) {
-    boolean write = request.writes() > 0 || request.type() == LoggedRequest.Type.DELETE;
-    return write && !hasTrace() && orZero(applyNs) >= stepsNs;
+    return isWrite() && !hasTrace() && orZero(applyNs) >= stepsNs;
   }
 
-  /** Classifies the request's cost from its own log lines only. */
+  /**
+   * Classifies the request's cost from its own log lines, and a revocation's also by comparison.
+   */
   Cost cost() {
     long countBytes = countBytes().orElse(Long.MAX_VALUE);
     // 2 bytes hold a count below 128, and 3 one below 16,384
@@ -167,7 +197,7 @@ final class OpenRequest {
     if (countBytes == 3) {
       return Cost.UNCLEAR;
     }
-    if (isRevocation() && orZero(applyNs) >= LARGE_REVOCATION_NS) {
+    if (isLargeRevocation()) {
       return Cost.EXPENSIVE;
     }
     long scannedKeys =

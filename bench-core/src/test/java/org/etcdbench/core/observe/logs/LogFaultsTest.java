@@ -271,6 +271,29 @@ class LogFaultsTest {
         .containsExactly(cause);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "70, 700ms, 40, false",
+    "130, 700ms, 40, false",
+    "130, 400ms, 40, true",
+    "30, 700ms, 40, true",
+    "170, 700ms, 40, true",
+    "130, 700ms, 1500000, true"
+  })
+  void aRevocationIsACauseUnlessASmallWriteWithinAMinuteWasNearlyAsSlow(
+      int putSec, String took, int bytes, boolean blamed) throws Exception {
+    String put = Lines.write(putSec, took, "put:<key:\"/a\" value_size:" + bytes + " >");
+    String revocation =
+        Lines.write(100, "1.4s", "lease_revoke:<id:7>") + "\n" + Lines.smallRead(100, "1s");
+
+    LogAnalysis logs = putSec < 100 ? analyze(put, revocation) : analyze(revocation, put);
+
+    assertThat(logs.causes())
+        .filteredOn(cause -> cause.kind() == Kind.LEASE_REVOCATIONS)
+        .extracting(cause -> cause.waitingRequests())
+        .isEqualTo(blamed ? List.of(1L) : List.of());
+  }
+
   private static String cell(String text) {
     return '"' + text.replace("\"", "\"\"") + '"';
   }
