@@ -39,10 +39,10 @@ class DiagnoseCommandTest {
 
     assertThat(json.path("status").asText()).isEqualTo("critical");
     assertThat(json.path("problems").findValuesAsText("code"))
-        .containsExactly("damaged-data", "data-bug", "large-lists", "slow-disk");
+        .containsExactly("damaged-data", "large-lists", "slow-disk", "data-bug");
     assertThat(json.path("problems").findValuesAsText("source"))
-        .containsSubsequence("log", "status", "log", "disk-test");
-    JsonNode sync = json.at("/problems/3/observations/0");
+        .containsSubsequence("log", "log", "disk-test", "status");
+    JsonNode sync = json.at("/problems/2/observations/0");
     assertThat(sync.path("signal").asText()).isEqualTo("wal-sync-p99-ms");
     assertThat(sync.path("value").asDouble()).isEqualTo(30);
   }

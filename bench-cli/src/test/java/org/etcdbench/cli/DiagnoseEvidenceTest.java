@@ -50,13 +50,15 @@ class DiagnoseEvidenceTest {
           hashes-from-each-pod.txt | critical corruption member 7d08b3c6e1f2a459 (etcd-1)
           node-bundle.tar.gz | note data-bug .11 .12 .13
           two-of-five-down.txt | warning member-down .14 .15
-          alarm-disarmed.txt | note data-bug .11 .12 .13; note resolved .11 .12 .13
+          alarm-disarmed.txt | note resolved .11 .12 .13; note data-bug .11 .12 .13
           slow-database-open.log | ''
           sizes-from-each-pod.txt | warning unequal-sizes member 7d08b3c6e1f2a459 (etcd-1); note data-bug member 2c51e7a90b34d8f6 (etcd-0) member 7d08b3c6e1f2a459 (etcd-1) member b96f40d25a7c13e8 (etcd-2)
           health-takes-seconds.txt | warning slow-requests .12
           must-gather | warning fragmented .11 .12 .13; note data-bug .11 .12 .13
           omc-status.txt | warning fragmented .11 .12 .13; note data-bug .11 .12 .13
           talos-status.txt | warning fragmented .11 .12 .13
+          old-version-slow-disk.metrics | warning slow-disk old-version-slow-disk.metrics; warning data-bug old-version-slow-disk.metrics
+          endpoint-status.txt | warning data-bug .1 .2 .3
           heartbeat-and-metrics.txt | warning slow-disk .11; warning late-heartbeats heartbeat-and-metrics.txt
           """)
   void findsWhatEachFileShows(String name, String expected) throws IOException {

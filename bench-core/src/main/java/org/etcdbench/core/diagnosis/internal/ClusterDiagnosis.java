@@ -1,5 +1,6 @@
 package org.etcdbench.core.diagnosis.internal;
 
+import java.util.Collections;
 import java.util.List;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inputs describes each piece of evidence
  * @param skipped the files without evidence
- * @param quorum null if the evidence does not show the voters
- * @param quotaBytes the lowest quota that a status or the metrics state; null if they state none
+ * @param clusters empty if all evidence was judged as one cluster
+ * @param quorum that of the weakest cluster; null if the evidence does not show the voters
+ * @param quotaBytes the lowest quota that a status or the metrics state for the members of the
+ *     logs; null if they state none
  * @param logs null without logs
  * @param warnings the unusual warnings and errors of all inputs, the most significant first
  * @param recovered whether every member was in order after the last log line
@@ -23,6 +26,7 @@ public record ClusterDiagnosis(
     List<Problem> problems,
     List<String> facts,
     List<Conclusions.Gap> gaps,
+    List<SeparateCluster> clusters,
     @Nullable Quorum quorum,
     @Nullable Long quotaBytes,
     @Nullable LogAnalysis logs,
@@ -36,4 +40,12 @@ public record ClusterDiagnosis(
    * @param reason a phrase such as {@code empty}
    */
   public record Skipped(String file, String reason) {}
+
+  /** The clusters of the members whose logs show a problem. */
+  List<String> clustersOf(Problem logged) {
+    return clusters.stream()
+        .filter(cluster -> !Collections.disjoint(cluster.logs(), logged.members()))
+        .map(SeparateCluster::name)
+        .toList();
+  }
 }

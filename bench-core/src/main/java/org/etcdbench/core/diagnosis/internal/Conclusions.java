@@ -59,6 +59,26 @@ public final class Conclusions {
     problems.add(problem);
   }
 
+  /**
+   * Adds the conclusions about a separate cluster, except its quorum and quota.
+   *
+   * @param cluster its name; empty for evidence of no known cluster
+   */
+  public void include(Optional<String> cluster, Conclusions own) {
+    own.problems().forEach(problem -> add(problem.in(cluster.stream().toList())));
+    gaps.addAll(own.gaps());
+    if (cluster.isPresent() && !own.facts.isEmpty()) {
+      fact("Cluster of " + cluster.get() + ": " + String.join(" ", own.facts));
+    }
+  }
+
+  /** Keeps the quorum that survives the fewest failures, if each cluster's is known. */
+  public void weakestQuorum(List<Optional<Quorum>> each) {
+    if (each.stream().allMatch(Optional::isPresent)) {
+      each.stream().flatMap(Optional::stream).min(Quorum.WEAKEST_FIRST).ifPresent(this::quorum);
+    }
+  }
+
   /** Adds a problem of an earlier state. It becomes a note, unless it is also a current one. */
   public void earlier(Problem problem) {
     earlier.add(problem);

@@ -7,12 +7,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.Severity;
+import org.etcdbench.core.internal.Words;
 
 /**
  * A fault with the evidence for it.
  *
  * @param rank the fault whose place it takes among problems of the same severity
  * @param members the affected members, as the evidence names them
+ * @param clusters the affected clusters, if the evidence has several and shows which
  */
 public record Problem(
     Fault fault,
@@ -20,6 +22,7 @@ public record Problem(
     Fault rank,
     String title,
     List<String> members,
+    List<String> clusters,
     List<Evidence> evidence,
     String advice) {
   /** A problem with the usual severity, rank, title and advice of its fault. */
@@ -27,7 +30,14 @@ public record Problem(
     List<String> members =
         evidence.stream().map(Evidence::member).filter(Objects::nonNull).distinct().toList();
     return new Problem(
-        fault, fault.severity(), fault, fault.title(), members, evidence, fault.advice(members));
+        fault,
+        fault.severity(),
+        fault,
+        fault.title(),
+        members,
+        List.of(),
+        evidence,
+        fault.advice(members));
   }
 
   public static Problem of(Fault fault, Evidence evidence) {
@@ -39,21 +49,27 @@ public record Problem(
     return fault.code();
   }
 
+  /** The title, with the clusters that have the problem. */
+  public String titleWithClusters() {
+    String noun = clusters.size() == 1 ? "cluster" : "clusters";
+    return clusters.isEmpty() ? title : title + ", in the " + noun + " of " + Words.list(clusters);
+  }
+
   /** The evidence for people. One sentence may cover several members. */
   public List<String> sentences() {
     return evidence.stream().map(Evidence::sentence).distinct().toList();
   }
 
   public Problem as(Severity other) {
-    return new Problem(fault, other, rank, title, members, evidence, advice);
+    return new Problem(fault, other, rank, title, members, clusters, evidence, advice);
   }
 
   public Problem titled(String other) {
-    return new Problem(fault, severity, rank, other, members, evidence, advice);
+    return new Problem(fault, severity, rank, other, members, clusters, evidence, advice);
   }
 
   public Problem advising(String other) {
-    return new Problem(fault, severity, rank, title, members, evidence, other);
+    return new Problem(fault, severity, rank, title, members, clusters, evidence, other);
   }
 
   /**
@@ -75,17 +91,28 @@ public record Problem(
         .advising(next);
   }
 
+  public Problem in(List<String> others) {
+    return new Problem(fault, severity, rank, title, members, others, evidence, advice);
+  }
+
   public Problem rankedAs(Fault other) {
-    return new Problem(fault, severity, other, title, members, evidence, advice);
+    return new Problem(fault, severity, other, title, members, clusters, evidence, advice);
   }
 
   Problem beginningWith(Evidence first) {
     List<Evidence> all = Stream.concat(Stream.of(first), evidence.stream()).toList();
-    return new Problem(fault, severity, rank, title, members, all, advice);
+    return new Problem(fault, severity, rank, title, members, clusters, all, advice);
   }
 
   Problem withEach(UnaryOperator<Evidence> change) {
     return new Problem(
-        fault, severity, rank, title, members, evidence.stream().map(change).toList(), advice);
+        fault,
+        severity,
+        rank,
+        title,
+        members,
+        clusters,
+        evidence.stream().map(change).toList(),
+        advice);
   }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.diagnosis.internal;
 
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,11 @@ import java.util.Optional;
  * @param complete whether the cluster is known to have no other voters
  */
 public record Quorum(int voters, int up, int down, boolean complete) {
+  /** Of equally weak ones, the less certain comes first. */
+  static final Comparator<Quorum> WEAKEST_FIRST =
+      Comparator.comparingInt((Quorum one) -> one.up() - one.majority())
+          .thenComparing(Quorum::complete);
+
   private int majority() {
     return voters / 2 + 1;
   }

@@ -1,5 +1,6 @@
 package org.etcdbench.core.diagnosis.internal;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -101,7 +102,7 @@ public final class Ranking {
         Stream.concat(others.stream(), logged.stream())
             .anyMatch(one -> one.fault() == Fault.SLOW_DISK && one.severity() != Severity.NOTE);
     List<Problem> all = new ArrayList<>();
-    for (Problem problem : logged) {
+    for (Problem problem : Lists.transform(logged, one -> one.in(diagnosis.clustersOf(one)))) {
       boolean disproved =
           OF_CLUSTER.contains(problem.fault()) || (listed && OF_PROCESS.contains(problem.fault()));
       if (diagnosis.recovered() && disproved && problem.severity() == Severity.CRITICAL) {
@@ -193,6 +194,7 @@ public final class Ranking {
         worse.rank(),
         worse.title(),
         affected ? union(worse.members(), lesser.members()) : worse.members(),
+        affected ? union(worse.clusters(), lesser.clusters()) : worse.clusters(),
         union(worse.evidence(), lesser.evidence()),
         worse.advice());
   }

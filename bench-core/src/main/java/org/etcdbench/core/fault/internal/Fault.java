@@ -113,10 +113,6 @@ public enum Fault {
       Severity.WARNING,
       "a member is behind",
       "etcd refuses writes on a member that has more than 5,000 entries to apply. Check that member's disk, CPU and log."),
-  DATA_BUG(
-      Severity.WARNING,
-      "this etcd version has a known data inconsistency bug",
-      "Upgrade to the latest patch release, and compare the members' data with etcdctl endpoint hashkv --cluster."),
   MAINTENANCE_FAILED(
       Severity.WARNING,
       "a compaction or defragmentation failed",
@@ -217,7 +213,12 @@ public enum Fault {
   MIXED_LOGS(
       Severity.NOTE,
       "one log has lines of several members",
-      "Pass each member's log as its own file, or keep the pod or host name in front of each line.");
+      "Pass each member's log as its own file, or keep the pod or host name in front of each line."),
+  /** The last, because it is what a version could do, and the others have happened. */
+  DATA_BUG(
+      Severity.WARNING,
+      "this etcd version has a known data inconsistency bug",
+      "Upgrade to the latest patch release, and compare the members' data with etcdctl endpoint hashkv --cluster.");
 
   private final Severity severity;
   private final String title;

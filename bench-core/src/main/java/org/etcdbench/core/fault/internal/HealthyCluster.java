@@ -22,4 +22,14 @@ public record HealthyCluster(
   /** Shows nothing, because there is no such evidence or a voter is not healthy. */
   public static final HealthyCluster UNKNOWN =
       new HealthyCluster(id -> false, id -> false, id -> false, false, false);
+
+  /** Shows only what holds whichever of the two clusters a log is from. */
+  public HealthyCluster and(HealthyCluster other) {
+    return new HealthyCluster(
+        hasLeft.and(other.hasLeft),
+        isUp.or(other.isUp),
+        wasAdded.or(other.wasAdded),
+        hasOnlyVoters && other.hasOnlyVoters,
+        followsLogs && other.followsLogs);
+  }
 }

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.HealthyCluster;
+import org.etcdbench.core.fault.internal.LoggedIds;
 import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.result.log.LogCause;
@@ -201,6 +202,14 @@ public final class LogAnalyzer {
       omitsAlarms = omitsAlarms || LogVersions.omitsAlarms(entry);
     }
     member.take(entry, MAX_OPEN_REQUESTS / open.size());
+  }
+
+  /** The IDs in each member's log. Call it after the last input, and before {@link #finish}. */
+  public List<LoggedIds> ids() {
+    return members.stream()
+        .filter(one -> names.contains(one.name()))
+        .map(MemberTally::ids)
+        .toList();
   }
 
   /** Returns the analysis. Call once, after the last input. */

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.fault.internal.HealthyCluster;
+import org.etcdbench.core.fault.internal.LoggedIds;
 import org.etcdbench.core.result.LogEvents;
 import org.etcdbench.core.result.log.LogCause.Kind;
 import org.etcdbench.core.result.log.LogCount;
@@ -71,6 +72,7 @@ final class MemberTally implements LeaderLines.Receiver {
 
   private final EventTally heartbeatRounds = new EventTally(LogEvents.Kind.LATE_HEARTBEAT);
   private final LeaderViews leaders = new LeaderViews(this);
+  private final IdTally ids = new IdTally();
   private final LogClock clock = new LogClock();
   private final MemberLife life;
   private final MemberWarnings warnings;
@@ -133,6 +135,7 @@ final class MemberTally implements LeaderLines.Receiver {
     if (!writer.isEmpty()) {
       leaders.named(writer, leaderNs());
       life.named(writer, entry);
+      ids.take(writer, entry);
     }
     traces.advance(nowNs);
     revocations.advance(nowNs);
@@ -170,6 +173,10 @@ final class MemberTally implements LeaderLines.Receiver {
   /** Records that the lines without an ID may be those of several members. */
   void mixedWith(LogEntry ofOther) {
     life.mixedWith(ofOther);
+  }
+
+  LoggedIds ids() {
+    return ids.ids(name, peers.ids(), life.wasRemoved());
   }
 
   String name() {

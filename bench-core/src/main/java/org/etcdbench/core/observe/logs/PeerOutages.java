@@ -97,6 +97,10 @@ final class PeerOutages {
         peers.size() < MAX_PEERS || peers.containsKey(id) ? id : "", first -> new Peer());
   }
 
+  Set<String> ids() {
+    return peers.keySet();
+  }
+
   void fault(Fault fault, LogEntry entry) {
     if (REASONS.contains(fault)) {
       peer(entry).explained = true;

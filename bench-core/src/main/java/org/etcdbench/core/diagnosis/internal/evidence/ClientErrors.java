@@ -50,11 +50,14 @@ final class ClientErrors {
    */
   private Optional<Logged> last = Optional.empty();
 
+  private Optional<String> target = Optional.empty();
+
   record Logged(String target, String reason) {}
 
   /** Reads a line of etcdctl's own log, and returns its time. */
   Optional<Instant> read(String line) {
     assignToTarget();
+    target = Optional.empty();
     if (!line.startsWith("{") || reasons.size() > MAX_ADDRESSES) {
       return Optional.empty();
     }
@@ -68,6 +71,7 @@ final class ClientErrors {
     if (!entry.has("target") || !entry.has("error")) {
       return Optional.empty();
     }
+    target = Optional.of(address(entry.path("target").asText()));
     last = reason(entry).map(reason -> new Logged(entry.path("target").asText(), reason));
     return DateLines.parse(entry.path("ts").asText());
   }
@@ -86,6 +90,11 @@ final class ClientErrors {
     return error.contains(TIMEOUT) && entry.path("peer").asText().startsWith("Peer{Addr: '")
         ? Optional.of(AFTER_CONNECTING)
         : Optional.empty();
+  }
+
+  /** The address in the line that was just read, which is one of its client's endpoints. */
+  Optional<String> target() {
+    return target;
   }
 
   /** Why the last request had no connection; empty if it had one, or the log does not say. */

@@ -18,13 +18,17 @@ import org.etcdbench.core.observe.logs.internal.LogSigns;
  * @param ofMemberList whether its command was {@code member list}
  */
 record CommandError(
-    String raw, Optional<Fault> fault, Optional<RefusedChange> refusal, boolean ofMemberList) {
+    String raw,
+    Optional<Fault> fault,
+    Optional<RefusedChange> refusal,
+    boolean ofMemberList,
+    Destination destination) {
   private static final Phrases OF_STATE =
       Phrases.of(
           Versions.ALL.print(MemberState.NO_LEADER), Phrases.external("context deadline exceeded"));
 
   /** Reads a retry, or a final error whose cause later output can show; empty for other lines. */
-  static Optional<CommandError> of(String raw, String line, int signs, Prompt prompt) {
+  static Optional<CommandError> of(String raw, String line, int signs, Transcript transcript) {
     boolean retry = isRetry(line, signs);
     if (!retry && !LogSigns.endsCommand(line)) {
       return Optional.empty();
@@ -34,7 +38,8 @@ record CommandError(
                 raw,
                 Fault.reportedBy(line),
                 RefusedChange.ofClient(line),
-                prompt.has("member list")))
+                transcript.prompt().has("member list"),
+                transcript.destination()))
         .filter(
             error ->
                 retry

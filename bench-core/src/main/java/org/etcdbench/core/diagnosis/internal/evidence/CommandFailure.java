@@ -8,6 +8,7 @@ import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.fault.internal.Fault;
 import org.etcdbench.core.internal.Units;
+import org.jspecify.annotations.Nullable;
 
 /** The failures of one kind of command in a transcript, until a success ends them. */
 final class CommandFailure {
@@ -20,10 +21,12 @@ final class CommandFailure {
   private final String file;
   private final CommandKind kind;
   private final Set<String> errors = new LinkedHashSet<>();
+  private final Destination destination;
   private long count;
-  private boolean over;
+  private @Nullable Destination success;
 
-  CommandFailure(String file, CommandKind kind) {
+  CommandFailure(String file, CommandKind kind, Destination destination) {
+    this.destination = destination;
     this.file = file;
     this.kind = kind;
   }
@@ -37,11 +40,18 @@ final class CommandFailure {
   }
 
   /** Records that a later command has succeeded. */
-  void end() {
-    over = true;
+  void end(Destination at) {
+    success = at;
+  }
+
+  /** The IDs and addresses of its cluster. */
+  Set<String> identifiers() {
+    return destination.identifiers();
   }
 
   Problem problem() {
+    // a member list after the success may have shown that it was in another cluster
+    boolean over = success != null && !success.isSeparateFrom(destination);
     // a check prints a line for each limit that it missed
     long times = kind == CommandKind.CHECK ? 1 : count;
     String sentence =
@@ -53,7 +63,7 @@ final class CommandFailure {
                 errors.stream().collect(Collectors.joining("\", \"", "\"", "\"")),
                 over
                     ? "Later output shows that this has ended."
-                    : "No later command of that kind succeeded.");
+                    : "No later command of that kind succeeded in the same cluster.");
     Problem problem =
         Problem.of(
             over ? Fault.RESOLVED : kind.fault(),

@@ -32,14 +32,16 @@ import org.etcdbench.core.diagnosis.internal.prometheus.LabelSelector;
 import org.etcdbench.core.diagnosis.internal.prometheus.Prometheus;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotRules;
-import org.etcdbench.core.diagnosis.internal.status.StatusRules;
+import org.etcdbench.core.diagnosis.internal.status.ClusterRules;
+import org.etcdbench.core.diagnosis.internal.status.JudgedCluster;
 import org.etcdbench.core.fault.internal.HealthyCluster;
+import org.etcdbench.core.fault.internal.LoggedIds;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.core.time.Time;
 import org.jspecify.annotations.Nullable;
 
-/** Collects any mix of evidence about one cluster, and judges it. Not thread-safe. */
+/** Collects any mix of evidence, and judges it. Not thread-safe. */
 public final class Diagnoser {
   private static final int MAX_WARNINGS = 5;
   private static final int MAX_FAILURES = 100;
@@ -163,26 +165,33 @@ public final class Diagnoser {
    * @param interval the time between two dumps of a member, if known
    */
   public ClusterDiagnosis finish(Optional<Duration> interval) {
-    StatusRules status = new StatusRules(collected.outputs().all());
-    boolean recovered = status.check(found);
-    HealthyCluster healthy = status.healthyCluster(found).orElse(HealthyCluster.UNKNOWN);
+    List<MetricsDump> dumps = collected.metrics().dumps();
+    ClusterRules status = new ClusterRules(collected.outputs().all(), dumps, interval, found);
     if (history != null && !status.hasStatus() && found.quorum().isEmpty()) {
       HistoryRules.quorumAtEnd(history)
           .ifPresent(quorum -> quorum.report(Source.PROMETHEUS, found));
     }
     collected.failures().stream()
-        .map(CommandFailure::problem)
+        .map(one -> one.problem().in(status.namesOf(one.identifiers())))
         .sorted(Comparator.comparing(Problem::severity))
         .limit(MAX_FAILURES)
         .forEach(found::add);
-    List<MetricsDump> dumps = collected.metrics().dumps();
-    MetricRules.check(dumps, interval, status::isOutdated, found);
     collected.disks().check(found);
     SnapshotRules.check(files.snapshots(), hasLiveMetrics && status.hasStatus(), found);
     files.reportUnreadable();
-    LogAnalysis logs = collected.logs().finish(healthy);
+    List<LoggedIds> loggedIds = collected.logs().ids();
+    List<JudgedCluster> ofLogs = status.ofLogs(loggedIds, found);
+    LogAnalysis logs =
+        collected
+            .logs()
+            .finish(
+                ofLogs.stream()
+                    .map(JudgedCluster::healthy)
+                    .reduce(HealthyCluster::and)
+                    .orElse(HealthyCluster.UNKNOWN));
+    Optional<Long> quotaBytes = quotaBytes(ofLogs);
     boolean hasStatus = status.hasStatus() || asked;
-    reportNotLogged(logs, hasStatus || collected.outputs().hasAlarmList());
+    reportNotLogged(logs, hasStatus || collected.outputs().hasAlarmList(), quotaBytes.isPresent());
     reportMissing(
         hasStatus,
         !dumps.isEmpty() || history != null || hasLiveMetrics,
@@ -193,23 +202,33 @@ public final class Diagnoser {
         found.problems(),
         found.facts(),
         found.gaps(),
+        status.separateClusters(loggedIds),
         found.quorum().orElse(null),
-        found.quotaBytes().orElse(null),
+        quotaBytes.orElse(null),
         files.hasLogs() ? logs : null,
         logs.unusualWarnings(),
-        recovered,
+        !ofLogs.isEmpty() && ofLogs.stream().allMatch(JudgedCluster::recovered),
         history,
         files.snapshots());
   }
 
+  /** The lowest quota of these clusters; empty unless each states one. */
+  private static Optional<Long> quotaBytes(List<JudgedCluster> clusters) {
+    List<Long> stated =
+        clusters.stream().flatMap(one -> one.found().quotaBytes().stream()).toList();
+    return stated.stream()
+        .min(Comparator.naturalOrder())
+        .filter(any -> stated.size() == clusters.size());
+  }
+
   /** Reports what the logs cannot show, unless other evidence shows it. */
-  private void reportNotLogged(LogAnalysis logs, boolean hasAlarms) {
+  private void reportNotLogged(LogAnalysis logs, boolean hasAlarms, boolean hasQuota) {
     logs.notChecked().stream()
         .filter(
             check ->
                 switch (check) {
                   case ALARMS -> !hasAlarms;
-                  case QUOTA -> found.quotaBytes().isEmpty();
+                  case QUOTA -> !hasQuota;
                 })
         .map(Conclusions.Gap::of)
         .forEach(gap -> found.missing(gap.what(), gap.how()));

@@ -17,6 +17,7 @@ import org.etcdbench.core.fault.internal.MembershipChange;
 import org.etcdbench.core.fault.internal.QuotaUse;
 import org.etcdbench.core.result.member.ActiveAlarm;
 import org.etcdbench.core.result.member.MemberEntry;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what etcdctl prints with {@code -w json}. */
 record EtcdctlJson(Transcript transcript, ClientErrors errors) {
@@ -26,7 +27,10 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
     if (added.has("ID") && added.has("peerURLs")) {
       transcript.add(
           new Observation.Change(
-              id(added.path("ID")), MembershipChange.ADDED, added.path("isLearner").asBoolean()));
+              id(added.path("ID")),
+              MembershipChange.ADDED,
+              added.path("isLearner").asBoolean(),
+              clusterOf(value)));
     }
     List<Observation> rows = new ArrayList<>();
     for (JsonNode node : value.isArray() ? value : List.of(value)) {
@@ -59,7 +63,7 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
     return node.path("members")
         .valueStream()
         .filter(one -> one.has("ID") && one.has("peerURLs"))
-        .<Observation>map(EtcdctlJson::member)
+        .<Observation>map(one -> member(one, clusterOf(node)))
         .toList();
   }
 
@@ -97,10 +101,14 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
             status.has("leader") || status.has("errors")
                 ? String.join(", ", texts(status.path("errors")))
                 : MemberState.NO_LEADER),
-        Strings.emptyToNull(id(status.at("/header/cluster_id"))));
+        clusterOf(status));
   }
 
-  private static Listed member(JsonNode member) {
+  private static @Nullable String clusterOf(JsonNode response) {
+    return Strings.emptyToNull(id(response.at("/header/cluster_id")));
+  }
+
+  private static Listed member(JsonNode member, @Nullable String clusterId) {
     return new Listed(
         new MemberEntry(
             id(member.path("ID")),
@@ -108,7 +116,8 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
             texts(member.path("peerURLs")),
             texts(member.path("clientURLs")),
             member.path("isLearner").asBoolean()),
-        true);
+        true,
+        clusterId);
   }
 
   private Hash hash(String endpoint, JsonNode hash) {
@@ -119,7 +128,7 @@ record EtcdctlJson(Transcript transcript, ClientErrors errors) {
     return new Hash(
         endpoint,
         Strings.emptyToNull(id(hash.at("/header/member_id"))),
-        Strings.emptyToNull(id(hash.at("/header/cluster_id"))),
+        clusterOf(hash),
         hash.path("hash").asLong(),
         last > 0 ? new Observation.Revisions(hash.path("compact_revision").asLong(), last) : null);
   }

@@ -85,7 +85,7 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
       Pattern.compile("Failed to get the (status|hash) of endpoint (\\S{1,300}) \\((.*)\\)");
   private static final Pattern CHANGE_LINE =
       Pattern.compile(
-          "Member +([0-9a-f]{1,16}) (added (?:as learner )?to|removed from|promoted in) cluster +[0-9a-f]{1,16}");
+          "Member +([0-9a-f]{1,16}) (added (?:as learner )?to|removed from|promoted in) cluster +([0-9a-f]{1,16})");
 
   /** The lines of health checks and hashes are so short that other programs print them too. */
   private static final Pattern ETCD_ADDRESS =
@@ -191,7 +191,9 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
           };
       // before 3.6, only the command shows the role
       boolean learner = line.contains("as learner") || transcript.prompt().has("--learner");
-      transcript.add(new Change(change.group(1), kind, kind == MembershipChange.ADDED && learner));
+      transcript.add(
+          new Change(
+              change.group(1), kind, kind == MembershipChange.ADDED && learner, change.group(3)));
     }
     return change.matches();
   }
@@ -315,7 +317,8 @@ final class EtcdctlOutput implements EtcdctlTables.Receiver {
             urls.splitToList(cell.apply("peer addrs")),
             urls.splitToList(cell.apply("client addrs")),
             Boolean.parseBoolean(cell.apply("is learner"))),
-        !cell.apply("is learner").isEmpty());
+        !cell.apply("is learner").isEmpty(),
+        null);
   }
 
   private static MemberState state(UnaryOperator<String> cell, Set<String> columns) {

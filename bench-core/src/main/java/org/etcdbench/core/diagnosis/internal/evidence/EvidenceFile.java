@@ -159,6 +159,9 @@ final class EvidenceFile {
     } catch (IllegalArgumentException e) {
       badRow(e);
     }
+    if (!taken) {
+      transcript.otherLine();
+    }
     if (taken && line.startsWith("Member ")) {
       // a change of membership also ends the refusals in a log before it
       log.input().read(raw);
@@ -172,7 +175,7 @@ final class EvidenceFile {
     if (transcript.hasRows() && CommandError.isTimeout(line)) {
       transcript.mark(new Timeout());
     }
-    Optional<CommandError> error = CommandError.of(raw, line, signs, transcript.prompt());
+    Optional<CommandError> error = CommandError.of(raw, line, signs, transcript);
     boolean retry = CommandError.isRetry(line, signs);
     boolean lasting = error.filter(CommandError::isLasting).isPresent();
     if (retry || lasting) {
@@ -185,7 +188,7 @@ final class EvidenceFile {
     }
     if (error.isPresent()) {
       if (lasting) {
-        markLog();
+        markLog(retry ? errors.target().orElse(null) : null);
       }
       log.withhold(error.get(), LogSigns.endsCommand(line));
     }
@@ -283,6 +286,7 @@ final class EvidenceFile {
     }
     if ((signs & Signs.CLIENT_ERROR) != 0) {
       errors.read(line).ifPresent(transcript::logged);
+      errors.target().ifPresent(transcript::loggedTarget);
     }
     if (line.startsWith("\"MemberID\" : ")) {
       unusable = "has the output of etcdctl -w fields; repeat the command with -w json";
@@ -330,14 +334,14 @@ final class EvidenceFile {
       return;
     }
     if (own) {
-      markLog();
+      markLog(null);
     }
   }
 
-  private void markLog() throws EvidenceException {
+  private void markLog(@Nullable String target) throws EvidenceException {
     if (!withinLog) {
       withinLog = true;
-      transcript.mark(new LogLines());
+      transcript.mark(new LogLines(target));
     }
   }
 

@@ -32,11 +32,18 @@ final class FailedCommands {
    * @param unreached the address to which the command could not connect; otherwise empty
    * @param logOf the number of the command if that may print a member's log, whose start script can
    *     fail too; otherwise null
+   * @param destination where the command was sent
    */
-  private record Key(CommandKind kind, String subject, String unreached, @Nullable Integer logOf) {}
+  private record Key(
+      CommandKind kind,
+      String subject,
+      String unreached,
+      @Nullable Integer logOf,
+      Destination destination) {}
 
   private final String file;
   private final Set<CommandFailure> all;
+  private final Destinations destinations;
   private final Consumer<Predicate<CommandError>> replaced;
   private final Map<Key, CommandFailure> standing = new HashMap<>();
 
@@ -61,7 +68,12 @@ final class FailedCommands {
    * @param all receives the failures
    * @param replaced is told which withheld errors each outcome replaces
    */
-  FailedCommands(String file, Set<CommandFailure> all, Consumer<Predicate<CommandError>> replaced) {
+  FailedCommands(
+      String file,
+      Set<CommandFailure> all,
+      Destinations destinations,
+      Consumer<Predicate<CommandError>> replaced) {
+    this.destinations = destinations;
     this.file = file;
     this.all = all;
     this.replaced = replaced;
@@ -177,13 +189,14 @@ final class FailedCommands {
             failed,
             subject(failed, line),
             connection.map(FailedCommands::unreached).orElse(""),
-            known.isEmpty() && line.startsWith("Error: ") ? Integer.valueOf(commands) : null);
+            known.isEmpty() && line.startsWith("Error: ") ? Integer.valueOf(commands) : null,
+            destinations.current());
     hasFailure = true;
     if (standing.size() == MAX_STANDING && !standing.containsKey(key)) {
       return;
     }
     CommandFailure failure =
-        standing.computeIfAbsent(key, first -> new CommandFailure(file, failed));
+        standing.computeIfAbsent(key, first -> new CommandFailure(file, failed, key.destination()));
     failure.add(
         LogQuotes.excerpt(
             LogQuotes.withoutSecrets(
@@ -219,9 +232,11 @@ final class FailedCommands {
 
   /** The rules for the status report what became of a request to a member. */
   private void end(Predicate<Key> ended) {
-    for (Key key : standing.keySet().stream().filter(ended).toList()) {
+    Predicate<Key> here =
+        key -> key.unreached().equals(ANY_ADDRESS) || destinations.reaches(key.destination());
+    for (Key key : standing.keySet().stream().filter(ended.and(here)).toList()) {
       CommandFailure failure = Objects.requireNonNull(standing.remove(key));
-      failure.end();
+      failure.end(key.unreached().equals(ANY_ADDRESS) ? key.destination() : destinations.current());
       replaced.accept(error -> !error.isLasting());
       if (key.kind() == CommandKind.QUERY) {
         all.remove(failure);

@@ -59,7 +59,9 @@ record LiveCluster(Operator operator, Access access, List<URI> metricsUrls, Time
     Context context = Context.live(time.now());
     outputs.add(
         context,
-        listed.stream().<Observation>map(entry -> new Observation.Listed(entry, true)).toList());
+        listed.stream()
+            .<Observation>map(entry -> new Observation.Listed(entry, true, null))
+            .toList());
     List<Observation> rows = new ArrayList<>();
     List<MemberStatus> statuses = new ArrayList<>();
     Map<String, MetricsUrl> pages = new LinkedHashMap<>();

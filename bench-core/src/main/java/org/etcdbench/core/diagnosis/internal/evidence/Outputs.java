@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.status.Addresses;
+import org.etcdbench.core.diagnosis.internal.status.ClusterLinks;
 import org.etcdbench.core.diagnosis.internal.status.Context;
 import org.etcdbench.core.diagnosis.internal.status.Observation;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Change;
@@ -29,6 +30,7 @@ final class Outputs {
   private final Set<String> ids = new HashSet<>();
   private final Set<String> addresses = new HashSet<>();
   private final Set<List<Object>> places = new HashSet<>();
+  private final ClusterLinks links = new ClusterLinks();
   private int rows;
   private int transcripts;
 
@@ -39,8 +41,15 @@ final class Outputs {
 
   void add(Context context, List<Observation> output) {
     if (!output.isEmpty()) {
-      all.add(new Output(context, List.copyOf(output)));
+      Output whole = new Output(context, List.copyOf(output));
+      all.add(whole);
+      links.add(whole);
     }
+  }
+
+  /** The clusters that the outputs so far show. */
+  ClusterLinks links() {
+    return links;
   }
 
   /** Counts a row before it is added. */

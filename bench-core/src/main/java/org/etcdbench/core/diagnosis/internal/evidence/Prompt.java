@@ -3,6 +3,7 @@ package org.etcdbench.core.diagnosis.internal.evidence;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -59,6 +60,9 @@ record Prompt(String command, String shellHost, boolean prompted) {
       Pattern.compile("\\bcurl .*https?://([\\w.-]{1,253}:\\d{1,5})/");
   private static final Pattern CAT = Pattern.compile("(?:sudo )?cat ([^\\s|*$<>]{1,300})");
   private static final Pattern REVISION = Pattern.compile("--rev[= ](\\d{1,18})\\b");
+
+  private static final Pattern ENDPOINTS =
+      Pattern.compile("(?:--endpoints[= ]|ETCDCTL_ENDPOINTS=)[\"'\\[]*+([^\\s\"';]+)");
 
   private static final Pattern LOAD = Pattern.compile("--load[= ][\"']?(\\w)");
   private static final Pattern SERIALIZABLE = Pattern.compile("--consistency[= ][\"']?s");
@@ -138,6 +142,15 @@ record Prompt(String command, String shellHost, boolean prompted) {
     return revision.find()
         ? Optional.of(Long.parseLong(revision.group(1))).filter(number -> number > 0)
         : Optional.empty();
+  }
+
+  /** The endpoints that the command gives or exports, which may be variables. */
+  List<String> endpoints() {
+    return ENDPOINTS
+        .matcher(command)
+        .results()
+        .flatMap(option -> Splitter.on(',').omitEmptyStrings().splitToStream(option.group(1)))
+        .toList();
   }
 
   boolean has(String words) {

@@ -2,16 +2,21 @@ package org.etcdbench.core.diagnosis.internal.evidence;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.etcdbench.core.diagnosis.internal.EvidenceException;
 import org.etcdbench.core.diagnosis.internal.MemberState;
 import org.etcdbench.core.diagnosis.internal.status.Addresses;
+import org.etcdbench.core.diagnosis.internal.status.ClusterLinks;
 import org.etcdbench.core.diagnosis.internal.status.Context;
+import org.etcdbench.core.diagnosis.internal.status.Identifiers;
 import org.etcdbench.core.diagnosis.internal.status.Observation;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
 import org.etcdbench.core.diagnosis.internal.status.Observation.HealthPass;
@@ -31,6 +36,13 @@ final class Transcript {
   private final String file;
   private final int number;
   private final List<Observation> rows = new ArrayList<>();
+  private final Destinations destinations;
+
+  /** The numbers of rows after which other text stood. */
+  private final NavigableSet<Integer> breaks = new TreeSet<>();
+
+  private List<String> exportedEndpoints = List.of();
+  private List<String> endpoints = List.of();
   private Prompt prompt = Prompt.NONE;
   private String host = "";
   private int commands;
@@ -50,11 +62,14 @@ final class Transcript {
 
   /** Creates a transcript that tells {@code replaced} which earlier errors each output replaces. */
   Transcript(String file, Collected into, Consumer<Predicate<CommandError>> replaced) {
-    this.replaced = replaced;
     this.outputs = into.outputs();
-    this.failures = new FailedCommands(file, into.failures(), replaced);
+    this.destinations = new Destinations(outputs.links());
+    this.replaced =
+        errors -> replaced.accept(errors.and(one -> destinations.reaches(one.destination())));
+    this.failures = new FailedCommands(file, into.failures(), destinations, this.replaced);
     this.file = file;
     this.number = outputs.nextTranscript();
+    destinations.enter(context());
   }
 
   String file() {
@@ -97,6 +112,18 @@ final class Transcript {
     commands++;
     actions += next.isAction() || next.isRestore() ? 1 : 0;
     restores += next.isRestore() ? 1 : 0;
+    endpoints = next.endpoints();
+    if (next.has("export ") && !endpoints.isEmpty()) {
+      exportedEndpoints = endpoints;
+    } else if (endpoints.isEmpty() && next.remote().isEmpty()) {
+      endpoints = exportedEndpoints;
+    }
+    destinations.enter(context());
+  }
+
+  /** The cluster that the last command reached. */
+  Destination destination() {
+    return destinations.current();
   }
 
   void date(Instant time) {
@@ -109,6 +136,18 @@ final class Transcript {
     logged = time;
   }
 
+  /** Takes the address in an error of a client, which shows endpoints that a command omits. */
+  void loggedTarget(String address) {
+    destinations.current().add(Identifiers.ofAddress(address));
+  }
+
+  /** Takes a line that is neither a command nor output. */
+  void otherLine() {
+    if (!rows.isEmpty() && !delimited) {
+      breaks.add(rows.size());
+    }
+  }
+
   /** Begins a table or a JSON value. */
   void beginOutput() {
     endOutput();
@@ -117,12 +156,24 @@ final class Transcript {
 
   void endOutput() {
     if (!rows.isEmpty()) {
-      outputs.add(context(), rows);
+      parts().forEach(part -> outputs.add(context(), part));
       replaced.accept(error -> error.isReplacedByWhole(rows));
       rows.clear();
       logged = null;
     }
+    breaks.clear();
     delimited = false;
+  }
+
+  /** Text between plain lines separates them only if each part can be a whole cluster. */
+  private List<List<Observation>> parts() {
+    List<List<Observation>> parts = new ArrayList<>();
+    int from = 0;
+    for (int to : Iterables.concat(breaks.headSet(rows.size()), List.of(rows.size()))) {
+      parts.add(rows.subList(from, to));
+      from = to;
+    }
+    return parts.stream().allMatch(ClusterLinks::isOverview) ? parts : List.of(rows);
   }
 
   private Context context() {
@@ -133,6 +184,7 @@ final class Transcript {
         actions,
         restores,
         host,
+        endpoints,
         prompt.has("--cluster"),
         exportedCertificate || prompt.namesCertificate(),
         date == null ? logged : date);
@@ -142,6 +194,7 @@ final class Transcript {
   void add(Observation row) throws EvidenceException {
     outputs.count(context(), row);
     hasRows = true;
+    destinations.row(context(), row);
     failures.row(row);
     replaced.accept(error -> error.isReplacedBy(row));
     disarming &= row instanceof Observation.Disarmed;

@@ -54,11 +54,9 @@ public final class AlarmRules {
 
   /** Whether a row shows that the alarm of this fault is active, or that it is not. */
   public static boolean decides(Observation row, Fault fault) {
-    List<ActiveAlarm> named =
-        row instanceof Disarmed disarmed ? List.of(disarmed.alarm()) : raised(row);
     return row instanceof Alarms
         || statesAlarms(row)
-        || named.stream().anyMatch(alarm -> FAULTS.get(alarm.kind()) == fault);
+        || named(row).stream().anyMatch(alarm -> FAULTS.get(alarm.kind()) == fault);
   }
 
   /** Whether any output states the alarms. A status has done so since etcd 3.4. */
@@ -86,6 +84,15 @@ public final class AlarmRules {
             NAME.matcher(error).results().map(name -> new ActiveAlarm(NO_MEMBER, name.group())),
             AlarmText.parse(error).stream().filter(alarm -> FAULTS.containsKey(alarm.kind())))
         .toList();
+  }
+
+  /** The members whose alarms a row raises or clears. */
+  static Stream<String> memberIds(Observation row) {
+    return named(row).stream().map(ActiveAlarm::memberId).filter(id -> !id.equals(NO_MEMBER));
+  }
+
+  private static List<ActiveAlarm> named(Observation row) {
+    return row instanceof Disarmed disarmed ? List.of(disarmed.alarm()) : raised(row);
   }
 
   private static boolean raises(Observation row, String kind) {

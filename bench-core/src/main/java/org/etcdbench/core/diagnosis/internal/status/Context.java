@@ -1,6 +1,7 @@
 package org.etcdbench.core.diagnosis.internal.status;
 
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param actions counts those that may have changed the cluster, such as a restart
  * @param restores counts those that reset terms and indexes, such as restoring a snapshot
  * @param host the pod or host that ran the command; empty if the prompt does not show it
+ * @param endpoints those of the command or of an earlier {@code export}; empty if none is shown
  * @param allMembers whether the command had {@code --cluster}
  * @param certificates whether the command or an earlier {@code export} names a certificate
  * @param at when the command ran; null if nothing states that
@@ -23,12 +25,18 @@ public record Context(
     int actions,
     int restores,
     String host,
+    List<String> endpoints,
     boolean allMembers,
     boolean certificates,
     @Nullable Instant at) {
   /** The context of what is read from running members, and so is later than any file. */
   public static Context live(Instant now) {
-    return new Context("", -1, 0, 0, 0, "", false, false, now);
+    return new Context("", -1, 0, 0, 0, "", List.of(), false, false, now);
+  }
+
+  /** A value that is equal for the commands of a transcript that were sent to the same place. */
+  public Object destination() {
+    return List.of(transcript, host, endpoints);
   }
 
   boolean isLive() {

@@ -90,7 +90,7 @@ final class Members {
         && !of(other).equals(member);
   }
 
-  private static Optional<String> idOf(Observation row) {
+  static Optional<String> idOf(Observation row) {
     if (row instanceof Status status) {
       return Optional.of(status.state().id());
     } else if (row instanceof Hash hash) {
@@ -103,7 +103,7 @@ final class Members {
     return row instanceof Page page ? Optional.of(page.id()) : Optional.empty();
   }
 
-  private static @Nullable String clusterOf(Observation row) {
+  static @Nullable String clusterOf(Observation row) {
     if (row instanceof Status status) {
       return status.clusterId();
     }

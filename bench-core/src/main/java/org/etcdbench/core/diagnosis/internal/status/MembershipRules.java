@@ -1,6 +1,5 @@
 package org.etcdbench.core.diagnosis.internal.status;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.etcdbench.core.diagnosis.internal.Conclusions;
@@ -8,7 +7,6 @@ import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.core.diagnosis.internal.Source;
 import org.etcdbench.core.fault.internal.Fault;
-import org.etcdbench.core.fault.internal.Severity;
 
 /** Judges the member list and the members' versions, and says which members were not asked. */
 record MembershipRules(List<MemberCondition> members, Membership membership, Conclusions found) {
@@ -74,16 +72,6 @@ record MembershipRules(List<MemberCondition> members, Membership membership, Con
 
   private void checkContradictingLists() {
     List<Set<Member>> lists = List.copyOf(membership.versions());
-    if (lists.stream().anyMatch(list -> Collections.disjoint(list, lists.get(0)))) {
-      found.add(
-          Problem.of(
-                  Fault.CLUSTER_MISMATCH,
-                  Source.STATUS.onCluster(
-                      Signal.CLUSTER_IDS, 2, "Two member lists have no member in common."))
-              .as(Severity.WARNING)
-              .titled("the evidence comes from several clusters"));
-      return;
-    }
     found.unordered("the member list");
     lists.stream()
         .mapToLong(list -> list.stream().filter(one -> !Membership.isLearner(one)).count())

@@ -68,15 +68,18 @@ public sealed interface Observation {
    * A row of {@code member list}.
    *
    * @param showsRole false for etcdctl 3.3, which shows a learner like a voter
+   * @param clusterId null for a table or text, which lack it
    */
-  record Listed(MemberEntry entry, boolean showsRole) implements Observation {}
+  record Listed(MemberEntry entry, boolean showsRole, @Nullable String clusterId)
+      implements Observation {}
 
   /**
    * The confirmation of {@code member add}, {@code promote} or {@code remove}.
    *
    * @param learner whether the member is known to have been added as a learner
    */
-  record Change(String id, MembershipChange kind, boolean learner) implements Observation {}
+  record Change(String id, MembershipChange kind, boolean learner, @Nullable String clusterId)
+      implements Observation {}
 
   /** A command that timed out or found no leader, at an unknown endpoint. */
   record Timeout() implements Observation {}
@@ -94,6 +97,10 @@ public sealed interface Observation {
   /** A page of metrics that names its member. */
   record Page(String id, MetricsDump dump) implements Observation {}
 
-  /** The place of a member's log lines among the other output. */
-  record LogLines() implements Observation {}
+  /**
+   * The place of a member's log lines, or of a client's error, among the other output.
+   *
+   * @param target the endpoint that the client's error names; otherwise null
+   */
+  record LogLines(@Nullable String target) implements Observation {}
 }

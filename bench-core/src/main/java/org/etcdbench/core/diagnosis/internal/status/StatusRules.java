@@ -45,7 +45,7 @@ public final class StatusRules {
   private final List<MemberCondition> current;
 
   /** Takes the outputs in the order in which they were read. */
-  public StatusRules(List<Output> outputs) {
+  StatusRules(List<Output> outputs) {
     this.timeline = new Timeline(outputs);
     this.members = new Members(timeline);
     this.current =
@@ -68,12 +68,24 @@ public final class StatusRules {
   }
 
   /** Whether any member's status is known. */
-  public boolean hasStatus() {
+  boolean hasStatus() {
     return !timeline.with(Status.class).isEmpty();
   }
 
+  /** The names of the members that have not left, in alphabetical order. */
+  List<String> memberNames() {
+    return current.stream()
+        .map(one -> one.member().listedName().orElse(one.name()))
+        .sorted()
+        .toList();
+  }
+
+  List<String> memberIds() {
+    return current.stream().flatMap(one -> one.member().id().stream()).toList();
+  }
+
   /** Whether a later status of its member, or its removal, has made a dump's gauges history. */
-  public boolean isOutdated(MetricsDump dump) {
+  boolean isOutdated(MetricsDump dump) {
     for (Member member : members.all()) {
       for (Seen<Page> page : member.all(Page.class)) {
         if (page.what().dump().values().equals(dump.values())) {
@@ -87,7 +99,7 @@ public final class StatusRules {
   }
 
   /** Adds the problems, and returns whether the cluster was in order after all log lines. */
-  public boolean check(Conclusions found) {
+  boolean check(Conclusions found) {
     List<List<MemberCondition>> clusters = clusters(found);
     List<HashRules> hashes = clusters.stream().map(cluster -> check(cluster, found)).toList();
     AlarmRules alarms = new AlarmRules(timeline, members);
@@ -120,7 +132,7 @@ public final class StatusRules {
    * What the outputs say about the members that logs name; empty unless all voters are healthy.
    * Call it after {@link #check}.
    */
-  public Optional<HealthyCluster> healthyCluster(Conclusions found) {
+  Optional<HealthyCluster> healthyCluster(Conclusions found) {
     if (found.quorum().filter(Quorum::isWhole).isEmpty()) {
       return Optional.empty();
     }

@@ -120,7 +120,7 @@ class DiagnoserTest {
     "3.5-nospace-table, quota",
     "3.5-quorum-json, quorum-lost no-leader member-down failed-requests",
     "3.3-nospace-json, quota data-bug",
-    "3.3-quorum-simple, quorum-lost member-down data-bug failed-requests"
+    "3.3-quorum-simple, quorum-lost member-down failed-requests data-bug"
   })
   void judgesTheOutputOfARealEtcdctl(String name, String codes) throws Exception {
     ClusterDiagnosis diagnosis = diagnose(resource("etcd-" + name + ".txt"));

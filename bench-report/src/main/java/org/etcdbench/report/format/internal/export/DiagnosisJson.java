@@ -15,6 +15,7 @@ import org.etcdbench.core.diagnosis.internal.Growth;
 import org.etcdbench.core.diagnosis.internal.History;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Quorum;
+import org.etcdbench.core.diagnosis.internal.SeparateCluster;
 import org.etcdbench.core.diagnosis.internal.Signal;
 import org.etcdbench.report.internal.json.JsonFields;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
@@ -51,6 +52,7 @@ public final class DiagnosisJson {
         "skipped",
         diagnosis.skipped(),
         (node, one) -> node.put("file", one.file()).put("reason", one.reason()));
+    JsonFields.array(root, "clusters", diagnosis.clusters(), DiagnosisJson::cluster);
     JsonFields.objectOrNull(
         root, "quorum", Optional.ofNullable(diagnosis.quorum()), DiagnosisJson::quorum);
     JsonFields.objectOrNull(
@@ -73,6 +75,7 @@ public final class DiagnosisJson {
         .put("severity", JsonFields.lower(problem.severity()))
         .put("title", problem.title());
     problem.members().forEach(node.putArray("members")::add);
+    problem.clusters().forEach(node.putArray("clusters")::add);
     problem.sentences().forEach(node.putArray("evidence")::add);
     JsonFields.array(node, "observations", problem.evidence(), DiagnosisJson::observation);
     node.put("advice", problem.advice());
@@ -86,6 +89,13 @@ public final class DiagnosisJson {
         .put("signal", evidence.signal().code())
         .put("value", JsonFields.finite(evidence.value()))
         .put("source", JsonFields.lower(evidence.source()).replace('_', '-'));
+  }
+
+  private static void cluster(ObjectNode node, SeparateCluster cluster) {
+    node.put("name", cluster.name());
+    cluster.members().forEach(node.putArray("members")::add);
+    JsonFields.objectOrNull(
+        node, "quorum", Optional.ofNullable(cluster.quorum()), DiagnosisJson::quorum);
   }
 
   private static void quorum(ObjectNode node, Quorum quorum) {

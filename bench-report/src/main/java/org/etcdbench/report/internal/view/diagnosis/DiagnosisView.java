@@ -15,6 +15,7 @@ import org.etcdbench.core.diagnosis.internal.ClusterDiagnosis;
 import org.etcdbench.core.diagnosis.internal.Evidence;
 import org.etcdbench.core.diagnosis.internal.Problem;
 import org.etcdbench.core.diagnosis.internal.Ranking;
+import org.etcdbench.core.diagnosis.internal.SeparateCluster;
 import org.etcdbench.core.diagnosis.internal.Snapshot;
 import org.etcdbench.core.fault.internal.Severity;
 import org.etcdbench.core.internal.Units;
@@ -78,7 +79,12 @@ public final class DiagnosisView {
   }
 
   public String headline() {
-    return unexplained().orElseGet(this::conclusion);
+    String answer = unexplained().orElseGet(this::conclusion);
+    List<String> clusters = Lists.transform(diagnosis.clusters(), SeparateCluster::name);
+    return clusters.size() < 2
+        ? answer
+        : "%s The evidence has %s separate clusters, those of %s."
+            .formatted(answer, clusters.size(), Words.list(clusters));
   }
 
   /** The error that leads the answer because no rule gives a warning. */
@@ -93,7 +99,7 @@ public final class DiagnosisView {
       Problem first = problems.get(0);
       return first.severity() == Severity.NOTE
           ? "Nothing serious or lasting in this evidence, but see the notes."
-          : RowWords.sentence(first.title());
+          : RowWords.sentence(first.titleWithClusters());
     }
     if (!diagnosis.snapshots().isEmpty() && warnings().isEmpty()) {
       return SnapshotView.answer(diagnosis.snapshots()).get(0);
@@ -180,7 +186,9 @@ public final class DiagnosisView {
           note(
               tone(problem),
               word,
-              headline ? evidence : RowWords.sentence(problem.title()) + " " + evidence));
+              headline
+                  ? evidence
+                  : RowWords.sentence(problem.titleWithClusters()) + " " + evidence));
       if (advised) {
         notes.add(note(Tone.NEUTRAL, "Advice", problem.advice()));
       }
