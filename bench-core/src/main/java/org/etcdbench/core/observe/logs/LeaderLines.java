@@ -161,6 +161,11 @@ final class LeaderLines {
     return lostNs == null && (term != null || startedNs != null);
   }
 
+  /** Whether this member has a leader that was elected after the other member lost its own. */
+  boolean foundLeaderAfter(LeaderLines other) {
+    return lostNs == null && electedNs != null && other.lostNs != null && electedNs >= other.lostNs;
+  }
+
   /** Closes any leaderless period when the member's log or process ends. */
   void end(long atNs) {
     long toNs = stoppedCampaigning(atNs) ? campaignNs : atNs;

@@ -73,11 +73,14 @@ final class LeaderViews {
    */
   void end(long atNs) {
     boolean wentOn = false;
+    Map<View, Long> endsNs = new LinkedHashMap<>();
     for (View view : Lists.reverse(List.copyOf(views.values()))) {
-      long endNs = wentOn ? view.lastNamedNs : atNs;
+      boolean elected =
+          views.values().stream().anyMatch(one -> one.lines.foundLeaderAfter(view.lines));
+      endsNs.put(view, (wentOn || elected) ? view.lastNamedNs : atNs);
       wentOn |= view.lines.hasLeaderOrStarts();
-      view.lines.end(endNs);
     }
+    endsNs.forEach((view, endNs) -> view.lines.end(endNs));
     if (views.isEmpty()) {
       current.lines.end(atNs);
     }

@@ -122,6 +122,15 @@ class JoinedLogsTest {
   }
 
   @Test
+  void linesWithoutAnIdDoNotProlongAnElectionThatAnotherMemberSawEnd() throws Exception {
+    LogAnalysis logs =
+        analyze(
+            lost(0, "c3"), elected(1, "b2", 8), of("c3", 2, "saved snapshot", ""), info(200, "x"));
+
+    assertThat(causes(logs)).containsExactly(Kind.ELECTIONS);
+  }
+
+  @Test
   void aReplacedMemberStaysOneAndItsOldIdHasNoOutage() throws Exception {
     LogAnalysis logs =
         analyze(

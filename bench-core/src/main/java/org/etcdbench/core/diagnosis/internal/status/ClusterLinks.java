@@ -71,7 +71,7 @@ public final class ClusterLinks {
   }
 
   /** One identifier for each group that has any of these. */
-  Set<String> roots(Set<String> identifiers) {
+  public Set<String> roots(Set<String> identifiers) {
     return identifiers.stream()
         .map(this::root)
         .collect(Collectors.toCollection(LinkedHashSet::new));
