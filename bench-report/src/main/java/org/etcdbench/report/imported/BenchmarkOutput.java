@@ -91,14 +91,17 @@ record BenchmarkOutput(@Nullable String consistency, List<Part> parts) {
               + " --total="
               + total.getAsInt()
               + ", but the output has "
-              + (least == most ? "" : "about ")
-              + (least + most) / 2
+              + (most >= Integer.MAX_VALUE
+                  ? "at least " + least
+                  : (least == most ? "" : "about ") + (least + most) / 2)
               + " requests");
     }
     int rate = call.number(Flag.RATE).orElse(0);
     double perSec =
         parts.stream().mapToDouble(part -> part.row().figures().perSec().orElse(0.0)).sum();
-    return rate > 0 && perSec * (least - 1) / Math.max(1, least) > RATE_TOLERANCE * rate
+    // without a count of requests, the first one is negligible
+    double paced = least == 0 ? perSec : perSec * (least - 1) / least;
+    return rate > 0 && paced > RATE_TOLERANCE * rate
         ? Optional.of(
             "it has --rate="
                 + rate

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.report.internal.benchmark.OriginalLayout;
 import org.jspecify.annotations.Nullable;
 
@@ -81,10 +82,21 @@ final class BenchmarkText {
     return text.contains("Summary:") || text.contains("Error distribution:");
   }
 
-  /** Whether the lines contain a summary. */
+  /** Whether the lines contain a summary, which may have lost its first lines. */
   static boolean in(List<String> lines) {
-    return shown(lines).stream()
-        .anyMatch(line -> START.matcher(line).matches() || ERRORS.matcher(line).matches());
+    List<String> shown = shown(lines);
+    return has(shown, START)
+        || has(shown, ERRORS)
+        || (has(shown, PER_SEC) && (has(shown, SECONDS) || has(shown, HEADING)));
+  }
+
+  /** Whether the lines contain a summary's throughput. By itself, it may also be in a table. */
+  static boolean hasThroughput(List<String> lines) {
+    return has(shown(lines), PER_SEC);
+  }
+
+  private static boolean has(List<String> lines, Pattern line) {
+    return lines.stream().anyMatch(line.asMatchPredicate());
   }
 
   /**
@@ -162,6 +174,14 @@ final class BenchmarkText {
     openedAt = number;
   }
 
+  /** The summary of a main figure. A new one begins if the figure cannot belong to the open one. */
+  private Summary summaryWith(String figure, int number) throws ImportException {
+    if (open == null || !open.awaits(figure)) {
+      open(number);
+    }
+    return require(number);
+  }
+
   private Summary require(int number) throws ImportException {
     Summary summary = open;
     if (summary == null) {
@@ -182,9 +202,11 @@ final class BenchmarkText {
     Matcher percentile = PERCENTILE.matcher(line);
     Matcher error = ERROR.matcher(line);
     if (seconds.matches()) {
-      require(number).second(seconds.group(1), new BigDecimal(seconds.group(2)));
+      summaryWith(seconds.group(1), number)
+          .second(seconds.group(1), new BigDecimal(seconds.group(2)));
     } else if (perSec.matches()) {
-      require(number).perSec(new BigDecimal(perSec.group(1)));
+      notes.read(number);
+      summaryWith(Summary.PER_SEC, number).perSec(new BigDecimal(perSec.group(1)));
     } else if (percentile.matches()) {
       require(number)
           .percentile(new BigDecimal(percentile.group(1)), new BigDecimal(percentile.group(2)));
@@ -208,6 +230,7 @@ final class BenchmarkText {
         || heading.matches()
         || SAMPLE.matcher(line).matches()
         || ELLIPSIS.matcher(line).matches()) {
+      notes.read(number);
       return;
     }
     if (line.strip().startsWith(OriginalLayout.UPPER_BOUNDS)) {
@@ -283,6 +306,13 @@ final class BenchmarkText {
     if (!summary.failure().isEmpty()) {
       row.failure(summary.failure());
       notes.warn(place(openedAt) + ": requests failed with '" + summary.failure() + "'");
+    }
+    if (!summary.absentTimes().isEmpty()) {
+      notes.warn(
+          place(openedAt)
+              + ": this summary lacks "
+              + Words.list(summary.absentTimes())
+              + "; its other figures are imported");
     }
     Optional<String> incomplete = summary.incomplete();
     if (incomplete.isPresent()) {

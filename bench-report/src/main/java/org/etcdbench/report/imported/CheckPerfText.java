@@ -90,6 +90,7 @@ final class CheckPerfText {
     Matcher throughput = THROUGHPUT.matcher(line);
     Matcher failed = ERRORS.matcher(line);
     if (throughput.find()) {
+      notes.read(number);
       close();
       start(Integer.parseInt(throughput.group(2)), throughput.group(1) == null, number);
     } else if (failed.find()) {

@@ -93,7 +93,7 @@ final class CsvTables {
                 || VariantColumns.inHeadings(cells)));
   }
 
-  private static long numbers(List<String> cells) {
+  static long numbers(List<String> cells) {
     return cells.stream().filter(cell -> NUMBER.matcher(cell).matches()).count();
   }
 
@@ -133,11 +133,11 @@ final class CsvTables {
   }
 
   /**
-   * Parses all tables.
+   * Parses all tables, and warns about rows above the first header row.
    *
    * @throws ImportException if there is no header row, or a quote is unterminated
    */
-  static List<TextTable> of(String file, List<String> lines, Meanings meanings)
+  static List<TextTable> of(String file, List<String> lines, Meanings meanings, Notes notes)
       throws ImportException {
     Optional<Character> recognized = separator(file, lines, meanings);
     Optional<UnknownHeader> unknown =
@@ -160,6 +160,12 @@ final class CsvTables {
       if (isRecognized(headings, meanings)
           || otherTable
           || unknown.filter(header -> header.headings().equals(headings)).isPresent()) {
+        if (tables.columns() == 0) {
+          rows.subList(0, i).stream()
+              .filter(
+                  above -> above.cells().size() == headings.size() && numbers(above.cells()) > 1)
+              .forEach(above -> notes.warnOfRowWithoutHeader(file, above.line()));
+        }
         tables.headings(row.line(), headings);
       } else if (tables.columns() == 0 || COMMENT.matcher(row.cells().get(0)).matches()) {
         tables.text(row.line(), text(row));

@@ -32,6 +32,8 @@ final class DbtesterText {
   /** The start of a border or a row. Some rows are about the reads and writes of disks. */
   private static final Pattern ROW = Pattern.compile("[|+,]|\"?[A-Z]++-[A-Z-]++\"?,");
 
+  private static final Pattern NAME = Pattern.compile("(?i)[A-Z]++-[A-Z-]++");
+
   private final String file;
   private final Notes notes;
   private final OutputTitles titles;
@@ -59,7 +61,11 @@ final class DbtesterText {
       if (!ROW.matcher(line).lookingAt()) {
         text.titles.take(line, i + 1);
       }
-      text.take(cells(line), file + ", line " + (i + 1));
+      List<String> cells = cells(line);
+      text.take(cells, file + ", line " + (i + 1));
+      if (cells.size() > 1 && cells.size() == text.width && NAME.matcher(cells.get(0)).matches()) {
+        notes.read(i + 1);
+      }
     }
     return text.checked();
   }
@@ -133,7 +139,12 @@ final class DbtesterText {
     switch (name) {
       case REQUESTS -> figures.requestsPerRun(figure.get().longValueExact());
       case "CLIENT-ERROR-COUNT" -> figures.errors(figure.get().longValueExact());
-      case THROUGHPUT -> figures.okPerSec(Quantity.of(figure.get(), 1));
+      case THROUGHPUT -> {
+        if (figures.perSec().isPresent()) {
+          throw new IllegalArgumentException("occurs twice; give each summary its header row");
+        }
+        figures.okPerSec(Quantity.of(figure.get(), 1));
+      }
       case "FASTEST-LATENCY" ->
           figures.latency(LatencyKind.MIN, Quantity.of(figure.get(), NS_PER_MS));
       case "AVG-LATENCY" -> figures.latency(LatencyKind.MEAN, Quantity.of(figure.get(), NS_PER_MS));

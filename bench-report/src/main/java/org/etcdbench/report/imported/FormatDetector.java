@@ -80,6 +80,9 @@ final class FormatDetector {
     if (tables.haveResults(csv) || header.filter(FormatDetector::hasFigure).isPresent()) {
       return ImportFormat.CSV;
     }
+    if (BenchmarkText.hasThroughput(lines)) {
+      return ImportFormat.BENCHMARK;
+    }
     throw new ImportException(
         name,
         "cannot detect the format: the file contains no summary from etcd's benchmark tool, and "
@@ -121,7 +124,7 @@ final class FormatDetector {
 
   private List<TextTable> csvTables() {
     try {
-      return CsvTables.of(name, lines, tables.meanings());
+      return CsvTables.of(name, lines, tables.meanings(), new Notes());
     } catch (ImportException e) {
       // text that is not CSV may have unbalanced quotes
       return List.of();

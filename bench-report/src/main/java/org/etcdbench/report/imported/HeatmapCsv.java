@@ -61,7 +61,7 @@ final class HeatmapCsv {
     return columns.stream().map(i -> i < all.size() ? all.get(i) : "").toList();
   }
 
-  static List<RowDraft> rows(String file, List<String> lines) throws ImportException {
+  static List<RowDraft> rows(String file, List<String> lines, Notes notes) throws ImportException {
     Optional<String> limit =
         lines.stream()
             .flatMap(line -> LIMIT.matcher(line).results())
@@ -72,8 +72,12 @@ final class HeatmapCsv {
     for (int i = 0; i < lines.size(); i++) {
       columns = header(lines.get(i)).map(HeatmapCsv::columns).orElse(columns);
       List<String> cells = cells(lines.get(i), columns);
-      if (isData(cells) || cells.stream().anyMatch(RUN.asMatchPredicate())) {
+      if (isData(cells) || runCount(cells) > 0) {
         String place = file + ", line " + (i + 1);
+        if (runCount(CELLS.splitToList(lines.get(i))) > runCount(cells)) {
+          notes.warn(
+              place + ": skipped the throughputs that are not under a heading such as iter1");
+        }
         try {
           List<RowDraft> reads = runs(place, cells, Operation.LIST, 1);
           limit.ifPresent(
@@ -89,6 +93,10 @@ final class HeatmapCsv {
     TableOrigin origin = new TableOrigin(file, Map.of(), OutputTitles.ofNumberedPath(file));
     rows.forEach(row -> row.tableOrigin(origin));
     return rows;
+  }
+
+  private static long runCount(List<String> cells) {
+    return cells.stream().filter(RUN.asMatchPredicate()).count();
   }
 
   private static boolean isData(List<String> cells) {

@@ -185,6 +185,7 @@ public final class Importer {
     if (drafts.isEmpty()) {
       throw new ImportException(name, "the file has no data rows");
     }
+    UnreadThroughputs.warn(name, lines, drafts, notes);
     return new Parsed(name, content, format, drafts, notes);
   }
 
@@ -253,8 +254,8 @@ public final class Importer {
       case DBTESTER -> DbtesterText.rows(name, lines, notes);
       case CHECK_PERF -> CheckPerfText.rows(name, lines, notes);
       case GO_YCSB -> YcsbText.rows(name, lines, notes);
-      case RW_HEATMAPS -> HeatmapCsv.rows(name, lines);
-      case CSV -> tables.rows(CsvTables.of(name, lines, meanings));
+      case RW_HEATMAPS -> HeatmapCsv.rows(name, lines, notes);
+      case CSV -> tables.rows(CsvTables.of(name, lines, meanings, notes));
     };
   }
 }

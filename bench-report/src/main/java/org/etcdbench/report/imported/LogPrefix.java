@@ -16,6 +16,10 @@ final class LogPrefix {
           "(?<prefix>\\s{0,100}+\\S.{0,300}?)(?:Summary|Error distribution|Put summary):\\s*");
   private static final String NEXT = "\\s*(?:Total:\\s.*secs\\..*|\\[\\d+\\]\\s.*)";
 
+  /** The line that every summary with a throughput has, even if it has lost its beginning. */
+  private static final Pattern PER_SEC =
+      Pattern.compile("(?<prefix>\\s{0,100}+\\S.{0,300}?)Requests/sec:\\s+\\d\\S*\\s*");
+
   /** A table's horizontal rule, after a prefix. */
   private static final Pattern RULE =
       Pattern.compile(
@@ -45,6 +49,13 @@ final class LogPrefix {
       }
     }
     for (int i = 1; i < lines.size(); i++) {
+      Matcher perSec = PER_SEC.matcher(lines.get(i));
+      if (lines.get(i).contains("Requests/sec:") && perSec.matches()) {
+        String form = form(perSec.group("prefix"));
+        if (lines.get(i - 1).matches(form + "\\w+:\\s.*secs\\.\\s*")) {
+          prefixes.add(form);
+        }
+      }
       Matcher rule = RULE.matcher(lines.get(i));
       if (lines.get(i).contains("--") && rule.matches()) {
         String form = form(rule.group("prefix"));

@@ -67,9 +67,8 @@ final class MarkdownTables {
       } else if (row && (within || cells(line).size() == tables.columns())) {
         // unlike GitHub, continue a table after a blank line, as its author intended
         tables.row(i + 1, cells(line));
-      } else if (row && line.startsWith("|")) {
-        notes.warn(
-            file + ", line " + (i + 1) + ": row skipped because there is no header row above it");
+      } else if (row && (line.startsWith("|") || CsvTables.numbers(cells(line)) > 1)) {
+        notes.warnOfRowWithoutHeader(file, i + 1);
         row = false;
       } else {
         tables.text(i + 1, lines.get(i));

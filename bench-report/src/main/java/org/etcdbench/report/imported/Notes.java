@@ -1,6 +1,7 @@
 package org.etcdbench.report.imported;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -18,12 +19,27 @@ final class Notes {
   private final Set<String> treated = new HashSet<>();
   private final Set<UnknownWord> unknownWords = new LinkedHashSet<>();
   private final Set<String> applied = new HashSet<>();
+  private final BitSet readLines = new BitSet();
   private final List<TableReading> readings = new ArrayList<>();
   private final Set<String> etcdVersions = new LinkedHashSet<>();
   private final Map<ScenarioKey, Integer> contradicted = new EnumMap<>(ScenarioKey.class);
 
   void warn(String sentence) {
     warnings.add(sentence);
+  }
+
+  void warnOfRowWithoutHeader(String file, int line) {
+    read(line);
+    warn(file + ", line " + line + ": row skipped because there is no header row above it");
+  }
+
+  /** Records that a reader knows what a line says; see {@link UnreadThroughputs}. */
+  void read(int line) {
+    readLines.set(line);
+  }
+
+  boolean wasRead(int line) {
+    return readLines.get(line);
   }
 
   static UnknownWord heading(String text) {

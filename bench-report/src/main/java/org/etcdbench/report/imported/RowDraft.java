@@ -171,7 +171,15 @@ final class RowDraft {
 
   /** Returns a value that differs between the runs of a test; empty if the row has none. */
   Optional<Object> runIdentity() {
-    return run != null ? Optional.of(run) : figures.signature().map(Object.class::cast);
+    if (run != null) {
+      return Optional.of(run);
+    }
+    // a trimmed output may lack the figures of a signature
+    boolean output = origin != null && origin.repeatable() && figures.perSec().isPresent();
+    return figures
+        .signature()
+        .map(Object.class::cast)
+        .or(() -> output ? Optional.of(figures.values()) : Optional.empty());
   }
 
   void add(UnreadOperation cell) {

@@ -5,6 +5,7 @@ import static org.etcdbench.core.internal.Units.PERCENT;
 
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * same in 3.0 to 3.7, except that 3.0 and 3.1 lack p99.9. Not thread-safe.
  */
 final class Summary {
+  static final String PER_SEC = "Requests/sec";
+
+  private static final List<String> TIMES =
+      List.of("Total", "Slowest", "Fastest", "Average", "Stddev");
   private static final int DECIMALS = 4;
   private static final int BUCKETS = 11;
   private static final BigDecimal TENTHS_OF_PERCENT = BigDecimal.TEN;
@@ -81,20 +86,25 @@ final class Summary {
     return failure;
   }
 
-  /** Names the missing part of a summary that is cut before its main figures are complete. */
+  /** Whether a time or the throughput can still follow. The throughput is the last of them. */
+  boolean awaits(String figure) {
+    return perSec == null && !failed && !seconds.containsKey(figure);
+  }
+
+  /** The names of the times that are missing before the throughput. */
+  List<String> absentTimes() {
+    return TIMES.stream().filter(name -> perSec != null && !seconds.containsKey(name)).toList();
+  }
+
+  /** Names the missing part of a summary that is cut before its throughput is complete. */
   Optional<String> missing() {
     if (seconds.isEmpty() && perSec == null) {
       return errors > 0 ? Optional.empty() : Optional.of("error counts");
     }
-    for (String name : new String[] {"Total", "Slowest", "Fastest", "Average", "Stddev"}) {
-      if (!seconds.containsKey(name)) {
-        return Optional.of("'" + name + "' line");
-      }
-    }
     if (perSec == null) {
       return Optional.of("'Requests/sec' line");
     }
-    if (perSec.scale() < seconds.getOrDefault("Total", perSec).scale() && !precise()) {
+    if (perSec.scale() < DECIMALS && !seconds.isEmpty() && !precise()) {
       return Optional.of("complete 'Requests/sec' line");
     }
     return Optional.empty();
@@ -151,8 +161,11 @@ final class Summary {
   /** Duration times throughput, widened by the rounding error and by 1% for hand-edited figures. */
   private double estimatedRequests(int sign) {
     BigDecimal total = seconds.get("Total");
-    if (total == null || perSec == null) {
+    if (perSec == null) {
       return 0;
+    }
+    if (total == null) {
+      return sign > 0 ? Integer.MAX_VALUE : 0;
     }
     double requests =
         (total.doubleValue() + sign * total.ulp().doubleValue())
@@ -161,7 +174,7 @@ final class Summary {
     return Math.max(0, Math.min(Integer.MAX_VALUE, requests));
   }
 
-  /** The value of a line such as Total or Slowest, in seconds; 0 if all requests failed. */
+  /** The value of a line such as Total or Slowest, in seconds; 0 if the summary lacks it. */
   double seconds(String name) {
     return seconds.getOrDefault(name, BigDecimal.ZERO).doubleValue();
   }
@@ -177,9 +190,9 @@ final class Summary {
   void apply(FiguresDraft figures) {
     if (perSec != null) {
       figures.okPerSec(Quantity.of(perSec, 1));
-      figures.latency(LatencyKind.MEAN, ns("Average"));
-      figures.latency(LatencyKind.MIN, ns("Fastest"));
-      figures.latency(LatencyKind.MAX, ns("Slowest"));
+      ns("Average").ifPresent(ns -> figures.latency(LatencyKind.MEAN, ns));
+      ns("Fastest").ifPresent(ns -> figures.latency(LatencyKind.MIN, ns));
+      ns("Slowest").ifPresent(ns -> figures.latency(LatencyKind.MAX, ns));
       percentiles.forEach(
           (percent, value) ->
               figures.latency(
@@ -188,8 +201,11 @@ final class Summary {
     }
     if (failed) {
       // the histogram has only successful requests
-      long ok = buckets == BUCKETS ? counted : Math.round(estimatedRequests(0));
-      figures.requestsPerRun(ok + errors);
+      if (buckets == BUCKETS) {
+        figures.requestsPerRun(counted + errors);
+      } else if (!absentTimes().contains("Total")) {
+        figures.requestsPerRun(Math.round(estimatedRequests(0)) + errors);
+      }
       figures.errors(errors);
     } else if (buckets == BUCKETS) {
       figures.requestsPerRun(counted);
@@ -200,7 +216,7 @@ final class Summary {
     }
   }
 
-  private Quantity ns(String name) {
-    return Quantity.of(seconds.getOrDefault(name, BigDecimal.ZERO), NS_PER_S);
+  private Optional<Quantity> ns(String name) {
+    return Optional.ofNullable(seconds.get(name)).map(value -> Quantity.of(value, NS_PER_S));
   }
 }

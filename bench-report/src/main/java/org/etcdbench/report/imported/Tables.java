@@ -31,6 +31,7 @@ record Tables(String file, GivenKeys given, Meanings meanings, Notes notes) {
       context.read(table.above());
       Optional<Titles.StatedSize> title = titles.of(table);
       if (results ? reader.hasResults() : reader.hasFigures()) {
+        markRead(table);
         List<RowDraft> own = reader.rows(title);
         context.apply(own);
         rows.addAll(own);
@@ -82,9 +83,15 @@ record Tables(String file, GivenKeys given, Meanings meanings, Notes notes) {
 
   /** Warns that a table has no results. */
   void skip(TextTable table) {
+    markRead(table);
     notes.warn(
         place(table)
             + ": table skipped, because it has no numbers in a recognized latency or throughput column");
+  }
+
+  private void markRead(TextTable table) {
+    notes.read(table.headingLine());
+    table.rows().forEach(row -> notes.read(row.line()));
   }
 
   private String place(TextTable table) {

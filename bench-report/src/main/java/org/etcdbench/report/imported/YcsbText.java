@@ -119,6 +119,7 @@ final class YcsbText {
       close();
       properties.put(property.group(1), property.group(2));
     } else if (summary.matches()) {
+      notes.read(number);
       // each operation has one final line, so another is the progress of the next invocation
       if (counts.containsKey(summary.group(1))) {
         close();
