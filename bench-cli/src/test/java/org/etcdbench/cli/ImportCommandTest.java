@@ -38,6 +38,17 @@ class ImportCommandTest {
   }
 
   @Test
+  void suggestsComparingTwoHeatmapsButNotTheRatiosOfOne() throws IOException {
+    Path old = Repo.root().resolve("docs/examples/rw-heatmaps.csv");
+    Path changed = file(Files.readString(old).replace("3000:750", "2000:500"));
+
+    assertThat(imports(old, "-p", "members=1").endsWith(ExitCode.OK).out())
+        .doesNotContain("--by variant");
+    assertThat(imports(old, changed, "-p", "members=1").endsWith(ExitCode.OK).out())
+        .contains("--by variant");
+  }
+
+  @Test
   void keepsATableAsAResultAndTellsWhichRowsAreNotUsable() throws IOException {
     CliRun run =
         imports(TABLE, "--full", "--name", "by-hand", "-p", "etcd_version=3.5")

@@ -29,6 +29,7 @@ import org.etcdbench.core.result.store.ResultStore;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.text.NoTextException;
 import org.etcdbench.core.text.TextFile;
+import org.etcdbench.report.common.internal.ImportedVariant;
 import org.etcdbench.report.format.KeptResultJson;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.imported.GivenKeys;
@@ -211,6 +212,12 @@ public final class ImportCommand implements Callable<Integer> {
     return name != null ? name : dot > 0 ? first.substring(0, dot) : first;
   }
 
+  /** The ratios of a heat map differ in throughput by design, so comparing them says nothing. */
+  private static boolean hasVariantsToCompare(BenchResult result) {
+    return OmissionView.compares(ScenarioKey.VARIANT, result)
+        && !result.scenarios().stream().map(ImportedVariant::of).allMatch(ImportedVariant::isRatio);
+  }
+
   private void printVariantsCommand(Path directory) {
     PrintWriter out = spec.commandLine().getOut();
     out.println(
@@ -237,7 +244,7 @@ public final class ImportCommand implements Callable<Integer> {
     errors.forEach(err::println);
     if (!detail.full() && !json.asked()) {
       output.printPlaces(summary, store.directory());
-      if (OmissionView.compares(ScenarioKey.VARIANT, result)) {
+      if (hasVariantsToCompare(result)) {
         printVariantsCommand(store.directory());
       }
       PrintWriter out = spec.commandLine().getOut();

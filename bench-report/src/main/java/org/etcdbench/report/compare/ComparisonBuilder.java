@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
@@ -31,13 +30,14 @@ final class ComparisonBuilder {
     this.key = key;
     this.results = List.copyOf(results);
     List<ScenarioResult> all = Results.rows(results).toList();
-    this.keys = ComparedKeys.of(key, all.stream().filter(this::hasKey).toList());
+    this.keys =
+        ComparedKeys.of(key, all.stream().filter(row -> ComparedKeys.applies(key, row)).toList());
     this.unvaried = unvaried(all);
     this.rows = rows();
   }
 
   private boolean hasKey(ScenarioResult row) {
-    return ComparedKeys.applies(key, row);
+    return ComparedKeys.applies(key, row) && !keys.lacksName(row);
   }
 
   /** In a comparison of variants, the rows without one that other rows are variants of. */
@@ -90,9 +90,7 @@ final class ComparisonBuilder {
     List<Group> groups = new ArrayList<>();
     for (List<Row> alike : alike()) {
       ScenarioResult first = alike.get(0).result();
-      String label =
-          Stream.concat(Stream.of(labels.of(first)), keys.otherParameters(first).stream())
-              .collect(Collectors.joining(" "));
+      String label = keys.withOtherParameters(labels.of(first), first);
       Group group = new Group(label, order.sort(markQuota(alike), Row::value));
       rejectDuplicates(group);
       groups.add(group);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.ImportedVariant;
 
 /**
  * Reads the CSV of etcd's {@code rw-benchmark.sh}. Each row is a load of {@code benchmark
@@ -131,7 +132,8 @@ final class HeatmapCsv {
     row.scenario().put(ScenarioKey.VALUE_SIZE, cells.get(3));
     row.scenario()
         .addVariant(
-            "rw-ratio " + new BigDecimal(cells.get(1)).stripTrailingZeros().toPlainString());
+            ImportedVariant.RATIO
+                + new BigDecimal(cells.get(1)).stripTrailingZeros().toPlainString());
     row.figures().okPerSec(Quantity.of(perSec, 1));
     // the script writes 0 if benchmark printed no summary
     if (perSec.signum() == 0) {

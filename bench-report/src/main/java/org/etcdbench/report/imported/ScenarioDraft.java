@@ -34,6 +34,7 @@ import org.etcdbench.core.scenario.Target;
 import org.etcdbench.core.scenario.Watcher;
 import org.etcdbench.core.scenario.Watching;
 import org.etcdbench.core.scenario.internal.ScenarioBuilder;
+import org.etcdbench.report.common.internal.ImportedVariant;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a scenario from partially known keys. Not thread-safe. */
@@ -67,7 +68,10 @@ final class ScenarioDraft {
     }
   }
 
-  /** Appends to the variant label, which describes settings that have no key. */
+  /**
+   * Appends to the variant label, which describes settings that have no key. {@link
+   * ImportedVariant} must know a text that describes the workload.
+   */
   void addVariant(String text) {
     put(
         ScenarioKey.VARIANT,

@@ -15,6 +15,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.scenario.Consistency;
 import org.etcdbench.core.scenario.Operation;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.ImportedVariant;
 
 /** Reads the final summaries of go-ycsb. The operations of each are the parts of one load. */
 final class YcsbText {
@@ -37,28 +38,6 @@ final class YcsbText {
           Operation.PUT,
           "DELETE",
           Operation.DELETE);
-
-  /** The properties that shape the load, from {@code pkg/prop/prop.go} of go-ycsb. */
-  private static final Set<String> SETTINGS =
-      Set.of(
-          "dotransactions",
-          "workload",
-          "recordcount",
-          "operationcount",
-          "fieldcount",
-          "fieldlength",
-          "fieldlengthdistribution",
-          "writeallfields",
-          "readproportion",
-          "updateproportion",
-          "insertproportion",
-          "scanproportion",
-          "readmodifywriteproportion",
-          "requestdistribution",
-          "maxscanlength",
-          "scanlengthdistribution",
-          "insertorder",
-          "batch.size");
 
   private final String file;
   private final Notes notes;
@@ -164,7 +143,7 @@ final class YcsbText {
       return;
     }
     Map<String, String> settings = new HashMap<>(properties);
-    settings.keySet().retainAll(SETTINGS);
+    settings.keySet().retainAll(ImportedVariant.YCSB_SETTINGS);
     Optional.ofNullable(properties.get("etcd.endpoints"))
         .ifPresent(list -> settings.put(Origin.ENDPOINTS, list));
     for (Map.Entry<String, RowDraft> part : parts.entrySet()) {

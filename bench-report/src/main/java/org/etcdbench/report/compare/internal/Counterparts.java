@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Comparison.Group;
@@ -20,6 +21,8 @@ import org.etcdbench.report.compare.internal.pairing.KnownKeys.Relation;
  * keys of imported rows are unknown.
  */
 final class Counterparts {
+  private final ComparedKeys compared;
+
   /** The keys that must agree. */
   private final Set<ScenarioKey> keys;
 
@@ -32,7 +35,8 @@ final class Counterparts {
 
   Counterparts(Comparison comparison) {
     List<Row> rows = ComparedRows.of(comparison).toList();
-    keys = ComparedKeys.of(comparison.key(), rows.stream().map(Row::result).toList()).others();
+    compared = ComparedKeys.of(comparison.key(), rows.stream().map(Row::result).toList());
+    keys = compared.others();
     rows.forEach(row -> known.put(row, KnownKeys.of(row.result())));
     exactKeys =
         keys.stream()
@@ -48,9 +52,17 @@ final class Counterparts {
     return keys;
   }
 
+  ComparedKeys compared() {
+    return compared;
+  }
+
   /** Groups with different values of this cannot match. */
   List<Optional<String>> bucket(Group group) {
-    return exactKeys.stream().map(known(group.rows().get(0))::value).toList();
+    Row first = group.rows().get(0);
+    return Stream.concat(
+            exactKeys.stream().map(known(first)::value),
+            compared.otherParameters(first.result()).stream().map(Optional::of))
+        .toList();
   }
 
   /** The candidates that match the group most closely; several if nothing decides between them. */

@@ -1,15 +1,12 @@
 package org.etcdbench.report.compare.internal;
 
-import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.common.internal.Groups;
 import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.ComparedKey;
@@ -17,6 +14,7 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
 import org.etcdbench.report.compare.RowLabels;
+import org.etcdbench.report.compare.internal.pairing.ComparedKeys;
 
 /**
  * Joins imported rows with the rows of other results that agree in all known keys. Rows are joined
@@ -92,11 +90,15 @@ public final class ImportMatching {
   }
 
   private List<Group> labeled(List<Group> groups) {
-    Set<ScenarioKey> compared = Sets.complementOf(counterparts.keys(), ScenarioKey.class);
+    ComparedKeys keys = counterparts.compared();
     RowLabels labels =
-        RowLabels.of(groups.stream().map(ImportMatching::bestKnown).toList(), compared);
+        RowLabels.of(groups.stream().map(ImportMatching::bestKnown).toList(), keys.compared());
     return groups.stream()
-        .map(group -> new Group(labels.of(bestKnown(group)), group.rows()))
+        .map(
+            group ->
+                new Group(
+                    keys.withOtherParameters(labels.of(bestKnown(group)), bestKnown(group)),
+                    group.rows()))
         .toList();
   }
 

@@ -11,6 +11,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.common.internal.Results;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.Comparison.Group;
 import org.etcdbench.report.compare.Comparison.Row;
@@ -63,6 +64,7 @@ public record Omission(int source, ScenarioResult row, Reason reason, List<Scena
 
   private static List<Omission> withoutValue(Comparison comparison, List<BenchResult> results) {
     ScenarioKey key = comparison.key().ofScenario().orElse(null);
+    ComparedKeys keys = ComparedKeys.of(comparison.key(), Results.rows(results).toList());
     List<Omission> omissions = new ArrayList<>();
     for (int source = 0; key != null && source < results.size(); source++) {
       int own = source;
@@ -71,7 +73,8 @@ public record Omission(int source, ScenarioResult row, Reason reason, List<Scena
           .filter(row -> row.source() == own)
           .forEach(row -> included.add(row.result()));
       for (ScenarioResult row : results.get(source).scenarios()) {
-        if (!ComparedKeys.applies(comparison.key(), row) && !included.contains(row)) {
+        if ((!ComparedKeys.applies(comparison.key(), row) || keys.lacksName(row))
+            && !included.contains(row)) {
           boolean unknown =
               row.importedRow().filter(one -> one.unknown().contains(key)).isPresent();
           omissions.add(

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.common.internal.ImportedVariant;
 import org.etcdbench.report.compare.ComparedKey;
 
 /** The scenario keys in which compared rows may differ. */
@@ -22,12 +23,19 @@ public final class ComparedKeys {
 
   private final List<String> varyingSettings;
 
+  /** Whether only the names in imported variants are compared. Their workloads must be equal. */
+  private final boolean byName;
+
   private ComparedKeys(EnumSet<ScenarioKey> compared) {
-    this(compared, Optional.empty(), List.of());
+    this(compared, Optional.empty(), List.of(), false);
   }
 
   private ComparedKeys(
-      EnumSet<ScenarioKey> compared, Optional<String> parameter, List<String> varyingSettings) {
+      EnumSet<ScenarioKey> compared,
+      Optional<String> parameter,
+      List<String> varyingSettings,
+      boolean byName) {
+    this.byName = byName;
     this.parameter = parameter;
     this.varyingSettings = varyingSettings;
     this.compared = Collections.unmodifiableSet(compared);
@@ -40,7 +48,8 @@ public final class ComparedKeys {
       return new ComparedKeys(
           EnumSet.of(ScenarioKey.VARIANT),
           Optional.of(key.label()),
-          Parameters.varyingSettings(rows));
+          Parameters.varyingSettings(rows),
+          false);
     }
     return key.ofScenario()
         .map(of -> ofScenarios(of, rows))
@@ -68,6 +77,9 @@ public final class ComparedKeys {
           rows.stream().allMatch(ComparedKeys::connectsOncePerMember)
               ? new ComparedKeys(EnumSet.of(ScenarioKey.MEMBERS, ScenarioKey.CONNS))
               : alone;
+      case VARIANT ->
+          new ComparedKeys(
+              EnumSet.of(key), Optional.empty(), List.of(), ImportedVariant.varyInBothParts(rows));
       case TARGET,
           CONSISTENCY,
           KEY_SIZE,
@@ -85,8 +97,7 @@ public final class ComparedKeys {
           DB_SIZE,
           DB_HISTORY,
           DB_FREE,
-          DB_VALUE_SIZE,
-          VARIANT ->
+          DB_VALUE_SIZE ->
           alone;
     };
   }
@@ -98,8 +109,19 @@ public final class ComparedKeys {
         : key.ofScenario().map(of -> row.key(of).isPresent()).orElse(true);
   }
 
-  /** The row's parameters besides the compared one, as {@code mode=fast}; none for other keys. */
+  /** Whether the row's variant is only a workload, while the names of other rows are compared. */
+  public boolean lacksName(ScenarioResult row) {
+    return byName && value(row).isEmpty();
+  }
+
+  /**
+   * The parts of the row's variant besides the compared one, as {@code mode=fast} or {@code
+   * rw-ratio 8}; none for other keys.
+   */
   public List<String> otherParameters(ScenarioResult row) {
+    if (byName) {
+      return ImportedVariant.of(row).workload();
+    }
     if (parameter.isEmpty()) {
       return List.of();
     }
@@ -108,6 +130,12 @@ public final class ComparedKeys {
         .filter(one -> row.scenario().custom() || varyingSettings.contains(one.getKey()))
         .map(one -> one.getKey() + "=" + one.getValue())
         .toList();
+  }
+
+  /** Completes the label of the row's group. */
+  public String withOtherParameters(String label, ScenarioResult row) {
+    return Stream.concat(Stream.of(label), otherParameters(row).stream())
+        .collect(Collectors.joining(" "));
   }
 
   public static boolean connectsOncePerMember(ScenarioResult row) {
@@ -145,6 +173,9 @@ public final class ComparedKeys {
   public String value(ScenarioResult row) {
     if (parameter.isPresent()) {
       return Parameters.of(row).getOrDefault(parameter.get(), "");
+    }
+    if (byName && row.importedRow().isPresent()) {
+      return String.join(", ", ImportedVariant.of(row).name());
     }
     if (compared.contains(ScenarioKey.MEMBERS)) {
       return row.key(ScenarioKey.MEMBERS).orElse("");
