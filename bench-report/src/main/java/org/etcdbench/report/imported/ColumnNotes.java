@@ -3,31 +3,20 @@ package org.etcdbench.report.imported;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.format.internal.export.CsvFormat;
 import org.etcdbench.report.imported.internal.TableReading;
 import org.etcdbench.report.imported.internal.UnknownWord;
 
 /** Reports how the columns of a table were read, and which of them the user may have to explain. */
 final class ColumnNotes {
-  /** The first columns of {@code results.csv}. Its unread columns have no role to give them. */
-  private static final List<String> OWN_HEADINGS =
-      List.of(
-          "members",
-          "operation",
-          "target",
-          "consistency",
-          "requests",
-          "key_size",
-          "value_size",
-          "conns",
-          "clients",
-          "latency_mean_ms",
-          "qps",
-          "latency_p50_ms");
+  /** Every {@code results.csv} begins with this many of its headings; a user's table has fewer. */
+  private static final int FIRST_OWN_HEADINGS = 12;
 
   private final String place;
   private final TextTable table;
@@ -44,12 +33,7 @@ final class ColumnNotes {
 
   /** The headings of the columns that have values but no role. */
   List<UnknownWord> unknownWords() {
-    List<String> headings = table.headings();
-    if (headings.size() >= OWN_HEADINGS.size()
-        && headings.subList(0, OWN_HEADINGS.size()).equals(OWN_HEADINGS)) {
-      return List.of();
-    }
-    return unread().mapToObj(this::word).toList();
+    return unknown().mapToObj(this::word).toList();
   }
 
   /** The word that refers to one column, even if another has the same heading. */
@@ -57,6 +41,15 @@ final class ColumnNotes {
     String heading = table.headings().get(column);
     boolean unique = headingCounts.count(Meanings.key(heading)) == 1;
     return Notes.heading(unique ? heading : TranslatedTable.position(column));
+  }
+
+  /** The unread columns, except those of {@code results.csv}, which have no role to give them. */
+  private IntStream unknown() {
+    List<String> headings = table.headings();
+    List<String> own = CsvFormat.headings();
+    boolean exported =
+        Collections.indexOfSubList(headings, own.subList(0, FIRST_OWN_HEADINGS)) == 0;
+    return unread().filter(column -> !(exported && CsvFormat.isHeading(headings.get(column))));
   }
 
   private IntStream unread() {
@@ -71,7 +64,7 @@ final class ColumnNotes {
     notes.unread(
         place,
         "ignored unrecognized columns",
-        quoted(unread().filter(column -> !labels.contains(column))));
+        quoted(unknown().filter(column -> !labels.contains(column))));
     notes.unread(
         place,
         "unrecognized columns are read as variants",

@@ -25,6 +25,8 @@ import org.etcdbench.report.text.SpreadsheetText;
  * too few requests.
  */
 public final class CsvFormat {
+  private static final String PARAMETER_PREFIX = "param_";
+
   private static final List<Column> COLUMNS =
       List.of(
           key("members", ScenarioKey.MEMBERS),
@@ -89,6 +91,16 @@ public final class CsvFormat {
 
   private CsvFormat() {}
 
+  /** The headings that every file has, in order. */
+  public static List<String> headings() {
+    return COLUMNS.stream().map(Column::name).toList();
+  }
+
+  /** Whether this format has a column with the heading. */
+  public static boolean isHeading(String heading) {
+    return headings().contains(heading) || heading.startsWith(PARAMETER_PREFIX);
+  }
+
   public static void write(BenchResult result, Appendable out) throws IOException {
     List<List<String>> lines = new ArrayList<>();
     List<Column> columns = new ArrayList<>(COLUMNS);
@@ -124,7 +136,7 @@ public final class CsvFormat {
 
   private static Column parameter(String name) {
     return new Column(
-        "param_" + name, line -> line.row().scenario().parameters().getOrDefault(name, ""));
+        PARAMETER_PREFIX + name, line -> line.row().scenario().parameters().getOrDefault(name, ""));
   }
 
   private static Column figure(String name) {
