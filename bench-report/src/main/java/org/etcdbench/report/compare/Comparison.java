@@ -133,27 +133,34 @@ public record Comparison(ComparedKey key, List<String> values, List<Group> group
   }
 
   /**
-   * Returns a copy with another baseline.
+   * Returns a copy with another baseline. If only the names in imported variants are compared, a
+   * whole variant stands for its name.
    *
    * @throws IllegalArgumentException if {@code base} is not one of the values
    */
   public Comparison withBase(String base) {
-    if (!values.contains(base)) {
-      throw new IllegalArgumentException(
-          "no test has "
-              + key.label()
-              + " '"
-              + base
-              + "'; available values: "
-              + String.join(", ", values));
-    }
-    ValueOrder order = new ValueOrder(values).withFirst(base);
+    ValueOrder order =
+        new ValueOrder(values).withFirst(values.contains(base) ? base : valueOfVariant(base));
     return new Comparison(
         key,
         order.values(),
         groups.stream()
             .map(group -> new Group(group.label(), order.sort(group.rows(), Row::value)))
             .toList());
+  }
+
+  private String valueOfVariant(String variant) {
+    return groups.stream()
+        .flatMap(group -> group.rows().stream())
+        .filter(row -> key.ofScenario().equals(Optional.of(ScenarioKey.VARIANT)))
+        .filter(row -> row.result().key(ScenarioKey.VARIANT).equals(Optional.of(variant)))
+        .map(Row::value)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "no test has %s '%s'; available values: %s"
+                        .formatted(key.label(), variant, String.join(", ", values))));
   }
 
   /**

@@ -63,6 +63,13 @@ class VariantComparisonTest {
   }
 
   @Test
+  void aWholeVariantAsTheBaselineStandsForItsName() throws ImportException {
+    Comparison comparison = byVariant(imported("old.csv", OLD, "new.csv", NEW));
+
+    assertThat(comparison.withBase("rw-ratio 8, new").values()).containsExactly("new", "old");
+  }
+
+  @Test
   void twoHeatmapsAreComparedAtEachRatio() throws ImportException {
     Comparison comparison = byVariant(imported("old.csv", OLD, "new.csv", NEW));
 
