@@ -177,6 +177,14 @@ class DiagnoseClustersTest {
   }
 
   @Test
+  void anEmptyListOfAlarmsBetweenTwoClustersClearsNothing() throws IOException {
+    String text = withAlarm(MAIN.transcript()) + EVENTS.command("alarm list") + EVENTS.transcript();
+
+    assertThat(problems(text.replaceAll("--endpoints \\S+", "--endpoints \\$URL")))
+        .isEqualTo("critical quota in main-1");
+  }
+
+  @Test
   void aFailedCommandIsEndedOnlyInItsOwnCluster() throws IOException {
     String lists = MAIN.transcript() + EVENTS.transcript();
     String failed = MAIN.command("put a 1") + TIMEOUT;

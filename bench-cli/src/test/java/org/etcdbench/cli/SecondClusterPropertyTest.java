@@ -60,7 +60,7 @@ class SecondClusterPropertyTest {
     return all;
   }
 
-  /** A member list, followed by other successful commands in any order. */
+  /** A member list and other successful commands, in any order. */
   private static String healthy(Random random) {
     HealthyOutputs cluster =
         new HealthyOutputs(
@@ -77,11 +77,15 @@ class SecondClusterPropertyTest {
                 cluster.command("check perf") + "PASS\n",
                 "$ curl " + cluster.url(1) + "/metrics\n" + cluster.metrics(20_000_000)));
     Collections.shuffle(commands, random);
-    String text =
+    commands.subList(0, random.nextInt(3)).clear();
+    // without endpoints, the commands before the list would be those of the fixture's cluster
+    boolean endpoints = random.nextBoolean();
+    commands.add(
+        endpoints ? random.nextInt(commands.size()) : 0,
         cluster.command("member list")
-            + (random.nextBoolean() ? cluster.list() : cluster.listJson())
-            + String.join("", commands.subList(random.nextInt(3), commands.size()));
-    return random.nextBoolean() ? text : text.replace(" --endpoints " + cluster.url(1), "");
+            + (random.nextBoolean() ? cluster.list() : cluster.listJson()));
+    String text = String.join("", commands);
+    return endpoints ? text : text.replace(" --endpoints " + cluster.url(1), "");
   }
 
   /** The level of the answer, and of each problem by its code. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.core.diagnosis.internal.status.Observation.Alarms;
 import org.etcdbench.core.diagnosis.internal.status.Observation.AtAddress;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Change;
 import org.etcdbench.core.diagnosis.internal.status.Observation.Failure;
@@ -20,6 +21,7 @@ import org.etcdbench.core.diagnosis.internal.status.Observation.Listed;
 import org.etcdbench.core.diagnosis.internal.status.Observation.LogLines;
 import org.etcdbench.core.fault.internal.LoggedIds;
 import org.etcdbench.core.fault.internal.MembershipChange;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns each output to a cluster: by the IDs and addresses in its rows, or else by where its
@@ -61,7 +63,7 @@ final class ClusterAssignment {
         groups.put(
             output,
             byIdentifiers(output)
-                .or(() -> Optional.ofNullable(earlier.getOrDefault(output, later.get(output))))
+                .or(() -> between(output, earlier.get(output), later.get(output)))
                 .or(() -> byPlace(output.context()))
                 .orElse(UNASSIGNED));
       }
@@ -101,6 +103,18 @@ final class ClusterAssignment {
 
   Set<String> groupsOf(LoggedIds log) {
     return groupsOf(log.all().stream().map(Identifiers::ofId).collect(Collectors.toSet()));
+  }
+
+  /**
+   * Chooses between the groups that the same destination reached before and after an output. If
+   * they differ, an empty list of alarms must clear those of neither.
+   */
+  private Optional<String> between(Output output, @Nullable String before, @Nullable String after) {
+    boolean switched =
+        before != null && after != null && !before.equals(after) && links.isCluster(after);
+    return switched && output.rows().get(0) instanceof Alarms
+        ? Optional.of(UNASSIGNED)
+        : Optional.ofNullable(before).or(() -> Optional.ofNullable(after));
   }
 
   /** Whether the output only marks the place of a log, which each cluster's order must include. */

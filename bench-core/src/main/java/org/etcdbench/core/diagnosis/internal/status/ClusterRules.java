@@ -138,14 +138,11 @@ public final class ClusterRules {
       found.missing(
           "whether the logs and metrics cover each cluster", "Diagnose each cluster by itself.");
     }
-    if (separate.containsKey(UNASSIGNED)) {
-      List<String> members = judged(UNASSIGNED).rules().memberNames();
+    List<String> others =
+        separate.containsKey(UNASSIGNED) ? judged(UNASSIGNED).rules().memberNames() : List.of();
+    if (!others.isEmpty()) {
       found.missing(
-          "the cluster of "
-              + (members.isEmpty()
-                  ? "some output in " + assignment.unassigned().get(0).context().file()
-                  : Words.list(members))
-              + ", which no member list or status table has",
+          "the cluster of " + Words.list(others) + ", which no member list or status table has",
           "Add its member list. If it has left, pass only the output since then.");
     }
   }
