@@ -61,9 +61,11 @@ final class FormatDetector {
               + " or --from "
               + found.get(1).label());
     }
-    if (!found.isEmpty()) {
-      return found.get(0);
-    }
+    return found.isEmpty() ? unmarkedFormat() : found.get(0);
+  }
+
+  /** Detects the formats that have no line of their own, by the layout of the text. */
+  private ImportFormat unmarkedFormat() throws ImportException {
     if (JSON.matcher(text).lookingAt()) {
       return jsonOrCsv();
     }

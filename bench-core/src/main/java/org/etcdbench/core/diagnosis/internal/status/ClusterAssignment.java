@@ -32,7 +32,7 @@ final class ClusterAssignment {
   static final String UNASSIGNED = "unassigned";
 
   private final ClusterLinks links = new ClusterLinks();
-  private final Map<Output, String> roots = new IdentityHashMap<>();
+  private final IdentityHashMap<Output, String> roots = new IdentityHashMap<>();
   private final Set<String> allRoots;
 
   /** The cluster of each root that is none itself, if the circumstances of an output show it. */
@@ -44,7 +44,7 @@ final class ClusterAssignment {
   private final List<Output> outputs;
 
   /** The group of each output, except those that {@link #isOfAnyCluster are of any}. */
-  private final Map<Output, String> groups = new IdentityHashMap<>();
+  private final IdentityHashMap<Output, String> groups = new IdentityHashMap<>();
 
   /** Takes the outputs in the order in which they were read. */
   ClusterAssignment(List<Output> outputs) {
@@ -56,8 +56,8 @@ final class ClusterAssignment {
     }
     allRoots = Set.copyOf(roots.values());
     joinUnlisted();
-    Map<Output, String> later = byDestination(Lists.reverse(outputs));
-    Map<Output, String> earlier = byDestination(outputs);
+    IdentityHashMap<Output, String> later = byDestination(Lists.reverse(outputs));
+    IdentityHashMap<Output, String> earlier = byDestination(outputs);
     for (Output output : outputs) {
       if (!isOfAnyCluster(output)) {
         groups.put(
@@ -179,7 +179,7 @@ final class ClusterAssignment {
 
   /** Finds the cluster of a service's address, of a member that is down, and of a changed one. */
   private void joinUnlisted() {
-    Map<Output, String> earlier = byDestination(outputs);
+    IdentityHashMap<Output, String> earlier = byDestination(outputs);
     for (int i = 0; i < outputs.size(); i++) {
       Output output = outputs.get(i);
       String root = roots.get(output);
@@ -196,7 +196,7 @@ final class ClusterAssignment {
   }
 
   /** An earlier list lacks an added member, and a later one lacks a removed member. */
-  private Stream<String> ofChange(Output output, Map<Output, String> earlier) {
+  private Stream<String> ofChange(Output output, IdentityHashMap<Output, String> earlier) {
     if (!(output.rows().get(0) instanceof Change change)) {
       return Stream.empty();
     }
@@ -248,9 +248,9 @@ final class ClusterAssignment {
   }
 
   /** For each output, the group of the last one before it whose command went to the same place. */
-  private Map<Output, String> byDestination(List<Output> outputs) {
+  private IdentityHashMap<Output, String> byDestination(List<Output> outputs) {
     Map<Object, String> last = new HashMap<>();
-    Map<Output, String> found = new IdentityHashMap<>();
+    IdentityHashMap<Output, String> found = new IdentityHashMap<>();
     for (Output output : outputs) {
       Object destination = output.context().destination();
       Optional.ofNullable(last.get(destination)).ifPresent(group -> found.put(output, group));
