@@ -72,7 +72,10 @@
               <generateGitPropertiesFilename>${project.build.outputDirectory}/org/etcdbench/api/internal/git.properties</generateGitPropertiesFilename>
               <includeOnlyProperties>
                 <property>git.commit.id.abbrev</property>
+                <property>git.commit.time</property>
               </includeOnlyProperties>
+              <dateFormat>yyyy-MM-dd</dateFormat>
+              <dateFormatTimeZone>UTC</dateFormatTimeZone>
               <failOnNoGitDirectory>false</failOnNoGitDirectory>
               <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
             </configuration>

@@ -11,10 +11,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CliTest {
 
   @Test
-  void printsItsVersion() {
+  void printsItsVersionAndTheDateOfAKnownCommit() {
     CliRun run = CliRun.run("--version").endsWith(ExitCode.OK);
 
-    assertThat(run.out()).matches("etcd-bench \\S+( \\(commit [0-9a-f]{7,}\\))?\\R");
+    assertThat(run.out())
+        .matches(
+            "etcd-bench \\S+( \\(commit [0-9a-f]{7,}\\)\\RCommit date: \\d{4}-\\d\\d-\\d\\d)?\\R");
     assertThat(run.err()).isEmpty();
   }
 

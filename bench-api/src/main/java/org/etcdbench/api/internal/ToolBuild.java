@@ -3,6 +3,7 @@ package org.etcdbench.api.internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.LocalDate;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -27,6 +28,15 @@ public final class ToolBuild {
 
   /** The abbreviated commit ID; empty if the jar was not built from a Git checkout. */
   public static Optional<String> commit() {
+    return gitProperty("git.commit.id.abbrev");
+  }
+
+  /** The commit's date in UTC; empty if the jar was not built from a Git checkout. */
+  public static Optional<LocalDate> commitDate() {
+    return gitProperty("git.commit.time").map(LocalDate::parse);
+  }
+
+  private static Optional<String> gitProperty(String name) {
     Properties build = new Properties();
     try (InputStream in = ToolBuild.class.getResourceAsStream("git.properties")) {
       if (in != null) {
@@ -35,6 +45,6 @@ public final class ToolBuild {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return Optional.ofNullable(build.getProperty("git.commit.id.abbrev"));
+    return Optional.ofNullable(build.getProperty(name));
   }
 }

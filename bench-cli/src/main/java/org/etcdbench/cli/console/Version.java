@@ -13,8 +13,10 @@ public final class Version implements IVersionProvider {
 
   @Override
   public String[] getVersion() {
-    return new String[] {
-      "etcd-bench " + text() + ToolBuild.commit().map(id -> " (commit " + id + ")").orElse("")
-    };
+    String build =
+        "etcd-bench " + text() + ToolBuild.commit().map(id -> " (commit " + id + ")").orElse("");
+    return ToolBuild.commitDate()
+        .map(date -> new String[] {build, "Commit date: " + date})
+        .orElse(new String[] {build});
   }
 }
