@@ -214,7 +214,8 @@ final class Section {
 
   private <T> Optional<T> parsed(String key, Node item, ValueParser<T> parser) {
     if (!(item instanceof ScalarNode scalar) || scalar.absent()) {
-      problems.add(item.place(), prefix + key + " needs a value here, got: " + item.kind());
+      String wanted = item instanceof ScalarNode ? "a value" : "a single value";
+      problems.add(item.place(), prefix + key + " needs " + wanted + " here, got: " + item.kind());
       return Optional.empty();
     }
     try {

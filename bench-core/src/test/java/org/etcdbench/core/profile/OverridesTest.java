@@ -161,7 +161,7 @@ class OverridesTest {
   @Test
   void aScalarSettingTakesOneValue() {
     assertThat(problems("scenarios: [{operation: put}]", "runs=1,2"))
-        .containsExactly("-p runs=1,2: runs needs a value here, got: a list");
+        .containsExactly("-p runs=1,2: runs needs a single value here, got: a list");
   }
 
   @Test

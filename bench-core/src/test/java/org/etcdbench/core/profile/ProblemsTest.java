@@ -67,16 +67,16 @@ class ProblemsTest {
       textBlock =
           """
           runs: 1.5                     | 7  | runs must be a whole number, got: '1.5'
-          runs: [1]                     | 7  | runs needs a value here, got: a list
+          runs: [1]                     | 7  | runs needs a single value here, got: a list
           runs:                         | 6  | runs needs a value here, got: nothing
           runs: 99999999999             | 7  | runs must be at most 2147483647, got: 99999999999
-          runs: {a: 1}                  | 7  | runs needs a value here, got: a map
+          runs: {a: 1}                  | 7  | runs needs a single value here, got: a map
           name: a b                     | 7  | name must be letters, digits, '_' and '-', got: 'a b'
-          description: [a]              | 14 | description needs a value here, got: a list
+          description: [a]              | 14 | description needs a single value here, got: a list
           seed: 99999999999999999999    | 7  | seed must be within -9223372036854775808..9223372036854775807, got: 99999999999999999999
           members: 0                    | 10 | members must be 1..9, got: 0
           members: []                   | 10 | members must have at least one value, got: []
-          members: [3, [5]]             | 14 | members needs a value here, got: a list
+          members: [3, [5]]             | 14 | members needs a single value here, got: a list
           etcd: 3.5                     | 7  | etcd must be a map, got: a single value; write it like etcd: {version: ...}
           members: 3,5,7                | 10 | members must be a whole number, got: '3,5,7'; for several values, write [3, 5, 7]
           duration: 1s                  | 1  | unknown key 'duration' (did you mean 'measurement: {time: ...}'?); docs/reference/profile-keys.md lists all keys
@@ -90,7 +90,7 @@ class ProblemsTest {
           max-error-pct: 101            | 16 | max-error-pct must be 0..100, got: 101.0
           max-error-pct: NaN            | 16 | max-error-pct must be a plain number like 0.1 or 1000, got: 'NaN'
           peer-delay: 1                 | 13 | peer-delay: a delay must be a number and a unit (us, ms, s) like 1ms or 0.5ms, got: '1'
-          peer-delay: [1ms]             | 13 | peer-delay needs a value here, got: a list
+          peer-delay: [1ms]             | 13 | peer-delay needs a single value here, got: a list
           peer-jitter: 1ms              | 1  | peer-jitter needs a peer-delay
           peer-delay: 101ms             | 1  | peer-delay must be <= 100ms (one tenth of the election timeout of 1000ms) to keep the leader stable, got: 101ms; to allow more, raise --election-timeout in etcd.args
           generator-warmup: 5           | 19 | generator-warmup: a duration must be a number and a unit (ms, s, m, h) like 500ms or 2s, got: '5'

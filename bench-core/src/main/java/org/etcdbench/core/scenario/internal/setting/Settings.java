@@ -90,7 +90,7 @@ public final class Settings {
       value("load", Values::load)
           .inColumn(ScenarioKey.CLIENTS)
           .value(test -> Optional.of(test.load()))
-          .partlyIgnoredBy("the clients of load", CAPACITY);
+          .partlyIgnoredBy("the client count in load", CAPACITY);
 
   public static final Setting<Integer> CONNS =
       value("conns", ScenarioBounds.CONNS)
