@@ -165,4 +165,25 @@ class MissedOverloadsTest {
             load, slowedQueue(perSec, perSec / 10, 2000, atMs), run, LoadWatch.NONE)
         .runWithCompactions(atMs);
   }
+
+  @Test
+  void aStallAmongManySlowCallsSometimesImitatesAnOverload() {
+    Scenario load = load(1000);
+
+    assertErrors(
+        "Slow calls, and a stall in the last 2 s",
+        SEEDS - overloads(load, seed -> List.of(stalling(load, 1.05, seed))),
+        5,
+        overloads(load, seed -> List.of(stalling(load, 0.9, seed))),
+        30);
+  }
+
+  /** A run with a stall of 0.8 s, in which a tenth of the requests take 4 s. */
+  private static RunResult stalling(Scenario load, double utilization, int run) {
+    KnownServer server =
+        queue(arrivalsPerSec(load, run) / utilization, 5)
+            .stalled(WINDOW_MS - new SplittableRandom(run).nextDouble(2000), 800)
+            .then(fixed(0).sometimes(0.1, fixed(4000), run));
+    return new SimulatedLoad(load, server, run, LoadWatch.NONE).runWithCompactions();
+  }
 }

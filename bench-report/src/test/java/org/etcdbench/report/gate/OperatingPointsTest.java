@@ -13,10 +13,12 @@ import java.util.stream.IntStream;
 import org.etcdbench.core.tier.QuickSystemTest;
 import org.etcdbench.report.metric.Metrics;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Simulates the gate's error rates, as quoted in {@code docs/reference/validation.md}, with 5 runs
- * per side, 4% variation between runs and a 5% tolerance.
+ * Simulates the gate's error rates, as quoted in {@code docs/reference/validation.md}. Unless a
+ * test sets others, it has 5 runs per side, 4% variation between runs and a 5% tolerance.
  */
 @QuickSystemTest
 class OperatingPointsTest {
@@ -72,16 +74,43 @@ class OperatingPointsTest {
     assertThat(unchanged).isLessThanOrEqualTo(0.05);
   }
 
+  /**
+   * Checks the table of runs per side, which uses {@code -Doracle.seeds=400}. The limit is 80%,
+   * less three standard errors of the simulation.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "2, 5, 5", "2, 10, 5", "2, 20, 5",
+    "4, 5, 13", "4, 10, 5", "4, 20, 5",
+    "10, 5, 80", "10, 10, 21", "10, 20, 7",
+    "20, 5, 320", "20, 10, 84", "20, 20, 23"
+  })
+  void findsALossInFourComparisonsOfFiveWithEnoughRuns(double cvPct, double lossPct, int runs) {
+    int comparisons = Integer.getInteger("oracle.seeds", 15);
+    double tolerance = Math.min(TOLERANCE, lossPct / 100 / 2);
+    int found = 0;
+    for (int i = 0; i < comparisons; i++) {
+      double[] base = runs(1000, cvPct / 100, runs);
+      double[] other = runs(1000 * (1 + lossPct / 100), cvPct / 100, runs);
+      found += fails(List.of(Candidates.of(Metrics.LATENCY_P99, base, other, tolerance))) ? 1 : 0;
+    }
+
+    assertThat((double) found / comparisons)
+        .isGreaterThanOrEqualTo(0.8 - 3 * Math.sqrt(0.8 * 0.2 / comparisons));
+  }
+
   /** The fraction of nights on which at least one metric is reported as a regression. */
   private double alarms(int figures, double trueRatio) {
     return alarms(night -> family(figures, trueRatio));
   }
 
   private static double alarms(IntFunction<List<Candidate>> family) {
-    return share(
-        night ->
-            new Family(family.apply(night))
-                .judge().stream().anyMatch(figure -> figure.verdict() == GateVerdict.REGRESSION));
+    return share(night -> fails(family.apply(night)));
+  }
+
+  private static boolean fails(List<Candidate> family) {
+    return new Family(family)
+        .judge().stream().anyMatch(figure -> figure.verdict() == GateVerdict.REGRESSION);
   }
 
   private static double share(IntPredicate nights) {
@@ -120,8 +149,12 @@ class OperatingPointsTest {
   }
 
   private double[] runs(double median) {
-    return DoubleStream.generate(() -> median * Math.exp(CV * random.nextGaussian()))
-        .limit(RUNS)
+    return runs(median, CV, RUNS);
+  }
+
+  private double[] runs(double median, double cv, int count) {
+    return DoubleStream.generate(() -> median * Math.exp(cv * random.nextGaussian()))
+        .limit(count)
         .toArray();
   }
 }
