@@ -71,8 +71,8 @@ public record Plan(
   private static final int RUNS_PER_REPLACEMENT = 5;
 
   /**
-   * The maximum run length. Per-second data stays in memory until a run ends, and takes about 30 MB
-   * per hour with seven members.
+   * The maximum run length. Per-second data takes about 30 MB per hour with seven members. A long
+   * iteration moves it to a file, but further workers keep theirs in the heap.
    */
   public static final Duration LONGEST_RUN = Duration.ofHours(6);
 
