@@ -167,10 +167,10 @@ class BenchTest {
 
   @Test
   void hasTheLatencyOfOneClientThatRanWithoutAQuota() {
-    Result result = EtcdBench.load(Path.of("../results/reference/20261227T051019Z-cluster-size"));
+    Result result = EtcdBench.load(Path.of("../results/reference/20270105T195943Z-cluster-size"));
 
     assertThat(result.row("put", Map.of("members", 7, "clients", 1)).p99().toNanos() / 1e6)
-        .isCloseTo(4.301, within(0.005));
+        .isCloseTo(7.422, within(0.005));
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PredictionTest {
   private final Result reference =
-      EtcdBench.load(Path.of("..", "results", "reference", "20261227T051019Z-cluster-size"));
+      EtcdBench.load(Path.of("..", "results", "reference", "20270105T195943Z-cluster-size"));
 
   @Test
   void predictsEachTestOfWritesToTheLeaderAtEachSize() {

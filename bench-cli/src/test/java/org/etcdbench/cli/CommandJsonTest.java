@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CommandJsonTest {
   private static final String STORED =
       "bench-core/src/test/resources/org/etcdbench/core/result/store/";
-  private static final String REFERENCE = "results/reference/20261227T051019Z-cluster-size";
+  private static final String REFERENCE = "results/reference/20270105T195943Z-cluster-size";
   private static final String OTHERS = "Other commands as JSON";
   private static final String LOGS = "diagnose and logs as JSON";
 

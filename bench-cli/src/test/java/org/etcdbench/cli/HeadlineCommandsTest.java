@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The commands, the library and the README give one answer for a real result of quick. */
 class HeadlineCommandsTest {
-  private static final Path QUICK = Repo.root().resolve("results/reference/20261230T235017Z-quick");
+  private static final Path QUICK = Repo.root().resolve("results/reference/20270105T195726Z-quick");
 
   private static JsonNode json(int code, String... args) throws IOException {
     return new JsonMapper().readTree(CliRun.runBare(args).endsWith(code).out());
@@ -60,14 +60,14 @@ class HeadlineCommandsTest {
   @Test
   void theJsonOfReportHasTheVerdictsBehindItsExitCode() throws IOException {
     JsonNode targets =
-        json(ExitCode.REGRESSION, "report", QUICK.toString(), "--json", "--slo", "put.mean<15ms")
+        json(ExitCode.REGRESSION, "report", QUICK.toString(), "--json", "--slo", "put.mean<20ms")
             .get("targets");
 
     assertThat(targets.at("/0/verdict").asText()).isEqualTo("missed");
     assertThat(targets.at("/0/outcomes").valueStream())
         .extracting(one -> one.get("value").asText(), one -> one.get("verdict").asText())
         .containsExactly(tuple("3", "met"), tuple("7", "missed"));
-    assertThat(targets.at("/0/outcomes/1/worst").asDouble()).isCloseTo(21.81, within(0.01));
+    assertThat(targets.at("/0/outcomes/1/worst").asDouble()).isCloseTo(34.01, within(0.01));
   }
 
   @Test

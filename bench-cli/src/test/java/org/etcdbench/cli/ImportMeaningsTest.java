@@ -133,7 +133,7 @@ class ImportMeaningsTest {
 
   @Test
   void theReadingOfOurOwnTableFitsTheTerminalAndAsksForNothing() throws IOException {
-    Path reference = Repo.root().resolve("results/reference/20261227T051019Z-cluster-size");
+    Path reference = Repo.root().resolve("results/reference/20270105T195943Z-cluster-size");
     String own = CliRun.runBare("report", reference.toString(), "--format", "csv").out();
 
     CliRun run = imports(own).endsWith(ExitCode.OK);

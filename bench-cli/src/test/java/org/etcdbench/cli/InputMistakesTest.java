@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Input that users try before they have read the manual. */
 class InputMistakesTest {
-  private static final String ID = "20261230T235017Z-quick";
+  private static final String ID = "20270105T195726Z-quick";
 
   @TempDir private Path directory;
 

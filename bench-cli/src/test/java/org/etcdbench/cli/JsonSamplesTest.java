@@ -32,7 +32,7 @@ class JsonSamplesTest {
   static void writeTheFormatsOfOtherTools() {
     CliRun.runBare(
             "report",
-            Repo.root().resolve("results/reference/20261230T235017Z-quick").toString(),
+            Repo.root().resolve("results/reference/20270105T195726Z-quick").toString(),
             "--format=jmh,perfdash,benchmark-action",
             "--out=" + reports)
         .endsWith(ExitCode.OK);

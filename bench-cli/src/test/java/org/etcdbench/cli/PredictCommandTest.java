@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PredictCommandTest {
   private static final String REFERENCE =
-      Repo.root().resolve("results/reference/20261227T051019Z-cluster-size").toString();
+      Repo.root().resolve("results/reference/20270105T195943Z-cluster-size").toString();
 
   @TempDir private Path directory;
 
@@ -36,7 +36,7 @@ class PredictCommandTest {
     JsonNode saturated =
         new ObjectMapper().readTree(run.endsWith(ExitCode.OK).out()).at("/tests/1/predictions/0");
     // measured with 7 members in the same result
-    assertThat(saturated.at("/predicted_qps/value").asDouble()).isCloseTo(648, withinPercentage(5));
+    assertThat(saturated.at("/predicted_qps/value").asDouble()).isCloseTo(482, withinPercentage(5));
     assertThat(saturated.at("/predicted_bottleneck").asText()).isEqualTo("leader CPU");
     assertThat(directory.resolve("out.md")).content().contains("PREDICTED");
     JsonNode change =
@@ -49,7 +49,7 @@ class PredictCommandTest {
             .orElseThrow();
     assertThat(change.get("basis").asText()).isEqualTo("predicted");
     assertThat(change.get("ratio").asDouble())
-        .isCloseTo(648.0 / 790, withinPercentage(5))
+        .isCloseTo(482.0 / 578, withinPercentage(5))
         .isStrictlyBetween(change.get("low").asDouble(), change.get("high").asDouble());
   }
 

@@ -283,7 +283,7 @@ class RunCommandTest {
   @Test
   void refusesToCompareByAnUnknownKey() {
     String result =
-        Repo.root().resolve("results/reference/20261227T051019Z-cluster-size").toString();
+        Repo.root().resolve("results/reference/20270105T195943Z-cluster-size").toString();
 
     refused(CliRun.run("compare", result, "--by", "size"), "--by", "'size'", "members");
   }

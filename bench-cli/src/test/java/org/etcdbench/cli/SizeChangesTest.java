@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SizeChangesTest {
   private static final String QUICK =
-      Repo.root().resolve("results/reference/20261230T235017Z-quick").toString();
+      Repo.root().resolve("results/reference/20270105T195726Z-quick").toString();
   private static final Path HAND_MADE = Repo.root().resolve("docs/examples/hand-made-table.md");
   private static final String HEADINGS = "members,operation,target,conns,clients,value_size,qps\n";
 
@@ -77,7 +77,7 @@ class SizeChangesTest {
     JsonNode json = json(imported(HAND_MADE), QUICK);
 
     assertThat(json.get("headline").valueStream().map(change -> change.get("value").asText()))
-        .containsOnly("20261230T235017Z-quick");
+        .containsOnly("20270105T195726Z-quick");
     assertThat(json.get("rows").findValuesAsText("valid")).contains("false");
   }
 

@@ -359,7 +359,7 @@ class SshIT {
   @Test
   void predictsFromTheLibraryWithTheDiskOfACandidate() {
     Result reference =
-        EtcdBench.load(Repo.root().resolve("results/reference/20261227T051019Z-cluster-size"));
+        EtcdBench.load(Repo.root().resolve("results/reference/20270105T195943Z-cluster-size"));
     Hosts candidates = Hosts.of("h3", "h4").sshConfig(hosts.sshConfig()).withoutTls();
 
     List<Prediction> predictions = reference.predict(ScaleOut.to(5).on(candidates));

@@ -36,7 +36,7 @@ class HtmlReportIT {
   private static final String JENKINS =
       "sandbox; default-src 'none'; img-src 'self'; style-src 'self';";
 
-  private static final String QUICK = "results/reference/20261230T235017Z-quick";
+  private static final String QUICK = "results/reference/20270105T195726Z-quick";
   private static final String STORED =
       "bench-core/src/test/resources/org/etcdbench/core/result/store/";
 

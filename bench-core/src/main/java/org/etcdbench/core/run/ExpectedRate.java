@@ -8,7 +8,7 @@ import org.etcdbench.core.scenario.Stm;
 
 /**
  * The rate that a test is expected to reach, for estimates before anything is measured. The figures
- * are those of results/reference: local members with a fast disk, on 2 CPUs.
+ * are typical of local members with a fast disk, on 2 CPUs.
  */
 final class ExpectedRate {
   private static final double WRITE_MS = 0.25;

@@ -32,7 +32,7 @@ class MeasuringJsonTest {
   private static final Path STORED =
       Path.of("../bench-core/src/test/resources/org/etcdbench/core/result/store");
   private static final Path REFERENCE =
-      Path.of("../results/reference/20261227T051019Z-cluster-size");
+      Path.of("../results/reference/20270105T195943Z-cluster-size");
   private static final String DISTURB = "disturb and storage as JSON";
 
   private interface Writer {
