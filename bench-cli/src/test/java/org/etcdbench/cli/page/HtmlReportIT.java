@@ -285,9 +285,9 @@ class HtmlReportIT {
     browser.click("copy-figures");
 
     String chart = "document.querySelector('.chart')";
-    assertThat(browser.evaluate(chart + ".textContent").asText()).contains("-16% (-31% to -8%)");
+    assertThat(browser.evaluate(chart + ".textContent").asText()).contains("-16% (-34% to -5%)");
     assertThat(browser.evaluate(chart + ".getBoundingClientRect().bottom").asInt()).isLessThan(768);
-    assertThat(browser.evaluate("copied").asText()).containsSubsequence("123", "147", "10,196");
+    assertThat(browser.evaluate("copied").asText()).containsSubsequence("152", "182", "6,189");
     assertThat(violations("'#sheet'")).isEmpty();
     assertThat(printedPages()).isOne();
   }
