@@ -214,7 +214,9 @@ final class Section {
 
   private <T> Optional<T> parsed(String key, Node item, ValueParser<T> parser) {
     if (!(item instanceof ScalarNode scalar) || scalar.absent()) {
-      String wanted = item instanceof ScalarNode ? "a value" : "a single value";
+      boolean empty =
+          item instanceof ScalarNode || (item instanceof ListNode list && list.items().isEmpty());
+      String wanted = empty ? "a value" : "a single value";
       problems.add(item.place(), prefix + key + " needs " + wanted + " here, got: " + item.kind());
       return Optional.empty();
     }
