@@ -22,6 +22,7 @@ class LauncherArchiveIT {
   private static final String PREPARING =
       "# Creating a class archive for faster startup (first run only) ...\n";
   private static final String FROM_ARCHIVE = "org.etcdbench.cli.Main source: shared objects file";
+  private static final String VERSION = CliRun.run("--version").out();
 
   @TempDir private Path directory;
   private ProgramCopy program;
@@ -56,7 +57,7 @@ class LauncherArchiveIT {
   void preparesFasterStartsOnceUsesThemAndTriesAnewWhenAJarIsNewer() throws Exception {
     Started first = program.start();
     assertThat(first.err()).isEqualTo(PREPARING);
-    assertThat(first.out()).startsWith("etcd-bench ").hasLineCount(1);
+    assertThat(first.out()).isEqualTo(VERSION);
     assertThat(made()).hasSize(1);
     assertThat(Repo.names(archives)).noneMatch(name -> name.startsWith("new."));
 
@@ -110,10 +111,10 @@ class LauncherArchiveIT {
   void startsFromADirectoryWithBlanksInItsName() throws Exception {
     program = new ProgramCopy(directory, "home with blanks");
 
-    assertThat(program.start().out()).startsWith("etcd-bench ").hasLineCount(1);
+    assertThat(program.start().out()).isEqualTo(VERSION);
 
     Started second = program.start();
-    assertThat(second.out()).startsWith("etcd-bench ").hasLineCount(1);
+    assertThat(second.out()).isEqualTo(VERSION);
     assertThat(second.err()).isEmpty();
   }
 
@@ -123,7 +124,7 @@ class LauncherArchiveIT {
 
     Started started = program.start();
 
-    assertThat(started.out()).startsWith("etcd-bench ").hasLineCount(1);
+    assertThat(started.out()).isEqualTo(VERSION);
     assertThat(started.err()).isEmpty();
   }
 
@@ -136,6 +137,6 @@ class LauncherArchiveIT {
     Started second = program.start();
 
     assertThat(second.err()).isEmpty();
-    assertThat(second.out()).startsWith("etcd-bench ").hasLineCount(1);
+    assertThat(second.out()).isEqualTo(VERSION);
   }
 }
