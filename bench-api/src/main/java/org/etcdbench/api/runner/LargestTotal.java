@@ -47,13 +47,13 @@ record LargestTotal(Plan plan, String option) implements GrowthAdvice {
   }
 
   @Override
-  public String within(long untilStopBytes, long untilRefusalBytes) {
+  public String within(long roomBytes) {
     Scenario first = plan.scenarios().get(0);
     long fitting = 0;
     long refused = total(first);
     while (refused - fitting > 1) {
       long middle = fitting + (refused - fitting) / 2;
-      if (fits(middle, USED_SHARE * untilStopBytes, USED_SHARE * untilRefusalBytes)) {
+      if (fits(middle, USED_SHARE * roomBytes)) {
         fitting = middle;
       } else {
         refused = middle;
@@ -70,14 +70,13 @@ record LargestTotal(Plan plan, String option) implements GrowthAdvice {
 
   /**
    * Being accepted at the start is not enough: the guard of a running load also reserves space for
-   * recent writes and for deleting its keys, and every later run must start below the lower limit.
+   * recent writes and for deleting its keys.
    */
-  private boolean fits(long total, double untilStopBytes, double untilRefusalBytes) {
+  private boolean fits(long total, double roomBytes) {
     List<Scenario> tests = plan.scenarios().stream().map(test -> withTotal(test, total)).toList();
     long growth = Growth.of(plan.with(tests)).bytes();
     double reserve = tests.stream().mapToDouble(test -> reserve(test, total)).max().orElse(0);
-    double lastRun = tests.stream().mapToDouble(ScenarioWrites::bytes).min().orElse(0);
-    return growth + reserve <= untilStopBytes && growth - Math.round(lastRun) <= untilRefusalBytes;
+    return growth + reserve <= roomBytes;
   }
 
   private static double reserve(Scenario test, long total) {

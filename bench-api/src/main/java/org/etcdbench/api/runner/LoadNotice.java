@@ -276,7 +276,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
   private String writes() {
     if (hasCustomCode()) {
       return "Writes: unknown, because custom code can write any amount to any key; only keys under its keyPrefix() are deleted; the load stops before a database reaches "
-          + QuotaLimits.STOP_PCT
+          + QuotaLimits.stopPct(cluster.safety().allowed())
           + "% of its quota";
     }
     WriteForecast forecast = WriteForecast.of(plan);

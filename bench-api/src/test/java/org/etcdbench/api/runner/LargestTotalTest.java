@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LargestTotalTest {
-  private static final long UNTIL_STOP = 1_900_000_000;
-  private static final long UNTIL_REFUSAL = 1_600_000_000;
+  private static final long ROOM_BYTES = 1_900_000_000;
   private static final long HUGE = 100_000_000;
 
   private static Plan plan(int runs, String... tests) {
@@ -41,7 +40,7 @@ class LargestTotalTest {
 
   private static String advice(String command, Plan plan) {
     return LargestTotal.of(plan, Optional.of(new Invocation(command, List.of(), List.of())))
-        .within(UNTIL_STOP, UNTIL_REFUSAL);
+        .within(ROOM_BYTES);
   }
 
   private static long total(Plan plan) {
@@ -54,15 +53,7 @@ class LargestTotalTest {
     long total = total(plan(runs, closed("put", 1, HUGE)));
 
     assertThat(Growth.of(plan(runs, closed("put", 1, total))).bytes())
-        .isBetween(UNTIL_STOP * 9 / 10, UNTIL_STOP);
-  }
-
-  @Test
-  void readsThatFollowTheWritesCanStillStart() {
-    long total = total(plan(1, closed("put", 1, HUGE), closed("range", 1, HUGE)));
-
-    assertThat(Growth.of(plan(1, closed("put", 1, total))).bytes())
-        .isBetween(UNTIL_REFUSAL * 9 / 10, UNTIL_REFUSAL);
+        .isBetween(ROOM_BYTES * 9 / 10, ROOM_BYTES);
   }
 
   @Test
@@ -74,7 +65,7 @@ class LargestTotalTest {
   @Test
   void leavesHalfOfASmallRoomForWritesThatAreCountedTwice() {
     // 1,000 puts of 696 bytes fill the room
-    assertThat(new LargestTotal(plan(1, closed("put", 1, HUGE)), "--total").within(696_000, 0))
+    assertThat(new LargestTotal(plan(1, closed("put", 1, HUGE)), "--total").within(696_000))
         .contains("--total=489 ");
   }
 

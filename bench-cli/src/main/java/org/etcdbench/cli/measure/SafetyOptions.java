@@ -54,7 +54,7 @@ final class SafetyOptions {
   @Option(
       names = "--allow-growth",
       description =
-          "With --endpoints: start even if the writes could fill a database to 95%% of its quota.")
+          "With --endpoints: let the load fill a database to 95%% of its quota instead of 80%%, and start even if the planned writes would not fit.")
   private boolean growth;
 
   @Option(

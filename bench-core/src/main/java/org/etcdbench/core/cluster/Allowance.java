@@ -8,7 +8,7 @@ public enum Allowance {
   UNREACHABLE,
   /** Start even if members run different etcd versions. */
   MIXED_VERSIONS,
-  /** Start even if the planned writes would nearly fill a database. */
+  /** Let a load nearly fill a database, and start even if the planned writes would not fit. */
   GROWTH,
   /** Compact the history of all keys when a database is full or nearly full. */
   COMPACT,

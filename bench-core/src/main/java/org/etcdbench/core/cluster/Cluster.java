@@ -57,6 +57,11 @@ public interface Cluster extends AutoCloseable {
   /** Which members, or members and generator, share a machine; empty if that is not known. */
   Optional<SharedHost> sharedHost();
 
+  /** The percentage of its quota to which a load may fill an existing cluster's database. */
+  default int stopAtQuotaPct() {
+    return QuotaLimits.START_PCT;
+  }
+
   /**
    * The database size at which a load must stop, for each member whose quota is unknown. It is set
    * once, so that several runs cannot each add to it.

@@ -1,12 +1,17 @@
 package org.etcdbench.core.cluster;
 
+import java.util.Set;
+
 /** Limits on how much of an existing cluster's database quota a run may use. */
 public final class QuotaLimits {
-  /** A run does not start if a database exceeds this percentage of its quota. */
+  /**
+   * A run does not start if a database exceeds this percentage of its quota. By default a load also
+   * stops here, because deleting its keys frees no space.
+   */
   public static final int START_PCT = 80;
 
-  /** No load may fill a database further than this share of its quota, in percent. */
-  public static final int STOP_PCT = 95;
+  /** No load fills a database further than this percentage of its quota, whatever is allowed. */
+  public static final int MAX_PCT = 95;
 
   /** Advice to show when the quota is unknown. */
   public static final String HOW_TO_STATE =
@@ -23,6 +28,11 @@ public final class QuotaLimits {
 
   private QuotaLimits() {}
 
+  /** The percentage of its quota to which a load may fill a database. */
+  public static int stopPct(Set<Allowance> allowed) {
+    return allowed.contains(Allowance.GROWTH) ? MAX_PCT : START_PCT;
+  }
+
   /** Returns a percentage of the quota, in bytes. */
   public static long shareBytes(long quotaBytes, int pct) {
     return quotaBytes / PERCENT * pct;
@@ -33,10 +43,9 @@ public final class QuotaLimits {
    * is more, but not close to etcd's default quota.
    */
   public static long limitWithoutQuota(long sizeBytes) {
-    long limit =
-        sizeBytes + Math.max(MIN_BLIND_GROWTH_BYTES, shareBytes(sizeBytes, 100 - STOP_PCT));
+    long limit = sizeBytes + Math.max(MIN_BLIND_GROWTH_BYTES, shareBytes(sizeBytes, 100 - MAX_PCT));
     return sizeBytes > DEFAULT_QUOTA_BYTES
         ? limit
-        : Math.max(sizeBytes, Math.min(limit, shareBytes(DEFAULT_QUOTA_BYTES, STOP_PCT)));
+        : Math.max(sizeBytes, Math.min(limit, shareBytes(DEFAULT_QUOTA_BYTES, MAX_PCT)));
   }
 }

@@ -19,16 +19,17 @@ public final class Headroom {
   public static Map<String, Long> stopAtBytes(Cluster cluster, ClusterSnapshot before) {
     return cluster.managed()
         ? new HashMap<>(cluster.limitsWithoutQuota())
-        : limits(cluster.limitsWithoutQuota(), before);
+        : limits(cluster.limitsWithoutQuota(), before, cluster.stopAtQuotaPct());
   }
 
-  static Map<String, Long> limits(Map<String, Long> withoutQuota, ClusterSnapshot before) {
+  static Map<String, Long> limits(
+      Map<String, Long> withoutQuota, ClusterSnapshot before, int stopPct) {
     Map<String, Long> sizes = new HashMap<>(withoutQuota);
-    OptionalLong unwatched = unwatchedFreeBytes(before);
+    OptionalLong unwatched = unwatchedFreeBytes(before, stopPct);
     for (MemberStatus member : before.members()) {
       member
           .quota()
-          .map(quota -> QuotaLimits.shareBytes(quota, QuotaLimits.STOP_PCT))
+          .map(quota -> QuotaLimits.shareBytes(quota, stopPct))
           .ifPresent(bytes -> sizes.put(member.name(), bytes));
       if (member.answered() && unwatched.isPresent()) {
         sizes.merge(member.name(), member.dbSizeBytes() + unwatched.getAsLong(), Math::min);
@@ -41,16 +42,13 @@ public final class Headroom {
    * The least space left on a member without an endpoint. It is not polled during a load, but it
    * stores the same writes, so the other members may grow by no more than this.
    */
-  private static OptionalLong unwatchedFreeBytes(ClusterSnapshot before) {
+  private static OptionalLong unwatchedFreeBytes(ClusterSnapshot before, int stopPct) {
     return before.others().stream()
         .flatMap(
             other ->
                 other
                     .quota()
-                    .map(
-                        quota ->
-                            QuotaLimits.shareBytes(quota, QuotaLimits.STOP_PCT)
-                                - other.dbSizeBytes())
+                    .map(quota -> QuotaLimits.shareBytes(quota, stopPct) - other.dbSizeBytes())
                     .stream())
         .mapToLong(free -> Math.max(0, free))
         .min();

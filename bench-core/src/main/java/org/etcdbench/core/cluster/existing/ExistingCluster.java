@@ -12,6 +12,7 @@ import org.etcdbench.core.cluster.GrpcControlPlane;
 import org.etcdbench.core.cluster.LateWrites;
 import org.etcdbench.core.cluster.LeftBehindException;
 import org.etcdbench.core.cluster.MemberLink;
+import org.etcdbench.core.cluster.QuotaLimits;
 import org.etcdbench.core.cluster.SharedHost;
 import org.etcdbench.core.cluster.SharedHosts;
 import org.etcdbench.core.cluster.connected.ConnectedCluster;
@@ -48,6 +49,11 @@ final class ExistingCluster extends ConnectedCluster implements AwaitsMembers, D
     this.cleanup = cleanup;
     this.reclaimer = reclaimer;
     this.limitsWithoutQuota = Map.copyOf(limitsWithoutQuota);
+  }
+
+  @Override
+  public int stopAtQuotaPct() {
+    return QuotaLimits.stopPct(settings.allowed());
   }
 
   @Override

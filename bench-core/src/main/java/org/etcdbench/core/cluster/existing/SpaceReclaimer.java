@@ -142,7 +142,7 @@ final class SpaceReclaimer {
     ClusterSnapshot cluster = snapshots.take(false);
     List<ActiveAlarm> raised = noSpace(cluster);
     boolean others = raised.size() < cluster.raised().size();
-    if (raised.isEmpty() || others || fullest(cluster, QuotaLimits.STOP_PCT).isPresent()) {
+    if (raised.isEmpty() || others || fullest(cluster, QuotaLimits.MAX_PCT).isPresent()) {
       return;
     }
     operator.disarm();

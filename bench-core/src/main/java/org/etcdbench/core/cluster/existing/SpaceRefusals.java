@@ -47,7 +47,7 @@ record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice) {
         + (one ? " is " : " are ")
         + range(members, MemberStatus::dbSizeBytes)
         + ", more than "
-        + share(members, QuotaLimits.START_PCT)
+        + share(members)
         + (one
             ? "; compact and defragment it, or raise its quota"
             : "; compact and defragment them, or raise their quota");
@@ -61,12 +61,14 @@ record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice) {
         + " can grow by only "
         + range(members, SpaceRefusals::room)
         + ", to "
-        + share(members, QuotaLimits.STOP_PCT)
+        + share(members)
         + "; "
         + writeLess()
         + ", or add "
         + Allowance.GROWTH.option()
-        + " if the history is compacted during the run";
+        + " to let a run continue to "
+        + QuotaLimits.MAX_PCT
+        + "%";
   }
 
   private String withoutQuota(List<MemberStatus> members, long growthBytes) {
@@ -83,7 +85,7 @@ record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice) {
   }
 
   private String writeLess() {
-    return advice.within(leastRoom(QuotaLimits.STOP_PCT), leastRoom(QuotaLimits.START_PCT));
+    return advice.within(limited().stream().mapToLong(SpaceRefusals::room).min().orElseThrow());
   }
 
   /** A member with neither an endpoint nor a known quota sets no limit. */
@@ -93,25 +95,17 @@ record SpaceRefusals(ClusterSnapshot cluster, GrowthAdvice advice) {
         .toList();
   }
 
-  private long leastRoom(int pct) {
-    return limited().stream().mapToLong(member -> room(member, pct)).min().orElseThrow();
-  }
-
   private static long room(MemberStatus member) {
-    return room(member, QuotaLimits.STOP_PCT);
-  }
-
-  private static long room(MemberStatus member, int pct) {
     long limit =
         member
             .quota()
-            .map(quota -> QuotaLimits.shareBytes(quota, pct))
+            .map(quota -> QuotaLimits.shareBytes(quota, QuotaLimits.START_PCT))
             .orElseGet(() -> QuotaLimits.limitWithoutQuota(member.dbSizeBytes()));
     return limit - member.dbSizeBytes();
   }
 
-  private static String share(List<MemberStatus> members, int pct) {
-    return pct
+  private static String share(List<MemberStatus> members) {
+    return QuotaLimits.START_PCT
         + (members.size() == 1 ? "% of its quota of " : "% of their quota of ")
         + range(members, member -> member.quota().orElseThrow());
   }

@@ -72,7 +72,7 @@ class FitnessTest {
   void acceptsAHealthyCluster() {
     ClusterSnapshot cluster =
         cluster(
-            List.of(member("m1", "3.5.16", 80, 100)),
+            List.of(member("m1", "3.5.16", 70, 100)),
             List.of(member("m2", "3.5.16", 1, 100)),
             List.of(entry("m1"), entry("m2")));
 
@@ -196,14 +196,14 @@ class FitnessTest {
   }
 
   @Test
-  void refusesToWriteMoreThanFitsUnlessThatIsAllowed() {
+  void refusesToWriteBeyondFourFifthsOfTheQuotaUnlessThatIsAllowed() {
     ClusterSnapshot cluster =
         cluster(List.of(member("m1", "3.5.16", 7, 17)), List.of(), List.of(entry("m1")));
 
     assertThat(refusals(cluster))
         .containsExactly(
-            "this run will add about 10.0 MiB, but m1 can grow by only 9.1 MiB, to 95% of its quota"
-                + " of 17.0 MiB; write less, or add --allow-growth if the history is compacted during the run");
+            "this run will add about 10.0 MiB, but m1 can grow by only 6.6 MiB, to 80% of its quota"
+                + " of 17.0 MiB; write less, or add --allow-growth to let a run continue to 95%");
     assertThat(refusals(cluster, Allowance.GROWTH)).isEmpty();
   }
 
@@ -231,12 +231,10 @@ class FitnessTest {
   void givesOneRefusalAndTheLeastRoomIfSeveralMembersLackRoom() {
     Fitness fitness = new Fitness(ofSizes(100, 70, 1, 75), views, Set.of());
 
-    assertThat(
-            fitness.refusals(
-                30 * MIB, VersionPrefix.ANY, (stop, refusal) -> stop / MIB + "/" + refusal / MIB))
+    assertThat(fitness.refusals(30 * MIB, VersionPrefix.ANY, room -> room / MIB + " MiB"))
         .singleElement()
         .asString()
-        .contains("m1 and m3 can grow by only 20.0 MiB to 25.0 MiB", "; 20/5, ");
+        .contains("m1 and m3 can grow by only 5.0 MiB to 10.0 MiB", "; 5 MiB, ");
   }
 
   @Test

@@ -32,7 +32,7 @@ record DatabaseRoom(double freeBytes) {
             .flatMap(
                 member ->
                     member.quota().stream()
-                        .map(quota -> QuotaLimits.shareBytes(quota, QuotaLimits.STOP_PCT))
+                        .map(quota -> QuotaLimits.shareBytes(quota, QuotaLimits.MAX_PCT))
                         .map(limit -> Math.max(0, limit - member.dbSizeInUseBytes())))
             .mapToDouble(bytes -> bytes)
             .min()
