@@ -10,11 +10,11 @@ import org.etcdbench.api.Result;
 import org.etcdbench.core.access.Access;
 
 /**
- * Measures a running cluster that requires client certificates, as that of Kubernetes does. It reads
- * the same environment variables as etcdctl.
+ * Measures a running cluster that requires client certificates, as that of Kubernetes does. It
+ * reads the same environment variables as etcdctl.
  *
- * <p>The library does not ask before it starts, so {@code gentle()} limits the load to 50 calls per
- * second. The client puts every key under {@code keyPrefix()}, and these keys are deleted.
+ * <p>{@code gentle()} limits the load to 50 calls per second, which needs no consent on a cluster
+ * in use. The client puts every key under {@code keyPrefix()}, and these keys are deleted.
  */
 public class Sample6ExistingCluster {
   public static void main(String[] args) {
@@ -23,12 +23,16 @@ public class Sample6ExistingCluster {
     Path cert = Path.of(variable("ETCDCTL_CERT"));
     Path key = Path.of(variable("ETCDCTL_KEY"));
 
-    Result result = EtcdBench.existing(Access.mutualTls(caCert, cert, key), endpoints)
-        .measureBlocking("increment",
-            test -> test.prefixedClient(),
-            (client, i) -> increment(client, "counter-" + i % 1000))
-        .gentle().warmup(ofSeconds(30)).time(ofSeconds(10))
-        .run();
+    Result result =
+        EtcdBench.existing(Access.mutualTls(caCert, cert, key), endpoints)
+            .measureBlocking(
+                "increment",
+                test -> test.prefixedClient(),
+                (client, i) -> increment(client, "counter-" + i % 1000))
+            .gentle()
+            .warmup(ofSeconds(30))
+            .time(ofSeconds(10))
+            .run();
 
     System.out.println(result);
   }

@@ -8,13 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.etcdbench.api.runner.Experiment;
 import org.etcdbench.api.runner.Resumption;
 import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
+import org.etcdbench.api.runner.Safety;
 import org.etcdbench.api.runner.WorkerSeat;
+import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.LoadFootprint;
@@ -326,15 +327,55 @@ public final class Bench {
 
   /**
    * On an existing cluster: replaces the profile's load with 50 requests per second, as the command
-   * line does for built-in profiles. Default: <b>the full load</b>. The benchmark is refused if it
-   * also sets {@link #clients} or a higher {@link #rate}; for {@link #capacity} and {@link
-   * #observe}, which choose their own load; and to {@link #resume} a result with a heavier load.
+   * line does for built-in profiles. Default: the full load, which needs {@link #saturate} on a
+   * cluster in use. The benchmark is refused if it also sets {@link #clients} or a higher {@link
+   * #rate}; for {@link #capacity} and {@link #observe}, which choose their own load; and to {@link
+   * #resume} a result with a heavier load.
    *
    * @throws IllegalArgumentException for managed members
    */
   public Bench gentle() {
-    Placement now = settings.placement();
-    return at(now.protecting(true, now.allowGrowth(), now.quotaBytes()));
+    return at(settings.placement().protecting("gentle", Safety::withGentleLoad));
+  }
+
+  /**
+   * On an existing cluster: consents to a heavy load, even if the cluster is in use. A load is
+   * heavy if it exceeds the limits of {@link #gentle}, and a cluster is in use if it holds other
+   * programs' keys or if that cannot be checked. By default, such a benchmark is refused, unless it
+   * states its load with {@link #clients}, {@link #rate} or {@code set("load", ...)}, or is a
+   * {@link #capacity} search. Together with {@link #gentle}, the rate stays limited.
+   *
+   * @throws IllegalArgumentException for managed members
+   */
+  public Bench saturate() {
+    return at(settings.placement().protecting("saturate", Safety::withConsent));
+  }
+
+  /**
+   * On an existing cluster: compares the members' data by hashes before and after each run, if no
+   * database is larger than this, like {@code --hash-up-to}. Each member then reads all its data,
+   * which can delay other clients' writes by seconds. Default: no hashes.
+   *
+   * @throws IllegalArgumentException for managed members, whose data is always compared, or if the
+   *     size is negative
+   */
+  public Bench hashUpTo(long bytes) {
+    if (bytes < 0) {
+      throw new IllegalArgumentException("the size must be >= 0 bytes, got: " + bytes);
+    }
+    return at(settings.placement().protecting("hashUpTo", safety -> safety.withHashesUpTo(bytes)));
+  }
+
+  /**
+   * Starts local members even if another etcd on this machine listens beyond loopback, like {@code
+   * --allow-other-etcd}. By default, such a benchmark is refused, because it would slow that etcd
+   * down. The environment variable {@code ETCD_BENCH_ALLOW_OTHER_ETCD=true} has the same effect,
+   * and also applies to {@link EtcdBench#start(int)}.
+   *
+   * @throws IllegalArgumentException unless the members are those of {@link EtcdBench#local}
+   */
+  public Bench allowOtherEtcd() {
+    return at(settings.placement().besideOtherEtcd());
   }
 
   /**
@@ -355,20 +396,21 @@ public final class Bench {
     if (bytes <= 0) {
       throw new IllegalArgumentException("the quota must be > 0 bytes, got: " + bytes);
     }
-    Placement now = settings.placement();
-    return at(now.protecting(now.gentle(), now.allowGrowth(), OptionalLong.of(bytes)));
+    return at(settings.placement().protecting("quota", safety -> safety.withQuota(bytes)));
   }
 
   /**
-   * On an existing cluster: starts even if the writes could fill a database, like {@code
-   * --allow-growth}. The load still stops before the quota is reached. By default, such a benchmark
-   * is refused.
+   * On an existing cluster: lets the load fill a database to 95% of its quota, and starts even if
+   * the planned writes would not fit, like {@code --allow-growth}. By default, the writes must fit
+   * below 80%, and the load stops there.
    *
    * @throws IllegalArgumentException for managed members
    */
   public Bench allowGrowth() {
-    Placement now = settings.placement();
-    return at(now.protecting(now.gentle(), true, now.quotaBytes()));
+    return at(
+        settings
+            .placement()
+            .protecting("allowGrowth", safety -> safety.allowing(Allowance.GROWTH)));
   }
 
   /**
@@ -416,8 +458,8 @@ public final class Bench {
   /**
    * Measures writes to the leader and predicts a change, like {@code predict --endpoints}. It uses
    * the {@code writes} profile unless another is set. An existing cluster is measured on {@link
-   * #allMembers}, and with a {@link #gentle} load unless one is set. That load then also writes
-   * through all members.
+   * #allMembers}, and with a {@link #gentle} load unless one is set or you call {@link #saturate}.
+   * That load then also writes through all members.
    *
    * @return see {@link Result#predict}
    * @throws IllegalArgumentException if a setting is invalid, no test sends {@code put} to the
@@ -426,7 +468,10 @@ public final class Bench {
    */
   public List<Prediction> predict(ScaleOut change) {
     Bench bench = (settings.hasProfile() ? this : profile("writes")).allMembers();
-    if (!settings.placement().isManaged() && !settings.setsHeavierLoad()) {
+    Safety safety = settings.placement().safety();
+    if (!settings.placement().isManaged()
+        && !settings.setsHeavierLoad()
+        && (safety.gentle() || !safety.consent())) {
       bench = bench.gentle();
       if (!settings.hasBuiltInTests()
           && !settings.hasCustomCode()
@@ -458,7 +503,7 @@ public final class Bench {
         settings.hasProfile() || settings.hasCustomCode()
             ? this
             : new Bench(settings.withProfile(stored.fileName(), stored.text()));
-    return (settings.placement().gentle() ? bench.checkedBy(Bench::requireGentle) : bench)
+    return (settings.placement().safety().gentle() ? bench.checkedBy(Bench::requireGentle) : bench)
         .execute(RunMethod.RESUME, new Experiment.Run(settings.goal(), Optional.of(resumed)))
         .get(0);
   }
@@ -468,7 +513,7 @@ public final class Bench {
     LoadFootprint.Peak peak = LoadFootprint.of(runner.preview().plan()).peak();
     if (peak.clients() > 0 || peak.requestsPerSec() > BuiltInProfiles.GENTLE_REQUESTS_PER_SEC) {
       throw new IllegalArgumentException(
-          "the result was measured with a heavier load than gentle() allows; remove gentle() to resume it with that load, or start a new run");
+          "the result was measured with a heavier load than gentle() allows; replace gentle() with saturate() to resume it with that load, or start a new run");
     }
   }
 

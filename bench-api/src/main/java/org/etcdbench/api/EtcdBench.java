@@ -45,8 +45,9 @@ public final class EtcdBench {
 
   /**
    * Creates a benchmark on an existing cluster, given the client URLs of all its members. It logs
-   * what it will do, but <b>never asks, and sends the full load</b> unless you call {@link
-   * Bench#gentle}. The load stops if it slows down other clients.
+   * what it will do, and the load stops if it slows down other clients. If the cluster is in use,
+   * limit the load with {@link Bench#gentle}, state it, or consent to it with {@link
+   * Bench#saturate}.
    *
    * <p>Built-in operations write under {@code /etcd-bench/}, and their keys are deleted afterwards.
    * Custom code can write any key, and only those under {@link TestContext#keyPrefix} are deleted.
@@ -84,6 +85,8 @@ public final class EtcdBench {
    * Starts members on this machine that keep running until they are closed, so that your own code
    * can connect to them.
    *
+   * @throws IllegalArgumentException if another etcd on this machine listens beyond loopback; see
+   *     {@link Bench#allowOtherEtcd}
    * @throws BenchException if the members do not start
    */
   public static Members start(int members) {

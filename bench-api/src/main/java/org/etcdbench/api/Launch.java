@@ -58,7 +58,8 @@ record Launch(
             List.of(),
             System.getenv(),
             Time.SYSTEM,
-            Optional.empty());
+            Optional.empty(),
+            settings.placement().allowOtherEtcd());
     return new Launch(options, experiment, settings.pprof(), failures, settings.methods());
   }
 

@@ -4,15 +4,21 @@ import io.etcd.jetcd.ClientBuilder;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.internal.JetcdClients;
 
 /** A managed cluster that runs until it is closed or the process exits. */
 public final class Members implements AutoCloseable {
+  /** The client URLs of all members that this program has started and not yet stopped. */
+  private static final Set<URI> RUNNING = ConcurrentHashMap.newKeySet();
+
   private final ClusterProvider provider;
   private final Cluster cluster;
 
@@ -24,6 +30,11 @@ public final class Members implements AutoCloseable {
       provider.close();
       throw e;
     }
+    RUNNING.addAll(endpoints());
+  }
+
+  static boolean areRunningAt(List<URI> urls) {
+    return RUNNING.containsAll(urls);
   }
 
   /** Returns the client URLs. */
@@ -50,17 +61,19 @@ public final class Members implements AutoCloseable {
   }
 
   /**
-   * Creates a benchmark on these members. They have no other clients, so the load is never stopped
-   * to protect other clients.
+   * Creates a benchmark on these members. They have no other clients, so the load needs no consent,
+   * and is never stopped to protect other clients. Their data is compared by hashes up to 256 MiB.
    */
   public Bench bench() {
     return new Bench(Placement.of(endpoints(), Optional.of(cluster.access())))
+        .hashUpTo(ExistingSettings.MODERATE_HASH_BYTES)
         .set("stop-if", "never");
   }
 
   /** Stops the members and deletes their data. */
   @Override
   public void close() {
+    endpoints().forEach(RUNNING::remove);
     try (provider) {
       cluster.close();
     } catch (ClusterException e) {

@@ -4,8 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.etcdbench.api.runner.LocalEtcd;
 import org.etcdbench.api.runner.Safety;
 import org.etcdbench.api.runner.Site;
@@ -13,8 +12,6 @@ import org.etcdbench.api.runner.WorkerSeat;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.AccessException;
 import org.etcdbench.core.access.AccessSettings;
-import org.etcdbench.core.cluster.Allowance;
-import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.run.EtcdSecurity;
 
 /**
@@ -24,15 +21,16 @@ import org.etcdbench.core.run.EtcdSecurity;
  * @param urls the client URLs of an existing cluster; empty for managed members
  * @param access overrides the profile's {@code access}
  * @param allMembers whether the other members are added from the cluster's member list
+ * @param safety applies to an existing cluster
+ * @param allowOtherEtcd whether local members may start beside another etcd
  */
 record Placement(
     Site managed,
     List<URI> urls,
     Optional<Access> access,
     boolean allMembers,
-    boolean gentle,
-    boolean allowGrowth,
-    OptionalLong quotaBytes,
+    Safety safety,
+    boolean allowOtherEtcd,
     Optional<Path> results,
     Optional<WorkerSeat> worker) {
 
@@ -42,20 +40,12 @@ record Placement(
 
   static Placement of(List<URI> urls, Optional<Access> access) {
     return new Placement(
-        HERE,
-        urls,
-        access,
-        false,
-        false,
-        false,
-        OptionalLong.empty(),
-        Optional.empty(),
-        Optional.empty());
+        HERE, urls, access, false, Safety.DEFAULT, false, Optional.empty(), Optional.empty());
   }
 
   Placement on(Hosts hosts) {
     return new Placement(
-        hosts.site(), urls, access, allMembers, gentle, allowGrowth, quotaBytes, results, worker);
+        hosts.site(), urls, access, allMembers, safety, allowOtherEtcd, results, worker);
   }
 
   Placement withBinary(Path file) {
@@ -68,8 +58,7 @@ record Placement(
         managed instanceof Site.Hosts hosts
             ? new Site.Hosts(hosts.ssh(), etcd, hosts.security())
             : new Site.Local(etcd, EtcdSecurity.NONE);
-    return new Placement(
-        site, urls, access, allMembers, gentle, allowGrowth, quotaBytes, results, worker);
+    return new Placement(site, urls, access, allMembers, safety, allowOtherEtcd, results, worker);
   }
 
   boolean hasBinary() {
@@ -82,44 +71,35 @@ record Placement(
     return urls.isEmpty();
   }
 
-  Placement protecting(boolean gentleLoad, boolean growth, OptionalLong quota) {
+  /** Changes the safety settings, on behalf of the named method. */
+  Placement protecting(String method, UnaryOperator<Safety> change) {
     if (isManaged()) {
-      throw new IllegalArgumentException(
-          "gentle, allowGrowth and quota apply only to an existing cluster");
+      throw new IllegalArgumentException(method + " applies only to an existing cluster");
     }
     return new Placement(
-        managed, urls, access, allMembers, gentleLoad, growth, quota, results, worker);
+        managed, urls, access, allMembers, change.apply(safety), allowOtherEtcd, results, worker);
+  }
+
+  Placement besideOtherEtcd() {
+    if (!isManaged() || managed instanceof Site.Hosts) {
+      throw new IllegalArgumentException(
+          "allowOtherEtcd applies only to members from EtcdBench.local; for hosts, use Hosts.allowOtherEtcd");
+    }
+    return new Placement(managed, urls, access, allMembers, safety, true, results, worker);
   }
 
   Placement onAllMembers() {
-    return new Placement(
-        managed, urls, access, true, gentle, allowGrowth, quotaBytes, results, worker);
+    return new Placement(managed, urls, access, true, safety, allowOtherEtcd, results, worker);
   }
 
   Placement savingTo(Path folder) {
     return new Placement(
-        managed,
-        urls,
-        access,
-        allMembers,
-        gentle,
-        allowGrowth,
-        quotaBytes,
-        Optional.of(folder),
-        worker);
+        managed, urls, access, allMembers, safety, allowOtherEtcd, Optional.of(folder), worker);
   }
 
   Placement as(WorkerSeat seat) {
     return new Placement(
-        managed,
-        urls,
-        access,
-        allMembers,
-        gentle,
-        allowGrowth,
-        quotaBytes,
-        results,
-        Optional.of(seat));
+        managed, urls, access, allMembers, safety, allowOtherEtcd, results, Optional.of(seat));
   }
 
   Site site() {
@@ -129,13 +109,7 @@ record Placement(
             ofProfile ->
                 new Site.Existing.Endpoints(
                     urls, access.orElseGet(() -> read(ofProfile)), allMembers),
-            new Safety(
-                gentle,
-                false,
-                false,
-                allowGrowth ? Set.of(Allowance.GROWTH) : Set.of(),
-                ExistingSettings.DEFAULT_HASH_UP_TO_BYTES,
-                quotaBytes));
+            Members.areRunningAt(urls) ? safety.withConsent() : safety);
   }
 
   private static Access read(AccessSettings settings) {

@@ -38,6 +38,7 @@ record ProgramHints(List<String> userTexts) {
           Map.entry("--etcd", "etcdBinary(file)"),
           Map.entry("--etcd-version", "set(\"etcd.version\", version)"),
           Map.entry("--full", "as(\"text\")"),
+          Map.entry("--hash-up-to", "hashUpTo(bytes)"),
           Map.entry("--link", "linkBitsPerSec(speed)"),
           Map.entry("--max-rate", "upTo(rate)"),
           Map.entry("--max-time", "maxTime(limit)"),
@@ -49,7 +50,8 @@ record ProgramHints(List<String> userTexts) {
           Map.entry("--runs", "runs(n)"),
           Map.entry("--ssh-config", "sshConfig(file)"),
           Map.entry("--start-spread", "gate(baseline, startSpreadPct)"),
-          Map.entry("--stop-if", "set(\"stop-if\", limit)"));
+          Map.entry("--stop-if", "set(\"stop-if\", limit)"),
+          Map.entry("--yes", "saturate()"));
 
   /** Advice whose option has no method, or only one with the opposite meaning. */
   private static final Map<String, String> PHRASES =
@@ -61,9 +63,10 @@ record ProgramHints(List<String> userTexts) {
           .put("--etcd OLD,NEW", "compareVersions(old, new)")
           .put("--etcd <path>", "etcdBinary(file)")
           .put("-p accepts", "set() accepts")
-          .put("add --saturate", "remove gentle()")
+          .put("that etcd, use --endpoints", "that etcd, use EtcdBench.existing")
+          .put("add --saturate", "replace gentle() with saturate()")
           .put("measure with --saturate", "measure with clients(n)")
-          .put("use --saturate", "remove gentle()")
+          .put("use --saturate", "replace gentle() with saturate()")
           .put("--saturate runs", "without gentle(), it runs")
           .put("without --saturate", "with gentle()")
           .put("use --tolerance", "run the command etcd-bench gate with --tolerance")

@@ -49,7 +49,8 @@ enum RunMethod {
                 || !settings.placement().isManaged()),
         "pprof() requires saveTo() and members from EtcdBench.local or EtcdBench.ssh, and applies only to run(), predict(), resume() and compareVersions()");
     refuseIf(
-        settings.placement().gentle() && (is(CAPACITY, OBSERVE) || settings.setsHeavierLoad()),
+        settings.placement().safety().gentle()
+            && (is(CAPACITY, OBSERVE) || settings.setsHeavierLoad()),
         "gentle() limits run() to "
             + BuiltInProfiles.GENTLE_REQUESTS_PER_SEC
             + " requests/s, so it cannot be combined with clients, load, a higher rate, capacity() or observe(); remove one of them");

@@ -61,6 +61,7 @@ class ExistingClusterIT {
         Access.mutualTls(files.caCert(), files.cert(), files.key()).withUser(user, "secret");
     return EtcdBench.existing(access, url.toString())
         .measure("put")
+        .saturate()
         .runs(1)
         .set("generator-warmup", "0s")
         .set("warmup.iterations", 0)

@@ -6,9 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.etcdbench.api.runner.Experiment;
+import org.etcdbench.api.runner.LoadConsent;
+import org.etcdbench.api.runner.RunProfile;
+import org.etcdbench.api.runner.Safety;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.TypedCommand;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.internal.help.Usage;
@@ -18,6 +24,7 @@ import org.etcdbench.cli.options.ShippedProfiles;
 import org.etcdbench.core.profile.ProfileException;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.profile.Profiles;
+import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.text.TextFile;
 import org.etcdbench.core.workers.Crew;
 import org.etcdbench.report.summary.ResultCommand;
@@ -26,6 +33,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** Prints a Kubernetes Job or a Slurm script that starts several workers. */
@@ -37,7 +45,7 @@ import picocli.CommandLine.Spec;
         "Print a Kubernetes Job or a Slurm script that generates load from several machines.")
 @Usage(
     examples = {
-      "etcd-bench workers --kubernetes 4 mine.yaml --endpoints etcd:2379 > job.yaml",
+      "etcd-bench workers --kubernetes 4 quick --endpoints etcd:2379 > job.yaml",
       "etcd-bench workers --slurm 4 watch --endpoints etcd:2379 -- -p rate=500"
     },
     commonOptions = {"--kubernetes", "--slurm", "--endpoints", "--command", "--cpus", "--image"})
@@ -128,12 +136,12 @@ final class WorkersCommand implements Runnable {
     }
     ShippedProfiles shipped = new ShippedProfiles(surroundings.home());
     Path file = shipped.find(profile);
-    check(file);
+    boolean builtIn = shipped.isUnchanged(file);
+    check(file, builtIn);
     String name =
         String.valueOf(file.getFileName())
             .replaceFirst("\\.\\w+$", "")
             .replaceAll("[^A-Za-z0-9_-]", "-");
-    boolean builtIn = shipped.isUnchanged(file);
     spec.commandLine()
         .getOut()
         .print(
@@ -164,19 +172,42 @@ final class WorkersCommand implements Runnable {
   }
 
   /** Validates the endpoints, options and profile before the job waits in a queue. */
-  private void check(Path file) {
+  private void check(Path file, boolean builtIn) {
     Stream.of(endpoints.split(Options.COMMA, -1)).forEach(url -> ClientUrls.parse(url, false));
     String[] args = arguments(file.toString()).toArray(String[]::new);
-    List<String> overrides =
-        Commands.neededBy(surroundings, args)
-            .parseArgs(args)
-            .subcommand()
-            .matchedOptionValue("-p", List.of());
+    ParseResult job = Commands.neededBy(surroundings, args).parseArgs(args).subcommand();
+    List<String> overrides = job.matchedOptionValue("-p", List.of());
     try {
       Profiles.access(file, overrides.stream().map(ProfileOverride::parse).toList());
     } catch (ProfileException | IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
+    if (command.equals("run") || job.hasMatchedOption("--observe")) {
+      requireConsent(job, RunProfile.read(file, overrides), builtIn);
+    }
+  }
+
+  /** A worker has no terminal on which it could ask. The rate of a search is its consent. */
+  private void requireConsent(ParseResult job, RunProfile chosen, boolean builtIn) {
+    Safety safety = builtIn ? Safety.DEFAULT.withGentleLoad() : Safety.DEFAULT;
+    boolean consent = job.hasMatchedOption("--yes") || job.hasMatchedOption("--saturate");
+    Optional<String> reason =
+        LoadConsent.missingForJob(
+            chosen,
+            command.equals("disturb") ? observation(job) : new Experiment.Run(),
+            consent ? safety.withConsent() : safety,
+            endpoints.split(Options.COMMA, -1).length);
+    if (reason.isPresent()) {
+      throw new UsageException(
+          reason.get()
+              + ", and a worker cannot ask before it loads a cluster that is in use. To consent now, run:\n  "
+              + TypedCommand.passingOn("--yes", spec, surroundings.screen().program()));
+    }
+  }
+
+  private static Experiment observation(ParseResult job) {
+    String length = job.commandSpec().findOption("--time").getValue();
+    return new Experiment.Observe(Options.read("--time", () -> Durations.parse(length)));
   }
 
   private List<String> arguments(String named) {

@@ -152,9 +152,9 @@ class BenchmarkIT {
       control.enableAuth(new Credentials("root", "secret"));
     }
 
-    assertThat(completes("--user=reader range /app/none --consistency=s --total=20").out())
+    assertThat(completes("--user=reader range /app/none --consistency=s --total=20 --yes").out())
         .startsWith("bench with serializable range\n\nSummary:");
-    assertThat(completes("--user=reader range /app/ --prefix --paginate --total=5").err())
+    assertThat(completes("--user=reader range /app/ --prefix --paginate --total=5 --yes").err())
         .contains("has 30 keys");
     assertThat(latest().scenarios().get(0).runs().get(0).after().members())
         .allMatch(member -> member.revision() == revision);
@@ -163,7 +163,7 @@ class BenchmarkIT {
     String large = "--user=reader range /app/ /app0 --clients=1000 --total=1";
     assertThat(benchmark(large + " --yes").endsWith(ExitCode.USAGE).err())
         .contains("--allow-large-range");
-    completes(large + " --allow-large-range");
+    completes(large + " --allow-large-range --yes");
     assertThat(benchmark("--user=reader range /other").endsWith(ExitCode.FAILED).err())
         .contains("not permitted to read /other");
   }
@@ -181,7 +181,7 @@ class BenchmarkIT {
     long revision = raw.revision();
     String words = "--conns=2 --clients=4 txn-mixed --rw-ratio=3 --limit=10 --total=200";
 
-    CliRun run = completes(words + " --report-perfdash --quiet");
+    CliRun run = completes(words + " --report-perfdash --quiet --yes");
 
     BenchResult measured = latest();
     ScenarioResult reads = measured.scenarios().get(1);

@@ -135,6 +135,7 @@ record EntryPoint(Caller caller, Kind kind) {
             request.profile().toString(),
             "--endpoints",
             urls,
+            "--yes",
             "--out",
             request.results().toString()));
     if (request.allowGrowth()) {
@@ -148,6 +149,7 @@ record EntryPoint(Caller caller, Kind kind) {
     Bench bench =
         EtcdBench.existing(request.urls().stream().map(URI::toString).toArray(String[]::new))
             .profile(request.profile())
+            .saturate()
             .saveTo(request.results());
     bench = request.allowGrowth() ? bench.allowGrowth() : bench;
     bench =

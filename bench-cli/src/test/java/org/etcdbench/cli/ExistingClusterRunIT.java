@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.cli.console.Confirmation;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.Leftovers;
 import org.etcdbench.cli.console.PasswordPrompt;
@@ -58,9 +59,9 @@ class ExistingClusterRunIT {
             Time.SYSTEM,
             PasswordPrompt.NOBODY,
             new Leftovers(),
-            question -> {
+            (question, required) -> {
               asked.add(question);
-              return answer;
+              return answer ? Confirmation.Answer.YES : Confirmation.Answer.NO;
             });
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

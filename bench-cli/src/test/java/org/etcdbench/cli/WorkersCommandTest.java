@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.measure.WorkerOptions;
 import org.etcdbench.core.workload.WorkerShare;
@@ -37,9 +38,40 @@ class WorkersCommandTest {
     return YAMLMapper.builder().annotationIntrospector(new Strict()).build().readValue(text, type);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'quick', 0",
+    "'quick -- --saturate', 0",
+    "'quick -- -p rate=500', 0",
+    "'kubernetes -- -p nodes=1000', 2",
+    "'MINE', 2",
+    "'MINE -- --stop-if never', 2",
+    "'MINE -- --yes', 0",
+    "'MINE --command capacity -- --max-rate 500', 0",
+    "'observe --command disturb -- --observe', 0",
+    "'check-perf --command disturb -- --observe --time 1m', 2"
+  })
+  void aHeavyJobNeedsConsentWhenItIsGenerated(String words, int code) throws IOException {
+    Path mine =
+        Files.writeString(
+            directory.resolve("mine.yaml"),
+            "scenarios: [{ operation: put, target: cp-2, rate: 500 }]");
+    String[] command =
+        Stream.of(("workers --slurm 2 --endpoints etcd.example.org:2379 " + words).split(" ", -1))
+            .map(word -> word.equals("MINE") ? mine.toString() : word)
+            .toArray(String[]::new);
+
+    CliRun run = CliRun.runBare(command).endsWith(code);
+
+    if (code == ExitCode.USAGE) {
+      assertThat(run.out()).isEmpty();
+      assertThat(run.err()).endsWith(words.contains(" -- ") ? " --yes\n" : " -- --yes\n");
+    }
+  }
+
   @Test
   void theJobIsReadByTheModelOfKubernetesAndUsersTextStaysText() throws IOException {
-    String text = "# \"ä\" %s $(HOME)\n---\nscenarios: [{ operation: put }]\n";
+    String text = "# \"ä\" %s $(HOME)\n---\nscenarios: [{ operation: put, rate: 50 }]\n";
     Path profile = Files.writeString(directory.resolve("My Load.yaml"), text);
 
     String[] documents =

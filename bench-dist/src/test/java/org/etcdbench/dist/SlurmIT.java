@@ -38,7 +38,7 @@ class SlurmIT {
           slurm.start(
               "sh",
               "-c",
-              "\"$0\" workers --slurm 4 mine.yaml --endpoints \"$1\" | sbatch --output=log --open-mode=append"
+              "\"$0\" workers --slurm 4 mine.yaml --endpoints \"$1\" -- --yes | sbatch --output=log --open-mode=append"
                   + " && while squeue -h | grep -q .; do sleep 0.5; done",
               Path.of("target/program/etcd-bench").toAbsolutePath().toString(),
               cluster.endpoints().get(0).uri().toString());

@@ -53,6 +53,7 @@ record DisturbVariants(RunOptions options, ClusterFactory clusters, Consumer<Str
         jobs,
         new RunPreview(
             jobs.stream().map(Job::plan).toList(), expected, List.of(), List.copyOf(warnings)),
+        List.of(),
         (sessions, listener) ->
             DisturbBenchmark.inTurn(
                 IntStream.range(0, scripts.size())

@@ -67,10 +67,12 @@ record ExistingRanges(ExistingMembers cluster) {
   /**
    * The range of one kind of read.
    *
+   * @param loadedBytesPerSec what the members load for an open load; 0 for a closed load
    * @param line announces it
    * @param time how much longer a run takes than with empty responses
    */
-  record Sized(String testId, long responseBytes, String line, Duration time) {}
+  record Sized(
+      String testId, long responseBytes, double loadedBytesPerSec, String line, Duration time) {}
 
   /** The size of each test's largest response, by test ID. */
   static Map<String, Long> responseBytes(List<Sized> ranges) {
@@ -136,6 +138,7 @@ record ExistingRanges(ExistingMembers cluster) {
     return new Sized(
         test.id(),
         read.operation().readsValues() ? most.bytes() : 0,
+        read.load() instanceof OpenLoad open ? open.peakPerSec() * most.bytes() : 0,
         line,
         RangeReadTime.of(test, read, most.keys(), (double) most.bytes()));
   }

@@ -1,13 +1,10 @@
 package org.etcdbench.api.runner;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.profile.MemberNames;
 import org.etcdbench.core.profile.ProfileOverride;
-import org.etcdbench.core.run.LoadFootprint;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.OpenLoad;
 import org.etcdbench.core.scenario.Rate;
@@ -23,17 +20,14 @@ final class GentleLoad {
   /** Long enough for a few hundred requests, the fewest that have a 99th percentile. */
   private static final String TIME = "10s";
 
-  private static final int MAX_CONNECTIONS = 100;
-  private static final int MAX_WATCHERS = 100;
-  private static final int MAX_LEASES = 1_000;
-  private static final long MAX_BYTES_PER_SEC = 2L << 20;
-  private static final long MAX_PREFILL_BYTES = 64L << 20;
+  /** The profile keys that set a load. */
+  static final List<String> LOAD_KEYS = List.of("load", "clients", "rate");
 
   private GentleLoad() {}
 
   /** Whether the user's overrides set a load. */
   static boolean isStated(RunProfile profile) {
-    return Stream.of("load", "clients", "rate").anyMatch(profile::sets);
+    return LOAD_KEYS.stream().anyMatch(profile::sets);
   }
 
   /** Whether the overrides are those that {@link #plan} leaves in a result. */
@@ -93,27 +87,5 @@ final class GentleLoad {
         new OpenLoad(load.conns(), rate, load.arrival(), load.maxInFlight()),
         test.warmup(),
         test.measurement());
-  }
-
-  /** Lists the reasons why a load is heavy despite its low request rate. */
-  static List<String> excess(LoadFootprint footprint) {
-    LoadFootprint.Peak peak = footprint.peak();
-    List<String> excess = new ArrayList<>();
-    if (peak.connections() > MAX_CONNECTIONS) {
-      excess.add(Units.number(peak.connections()) + " connections");
-    }
-    if (peak.watchers() > MAX_WATCHERS) {
-      excess.add(Units.number(peak.watchers()) + " watchers");
-    }
-    if (peak.leases() > MAX_LEASES) {
-      excess.add(Units.number(peak.leases()) + " leases");
-    }
-    if (peak.bytesPerSec() > MAX_BYTES_PER_SEC) {
-      excess.add(Units.bytes((long) peak.bytesPerSec()) + "/s of data");
-    }
-    if (footprint.prefill().largestBytes() > MAX_PREFILL_BYTES) {
-      excess.add("a prefill of " + Units.bytes(footprint.prefill().largestBytes()));
-    }
-    return excess;
   }
 }

@@ -139,6 +139,7 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
     List<String> lines = new ArrayList<>(List.of(members(), "Load: " + load, peak()));
     extension().ifPresent(lines::add);
     lines.addAll(compactions());
+    hashes().ifPresent(lines::add);
     if (ExistingRanges.readOnlyKey(plan).isPresent()) {
       lines.addAll(List.of("Writes: none", stops));
       return lines;
@@ -184,6 +185,16 @@ record LoadNotice(ExistingMembers cluster, Plan plan, LoadFootprint footprint) {
                 + WindowMargins.MAX_EXTENSION_PCT
                 + "% and a few requests per client")
         : Optional.empty();
+  }
+
+  private Optional<String> hashes() {
+    long limitBytes = cluster.safety().hashUpToBytes();
+    return limitBytes == 0
+        ? Optional.empty()
+        : Optional.of(
+            "Hashes: before and after a run, each member reads all its data if it has at most "
+                + Units.bytes(limitBytes)
+                + "; this can delay other clients' writes by seconds");
   }
 
   private Optional<String> apiServers() {

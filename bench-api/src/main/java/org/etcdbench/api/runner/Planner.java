@@ -51,8 +51,20 @@ record Planner(
     List<Benchmark.End> run(List<Session> sessions, RunnerListener listener);
   }
 
-  /** An experiment that is ready to run. */
-  record Planned(List<Job> jobs, RunPreview preview, Body body) {}
+  /**
+   * An experiment that is ready to run.
+   *
+   * @param excess what makes its load too heavy to start on a cluster in use without consent
+   */
+  record Planned(List<Job> jobs, RunPreview preview, List<String> excess, Body body) {
+    Planned with(RunPreview other) {
+      return new Planned(jobs, other, excess, body);
+    }
+
+    Planned exceeding(List<String> limits) {
+      return new Planned(jobs, preview, limits, body);
+    }
+  }
 
   Planned plan(Experiment experiment) throws ClusterException, InterruptedException {
     Planned planned = planByKind(experiment);
@@ -74,11 +86,9 @@ record Planner(
     }
     RunPreview preview = planned.preview();
     warnings.addAll(preview.warnings());
-    return new Planned(
-        planned.jobs(),
+    return planned.with(
         new RunPreview(
-            preview.plans(), preview.expected(), preview.notice(), List.copyOf(warnings)),
-        planned.body());
+            preview.plans(), preview.expected(), preview.notice(), List.copyOf(warnings)));
   }
 
   /** A job's profile as the user gave it. Asking for the gentle load replaces the file's load. */
@@ -239,8 +249,8 @@ record Planner(
       notice.addAll(1, ranges.stream().map(ExistingRanges.Sized::line).distinct().toList());
     }
     List<String> warnings = new ArrayList<>(otherWarnings);
+    List<String> excess = existing.isPresent() ? HeavyLoad.inTurn(plan, ranges) : List.of();
     if (gentle && !notice.isEmpty()) {
-      List<String> excess = GentleLoad.excess(footprint);
       if (excess.isEmpty()) {
         notice.add(0, new LoadNotice(existing.orElseThrow(), plan, footprint).gentle());
       } else {
@@ -250,14 +260,15 @@ record Planner(
     }
     Map<String, Long> rangeBytes = ExistingRanges.responseBytes(ranges);
     return planned(
-        List.of(job),
-        existing.isPresent()
-            ? footprint.duration().plus(added.multipliedBy(plan.runs()))
-            : Estimate.of(plan),
-        notice,
-        warnings,
-        (sessions, listener) ->
-            body.run(List.of(sessions.get(0).withRangeBytes(rangeBytes)), listener));
+            List.of(job),
+            existing.isPresent()
+                ? footprint.duration().plus(added.multipliedBy(plan.runs()))
+                : Estimate.of(plan),
+            notice,
+            warnings,
+            (sessions, listener) ->
+                body.run(List.of(sessions.get(0).withRangeBytes(rangeBytes)), listener))
+        .exceeding(excess);
   }
 
   /** How much longer each repetition takes because an existing cluster's disks are slow. */
@@ -342,24 +353,28 @@ record Planner(
     if (existing.isEmpty()) {
       throw new RunRefusedException("--observe requires an existing cluster; specify --endpoints");
     }
-    // the write estimate depends on these profile keys
-    Plan plan =
-        read(
-            profile()
-                .with("runs", 1)
-                .replacing("warmup.iterations", 0)
-                .replacing("measurement.iterations", 1)
-                .replacing("measurement.time", Durations.format(length))
-                .replacing("iteration-limit", Durations.format(length.plusMinutes(1))));
+    Plan plan = read(observing(profile(), length));
     Plan all = RunRefusedException.checked(() -> ObserveBenchmark.allLoads(plan, length));
     LoadFootprint footprint = LoadFootprint.concurrent(all, length);
     return planned(
-        List.of(new Job(plan.source().name(), plan, all, options.site())),
-        footprint.duration(),
-        notice(all, footprint, notice -> notice.ofObservation(length)),
-        FewConnections.warning(plan, existing.get().urls().size()).stream().toList(),
-        (sessions, listener) ->
-            List.of(new ObserveBenchmark(plan, length, sessions.get(0), listener.events()).run()));
+            List.of(new Job(plan.source().name(), plan, all, options.site())),
+            footprint.duration(),
+            notice(all, footprint, notice -> notice.ofObservation(length)),
+            FewConnections.warning(plan, existing.get().urls().size()).stream().toList(),
+            (sessions, listener) ->
+                List.of(
+                    new ObserveBenchmark(plan, length, sessions.get(0), listener.events()).run()))
+        .exceeding(HeavyLoad.concurrent(plan, length));
+  }
+
+  /** Sets the profile keys on which the write estimate of an observation depends. */
+  static RunProfile observing(RunProfile profile, Duration length) {
+    return profile
+        .replacing("runs", 1)
+        .replacing("warmup.iterations", 0)
+        .replacing("measurement.iterations", 1)
+        .replacing("measurement.time", Durations.format(length))
+        .replacing("iteration-limit", Durations.format(length.plusMinutes(1)));
   }
 
   private Planned compare(List<Experiment.Compare.Variant> variants)
@@ -427,10 +442,18 @@ record Planner(
     }
   }
 
+  private static boolean startsMembersHere(Job job) {
+    return (job.site() instanceof Site.Local || job.site() instanceof Site.Containers)
+        && !job.plan().drivers().contains(DriverKind.LOOPBACK);
+  }
+
   /** The checks that apply to every kind of experiment. */
   private Planned planned(
       List<Job> jobs, Duration expected, List<String> notice, List<String> warnings, Body body)
       throws InterruptedException {
+    if (startsMembersHere(jobs.get(0)) && !options.allowOtherEtcd()) {
+      OtherEtcdCheck.require(options.environment());
+    }
     Optional<String> unmeasurable = SystemCheck.here().check(jobs.get(0));
     for (Job job : jobs) {
       ResourceCheck.of(job, options.environment()).require(job.plan());
@@ -458,6 +481,9 @@ record Planner(
       }
     }
     return new Planned(
-        jobs, new RunPreview(jobs.stream().map(Job::plan).toList(), expected, notice, all), body);
+        jobs,
+        new RunPreview(jobs.stream().map(Job::plan).toList(), expected, notice, all),
+        List.of(),
+        body);
   }
 }

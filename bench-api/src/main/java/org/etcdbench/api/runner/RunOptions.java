@@ -20,6 +20,7 @@ import org.etcdbench.core.time.Time;
  * @param forkCommand starts this program again with the same request; empty if that is impossible
  * @param environment environment variables
  * @param invocation the command line to store in results; empty for the library
+ * @param allowOtherEtcd whether members may start on this machine beside another etcd
  */
 public record RunOptions(
     RunProfile profile,
@@ -30,25 +31,21 @@ public record RunOptions(
     List<String> forkCommand,
     Map<String, String> environment,
     Time time,
-    Optional<Invocation> invocation) {
-
-  /** Creates options that record no command line. */
-  public RunOptions(
-      RunProfile profile,
-      Site site,
-      Optional<Path> results,
-      Optional<WorkerSeat> worker,
-      Optional<OwnTests> ownTests,
-      List<String> forkCommand,
-      Map<String, String> environment,
-      Time time) {
-    this(
-        profile, site, results, worker, ownTests, forkCommand, environment, time, Optional.empty());
-  }
+    Optional<Invocation> invocation,
+    boolean allowOtherEtcd) {
 
   RunOptions with(RunProfile profile, Site site, Optional<Path> results) {
     return new RunOptions(
-        profile, site, results, worker, ownTests, forkCommand, environment, time, invocation);
+        profile,
+        site,
+        results,
+        worker,
+        ownTests,
+        forkCommand,
+        environment,
+        time,
+        invocation,
+        allowOtherEtcd);
   }
 
   BenchResult withInvocation(BenchResult result) {

@@ -92,6 +92,11 @@ public record RunProfile(
     return overrides.stream().anyMatch(override -> override.key().equals(key));
   }
 
+  /** Whether the user named this key in an override. */
+  boolean states(String key) {
+    return sets(key) && !impliedKeys.contains(key);
+  }
+
   Plan plan(MemberNames names) {
     try {
       return Profiles.parse(fileName, text, overrides, names);

@@ -36,13 +36,19 @@ public final class Runner {
   private final RunOptions options;
   private final Planner.Planned planned;
   private final ClusterFactory clusters;
+  private final LoadConsent consent;
   private final boolean pprof;
 
   private Runner(
-      RunOptions options, Planner.Planned planned, ClusterFactory clusters, boolean pprof) {
+      RunOptions options,
+      Planner.Planned planned,
+      ClusterFactory clusters,
+      LoadConsent consent,
+      boolean pprof) {
     this.options = options;
     this.planned = planned;
     this.clusters = clusters;
+    this.consent = consent;
     this.pprof = pprof;
   }
 
@@ -76,7 +82,7 @@ public final class Runner {
     if (!plan.source().script().isEmpty() || plan.drivers().contains(DriverKind.LOOPBACK)) {
       throw new RunRefusedException("--pprof cannot be used with events or the loopback driver");
     }
-    return new Runner(options, runner.planned, runner.clusters, true);
+    return new Runner(options, runner.planned, runner.clusters, runner.consent, true);
   }
 
   private static Runner plan(RunOptions options, Experiment experiment, Consumer<String> progress)
@@ -98,7 +104,9 @@ public final class Runner {
                     new Experiment.Disturb(disturb.allowQuorumLoss(), List.of()))
             : new Planner(options, existing, clusters, progress).plan(experiment);
     planned.jobs().forEach(job -> ExistingRanges.requireSupported(job.plan(), experiment, options));
-    return new Runner(options, withHostNotice(planned, experiment, options), clusters, false);
+    LoadConsent consent = new LoadConsent(planned.excess(), existing, experiment, options);
+    return new Runner(
+        options, withHostNotice(planned, experiment, options), clusters, consent, false);
   }
 
   /** Only the process that the user started asks before it logs in to hosts. */
@@ -120,10 +128,8 @@ public final class Runner {
           preview.expected().multipliedBy(plan.maxReplacements()).dividedBy(plan.fullRepetitions());
       notice.add("Replacing spoiled runs can add up to " + (extra.toMinutes() + 1) + " min.");
     }
-    return new Planner.Planned(
-        planned.jobs(),
-        new RunPreview(preview.plans(), preview.expected(), notice, preview.warnings()),
-        planned.body());
+    return planned.with(
+        new RunPreview(preview.plans(), preview.expected(), notice, preview.warnings()));
   }
 
   /** The version of etcd-bench. Results record it with the commit of the build. */
@@ -133,6 +139,11 @@ public final class Runner {
 
   public RunPreview preview() {
     return planned.preview();
+  }
+
+  /** For a caller that can ask the user before it calls {@link #run}. */
+  public LoadConsent consent() {
+    return consent;
   }
 
   /** The names of an existing cluster's voting members; empty for managed members. */
@@ -165,10 +176,12 @@ public final class Runner {
    * Measures, and saves the results. Interrupting the thread ends it with what was measured.
    *
    * @return one outcome for each plan; none on a worker other than the first
+   * @throws RunRefusedException if the load needs {@link #consent} and has none
    * @throws IOException if a result directory cannot be written
    */
   public List<RunOutcome> run(RunnerListener listener)
       throws ClusterException, IOException, InterruptedException {
+    consent.require();
     Optional<WorkerSeat> seat = options.worker();
     return seat.isEmpty()
         ? measureAndSave(Optional.empty(), listener)

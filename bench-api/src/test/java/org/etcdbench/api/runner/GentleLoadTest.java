@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Collection;
-import org.etcdbench.core.run.LoadFootprint;
+import java.util.List;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.IterationLength;
 import org.etcdbench.core.scenario.OpenLoad;
@@ -42,7 +42,7 @@ class GentleLoadTest {
                           ? scenario.ttl()
                           : Duration.ofSeconds(10));
             });
-    assertThat(GentleLoad.excess(LoadFootprint.of(plan))).isEmpty();
+    assertThat(HeavyLoad.inTurn(plan, List.of())).isEmpty();
   }
 
   @ParameterizedTest
@@ -55,7 +55,7 @@ class GentleLoadTest {
   })
   void countsWatchersConnectionsLeasesAndBytesAsLoad(
       String profile, String override, String excess) {
-    assertThat(GentleLoad.excess(LoadFootprint.of(TestProfiles.gentle(profile, override))))
+    assertThat(HeavyLoad.inTurn(TestProfiles.gentle(profile, override), List.of()))
         .anyMatch(part -> part.contains(excess));
   }
 

@@ -63,7 +63,7 @@ class LoadNoticeTest {
   }
 
   private static LoadNotice of(Plan plan, int named, boolean keep) {
-    Safety safety = new Safety(false, keep, false, Set.of(), 0, OptionalLong.empty());
+    Safety safety = new Safety(false, false, keep, false, Set.of(), 0, OptionalLong.empty());
     ExistingMembers cluster =
         new ExistingMembers(
             List.of(), Access.OPEN, safety, listed(3), List.of(), members(named), Time.SYSTEM);

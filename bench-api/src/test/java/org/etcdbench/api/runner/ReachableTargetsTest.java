@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Access;
@@ -41,7 +39,7 @@ class ReachableTargetsTest {
         new ExistingMembers(
             Stream.of(members).map(name -> URI.create(url(name))).toList(),
             Access.OPEN,
-            new Safety(false, false, false, Set.of(), 0, OptionalLong.empty()),
+            Safety.DEFAULT,
             all.stream()
                 .map(
                     name ->

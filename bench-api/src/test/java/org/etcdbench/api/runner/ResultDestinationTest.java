@@ -44,7 +44,8 @@ class ResultDestinationTest {
         List.of(),
         Map.of(),
         Time.SYSTEM,
-        Optional.of(new Invocation("run", List.of(), List.of())));
+        Optional.of(new Invocation("run", List.of(), List.of())),
+        false);
   }
 
   private RunOutcome runAndBlock(String file, int fromIteration) throws Exception {

@@ -1,26 +1,42 @@
 package org.etcdbench.cli.console;
 
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Asks the user whether to continue. */
 public interface Confirmation {
-  /** Always confirms; for non-interactive use. */
-  Confirmation NOBODY = question -> true;
+  /** For non-interactive use. */
+  Confirmation NOBODY = (question, required) -> Answer.NO_TERMINAL;
 
-  /** Returns whether to continue; true in a non-interactive session. */
-  boolean ask(String question);
-
-  /** Prompts on the terminal and accepts only "y" or "yes". Returns true without a terminal. */
-  static boolean atTerminal(String question) {
-    return Terminal.ask("the answer", console -> typed(console.readLine("%s [y/N] ", question)))
-        .map(answer -> Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT)))
-        .orElse(true);
+  /** The outcome of a question. */
+  enum Answer {
+    YES,
+    NO,
+    NO_TERMINAL
   }
 
-  /** Treats end of input as an empty answer, which declines. */
-  private static String typed(@Nullable String line) {
-    return line == null ? "" : line;
+  /**
+   * Asks a question.
+   *
+   * @param required whether the command cannot continue without an answer. The question is then
+   *     also asked if the standard streams are redirected
+   */
+  Answer ask(String question, boolean required);
+
+  /** Prompts on the terminal, and accepts only "y" or "yes". The end of input declines. */
+  static Answer atTerminal(String question, boolean required) {
+    String prompt = question + " [y/N] ";
+    Optional<String> typed =
+        required
+            ? Terminal.askDespiteRedirection(prompt)
+            : Terminal.ask(
+                "the answer",
+                console -> Objects.requireNonNullElse(console.readLine("%s", prompt), ""));
+    return typed
+        .map(line -> Set.of("y", "yes").contains(line.strip().toLowerCase(Locale.ROOT)))
+        .map(yes -> yes ? Answer.YES : Answer.NO)
+        .orElse(Answer.NO_TERMINAL);
   }
 }

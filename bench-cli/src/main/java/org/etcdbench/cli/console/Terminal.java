@@ -1,15 +1,25 @@
 package org.etcdbench.cli.console;
 
 import java.io.Console;
+import java.io.File;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
+import org.etcdbench.cli.console.internal.ProcessWindow;
+import org.etcdbench.cli.console.internal.SoftWrap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads user input from the terminal. */
 final class Terminal {
+  private static final File DEVICE = new File("/dev/tty");
+
   private Terminal() {}
 
   /**
@@ -26,6 +36,29 @@ final class Terminal {
       return Optional.empty();
     }
     return Optional.ofNullable(read(what, () -> question.apply(console)));
+  }
+
+  /**
+   * Returns a line from the controlling terminal, wherever the standard streams lead; empty if
+   * there is no such terminal, or if reading it would suspend this process as a background job.
+   */
+  static Optional<String> askDespiteRedirection(String prompt) {
+    ProcessWindow window = new ProcessWindow();
+    // opening a missing device for writing would create a file
+    if (!DEVICE.exists() || !window.inForeground()) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(read("the answer", () -> readDevice(prompt, window)));
+  }
+
+  private static @Nullable String readDevice(String prompt, ProcessWindow window)
+      throws IOException {
+    try (RandomAccessFile terminal = new RandomAccessFile(DEVICE, "rw")) {
+      terminal.write(SoftWrap.at(window.size().columns(), prompt).getBytes(StandardCharsets.UTF_8));
+      return Objects.requireNonNullElse(terminal.readLine(), "");
+    } catch (FileNotFoundException e) {
+      return null;
+    }
   }
 
   /** Reads on a separate thread, because console reads ignore interrupts. */

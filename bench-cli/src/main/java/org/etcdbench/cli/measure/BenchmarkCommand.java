@@ -29,6 +29,7 @@ import org.etcdbench.cli.internal.help.Usage.Exit;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.JsonOption;
 import org.etcdbench.cli.options.Options;
+import org.etcdbench.cli.options.OtherEtcdOption;
 import org.etcdbench.cli.options.ResultFolder;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.run.Plan;
@@ -138,6 +139,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   private boolean dryRun;
 
   @Mixin private EtcdOptions etcd = new EtcdOptions();
+  @Mixin private OtherEtcdOption otherEtcd = new OtherEtcdOption();
   @Mixin private ResultFolder folder;
   @Mixin private JsonOption json;
 
@@ -197,6 +199,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
       spec.commandLine().getOut().print(translation.profile());
       return ExitCode.OK;
     }
+    if (arguments.isSet(Flag.CHECK_HASHKV)) {
+      existing.safety().requestHashes();
+    }
     ClusterOptions cluster = cluster(translation);
     RunSession session = new RunSession(surroundings, cluster, spec, folder.path());
     Runner runner =
@@ -245,6 +250,9 @@ public final class BenchmarkCommand implements Callable<Integer> {
     if (sizes.isEmpty() && etcd.given()) {
       throw new UsageException("--etcd, --etcd-version and --work-dir require --members");
     }
+    if (sizes.isEmpty()) {
+      otherEtcd.requireAbsent("--members");
+    }
     sizes.forEach(size -> requireFromOne("--members", size, Scenario.MAX_MEMBERS));
     OptionalInt count = runs == null ? OptionalInt.empty() : OptionalInt.of(runs);
     count.ifPresent(given -> requireFromOne("--runs", given, Plan.MAX_RUNS));
@@ -268,7 +276,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
       }
     }
     existing.check(false);
-    return new ClusterOptions(existing, spec);
+    return new ClusterOptions(existing, otherEtcd, spec);
   }
 
   private RunProfile profile(Translation translation, Setup setup, ClusterOptions cluster) {

@@ -57,6 +57,8 @@ final class BenchmarkRun {
     // the question refers to the announcement, which is on stderr
     if (Prompts.visible(session.surroundings().environment())) {
       session.confirm(runner);
+    } else {
+      session.obtainConsent(runner);
     }
     RunOutcome outcome = measure(session, runner);
     if (outcome.measured()) {

@@ -13,6 +13,7 @@ import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.EtcdctlVariables;
 import org.etcdbench.cli.options.Heading;
 import org.etcdbench.cli.options.HostOptions;
+import org.etcdbench.cli.options.OtherEtcdOption;
 import org.etcdbench.core.result.HostSetup;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.scenario.DriverKind;
@@ -82,8 +83,9 @@ final class ClusterOptions {
   }
 
   /** For a command that declares the options of an existing cluster and of local members itself. */
-  ClusterOptions(ExistingOptions existing, CommandSpec command) {
+  ClusterOptions(ExistingOptions existing, OtherEtcdOption otherEtcd, CommandSpec command) {
     this(existing);
+    this.hosts = new HostOptions(otherEtcd);
     this.command = command;
   }
 
@@ -107,6 +109,9 @@ final class ClusterOptions {
     if (existing() && (tls || auth)) {
       throw new UsageException(
           "--tls and --auth apply only to managed members; for an existing cluster, use --cacert, --cert and --key, or --user");
+    }
+    if (existing()) {
+      hosts.otherEtcd().requireAbsent("managed members, so it cannot be used with --endpoints");
     }
     existing.check(hosts.given());
     if (drivers.contains(DriverKind.LOOPBACK)
@@ -172,6 +177,10 @@ final class ClusterOptions {
 
   boolean onHosts() {
     return hosts.given();
+  }
+
+  boolean allowOtherEtcd() {
+    return hosts.otherEtcd().given();
   }
 
   boolean docker() {

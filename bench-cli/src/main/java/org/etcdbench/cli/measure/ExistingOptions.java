@@ -125,13 +125,18 @@ final class ExistingOptions {
           List<URI> urls = access.urls(endpoints, surroundings);
           return new Site.Existing.Endpoints(urls, access.access(urls, surroundings), allMembers);
         },
-        new Safety(
-            gentle,
-            keep,
-            leftovers.remove(),
-            safety.allowed(),
-            safety.hashUpToBytes(),
-            safety.quotaBytes()));
+        safety(gentle));
+  }
+
+  Safety safety(boolean gentle) {
+    return new Safety(
+        gentle,
+        safety.yes() || safety.saturate(),
+        keep,
+        leftovers.remove(),
+        safety.allowed(),
+        safety.hashUpToBytes(),
+        safety.quotaBytes());
   }
 
   List<String> metricsUrls() {

@@ -19,15 +19,19 @@ import org.etcdbench.api.runner.RunProfile;
 import org.etcdbench.api.runner.Runner;
 import org.etcdbench.api.runner.RunnerListener;
 import org.etcdbench.api.runner.Site;
+import org.etcdbench.cli.console.Confirmation;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
 import org.etcdbench.cli.console.Invocations;
 import org.etcdbench.cli.console.Surroundings;
+import org.etcdbench.cli.console.TypedCommand;
+import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Verbosity;
 import org.etcdbench.cli.console.internal.LiveDisplay;
 import org.etcdbench.cli.internal.CommandOutput;
 import org.etcdbench.cli.internal.benchmark.Translator;
 import org.etcdbench.cli.options.EtcdOptions;
+import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.result.Invocation;
 import org.etcdbench.core.run.Plan;
@@ -70,7 +74,8 @@ record RunSession(
             thisCommand(),
             surroundings.environment(),
             surroundings.time(),
-            Optional.of(invocation));
+            Optional.of(invocation),
+            cluster.allowOtherEtcd());
     Runner runner =
         command.commandLine().getParseResult().matchedOptionValue(RunCommand.PPROF, false)
             ? Runner.prepareWithPprof(options, experiment, this::say)
@@ -140,14 +145,42 @@ record RunSession(
         : "To compare with it then, keep its result";
   }
 
+  /** Asks before writing to an existing cluster or to hosts, unless there is {@code --yes}. */
+  void confirm(Runner runner) throws InterruptedException {
+    if (obtainConsent(runner)) {
+      return;
+    }
+    if (!runner.preview().notice().isEmpty() && !cluster.safety().yes()) {
+      requireNotDeclined(surroundings.confirmation().ask("Start?", false));
+    }
+  }
+
   /**
-   * Asks before writing to an existing cluster or to hosts, unless there is {@code --yes} or no
-   * terminal.
+   * Asks before a heavy load on a cluster in use, and returns whether it did.
+   *
+   * @throws UsageException if there is no terminal to ask
    */
-  void confirm(Runner runner) {
-    if (!runner.preview().notice().isEmpty()
-        && !cluster.safety().yes()
-        && !surroundings.confirmation().ask("Start?")) {
+  boolean obtainConsent(Runner runner) throws InterruptedException {
+    Optional<String> reason = runner.consent().missing();
+    if (reason.isEmpty()) {
+      return false;
+    }
+    // the question may be all that reaches the terminal
+    String question = "WARNING: " + Secrets.UNKNOWN.hidden(reason.get()) + ".\nStart?";
+    Confirmation.Answer answer = surroundings.confirmation().ask(question, true);
+    if (answer == Confirmation.Answer.NO_TERMINAL) {
+      throw new UsageException(
+          reason.get()
+              + "; nothing was written. To send this load anyway, run:\n  "
+              + TypedCommand.with("--yes", command, surroundings.screen().program()));
+    }
+    requireNotDeclined(answer);
+    runner.consent().give();
+    return true;
+  }
+
+  private void requireNotDeclined(Confirmation.Answer answer) {
+    if (answer == Confirmation.Answer.NO) {
       throw new FailedException(
           "cancelled; nothing was written to the " + (cluster.existing() ? "cluster" : "hosts"),
           null);

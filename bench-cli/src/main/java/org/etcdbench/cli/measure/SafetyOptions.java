@@ -25,7 +25,7 @@ final class SafetyOptions {
   @Option(
       names = "--saturate",
       description =
-          "With --endpoints: run a built-in profile at its full load instead of limiting it to 50 requests/s.")
+          "With --endpoints: run a built-in profile at its full load instead of limiting it to 50 requests/s, also if the cluster is in use.")
   private boolean saturate;
 
   @Option(
@@ -39,14 +39,15 @@ final class SafetyOptions {
 
   @Option(
       names = "--yes",
-      description = "With --endpoints or --hosts: start without asking for confirmation.")
+      description =
+          "With --endpoints or --hosts: start without asking for confirmation, also if the load is heavy and the cluster is in use.")
   private boolean yes;
 
   @Option(
       names = "--hash-up-to",
       paramLabel = "SIZE",
       description =
-          "With --endpoints: largest database size for which the members' data hashes are compared before and after each run. Hashing makes each member read all its data. Use 0B to disable it. Default: 256MiB.")
+          "With --endpoints: compare the members' data hashes before and after each run, if no database is larger than this size, such as 256MiB. Each member then reads all its data, which can delay other clients' writes by seconds. Default: no hashes.")
   private @Nullable String hashUpTo;
 
   @Mixin private FitnessOptions fitness = new FitnessOptions();
@@ -80,6 +81,8 @@ final class SafetyOptions {
       description =
           "With --endpoints: read existing keys even if their size times the number of clients exceeds 256 MiB, which can exhaust a member's memory.")
   private boolean largeRange;
+
+  private long defaultHashUpToBytes;
 
   /** Validates option values and combinations. */
   void check(boolean existing, boolean onHosts) {
@@ -165,11 +168,16 @@ final class SafetyOptions {
     return allowed;
   }
 
-  /** The largest database size for which data hashes are compared. */
+  /** Compares data hashes, unless {@code --hash-up-to} sets another limit. */
+  void requestHashes() {
+    defaultHashUpToBytes = ExistingSettings.MODERATE_HASH_BYTES;
+  }
+
+  /** The largest database size for which data hashes are compared; 0 for none. */
   long hashUpToBytes() {
     String text = hashUpTo;
     return text == null
-        ? ExistingSettings.DEFAULT_HASH_UP_TO_BYTES
+        ? defaultHashUpToBytes
         : Options.read("--hash-up-to", () -> OptionValues.bytes(text));
   }
 

@@ -154,7 +154,7 @@ public final class PreflightCommand implements Callable<Integer> {
     if (conns < 1 || conns > MAX_CONNS) {
       throw new UsageException("--conns must be >= 1 and <= " + MAX_CONNS + ", got: " + conns);
     }
-    hosts.check(false);
+    hosts.checkWithoutLocalMembers();
     if (hosts.given()) {
       return checkHosts();
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import org.etcdbench.api.runner.LocalEtcd;
+import org.etcdbench.api.runner.OtherEtcdCheck;
 import org.etcdbench.api.runner.RunRefusedException;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.cli.console.FailedException;
@@ -154,6 +155,9 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private int upHere(StandingClusters clusters) throws ClusterException, InterruptedException {
+    if (!hosts.otherEtcd().given()) {
+      OtherEtcdCheck.require(surroundings.environment());
+    }
     LocalEtcd local = etcdOptions.local();
     EtcdBinary etcd = local.find("", surroundings.environment(), this::progress);
     progress("starting " + members + " members");

@@ -15,6 +15,7 @@ import org.etcdbench.core.cluster.ssh.MemberPorts;
 import org.etcdbench.core.cluster.ssh.SshSettings;
 import org.etcdbench.core.result.HostSetup;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that start members on the user's hosts. */
@@ -51,14 +52,19 @@ public final class HostOptions {
           "With --hosts: turn off mutual TLS. Anyone who can reach the members can then use them.")
   private boolean noTls;
 
-  @Option(
-      names = "--allow-other-etcd",
-      description =
-          "With --hosts: also use hosts on which another etcd is running. The benchmark will slow it down.")
-  private boolean allowOtherEtcd;
+  @Mixin private OtherEtcdOption otherEtcd;
 
   /** Cached, because the host file may be a pipe that can be read only once. */
   private @Nullable HostList list;
+
+  public HostOptions() {
+    this(new OtherEtcdOption());
+  }
+
+  /** For a command that has no hosts, and declares only this option. */
+  public HostOptions(OtherEtcdOption otherEtcd) {
+    this.otherEtcd = otherEtcd;
+  }
 
   /** Rewrites {@code --hosts @FILE} as one argument, so that picocli does not expand the file. */
   public static String[] keepingFileNames(String... args) {
@@ -84,6 +90,19 @@ public final class HostOptions {
     return !noTls;
   }
 
+  /** This option also applies to members on this machine. */
+  public OtherEtcdOption otherEtcd() {
+    return otherEtcd;
+  }
+
+  /** Validates the options of a command that starts members only on hosts. */
+  public void checkWithoutLocalMembers() {
+    check(false);
+    if (!given()) {
+      otherEtcd.requireAbsent(HOSTS);
+    }
+  }
+
   /**
    * Validates option values and combinations.
    *
@@ -93,8 +112,7 @@ public final class HostOptions {
     Stream.of(
             Map.entry("--ssh-config", config != null),
             Map.entry("--ports", ports != null),
-            Map.entry("--no-tls", noTls),
-            Map.entry("--allow-other-etcd", allowOtherEtcd))
+            Map.entry("--no-tls", noTls))
         .filter(option -> option.getValue() && !given())
         .findFirst()
         .ifPresent(
@@ -136,7 +154,7 @@ public final class HostOptions {
               .toList(),
           config,
           order,
-          allowOtherEtcd,
+          otherEtcd.given(),
           numbers);
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()));

@@ -116,7 +116,7 @@ class ExistingClusterLoadIT {
                 "it",
                 false,
                 Set.of(),
-                ExistingSettings.DEFAULT_HASH_UP_TO_BYTES,
+                ExistingSettings.MODERATE_HASH_BYTES,
                 0),
             Access.OPEN,
             new FactsFromMetrics(Access.OPEN, Time.SYSTEM),

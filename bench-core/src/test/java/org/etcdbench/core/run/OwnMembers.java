@@ -132,7 +132,7 @@ final class OwnMembers implements AutoCloseable {
             "it",
             false,
             Set.of(),
-            ExistingSettings.DEFAULT_HASH_UP_TO_BYTES,
+            ExistingSettings.MODERATE_HASH_BYTES,
             0),
         Access.OPEN,
         new FactsFromMetrics(Access.OPEN, Time.SYSTEM),

@@ -56,7 +56,7 @@ abstract class RunsOnExistingMembers {
             "it",
             false,
             allowed,
-            ExistingSettings.DEFAULT_HASH_UP_TO_BYTES,
+            ExistingSettings.MODERATE_HASH_BYTES,
             0),
         Access.OPEN,
         facts,

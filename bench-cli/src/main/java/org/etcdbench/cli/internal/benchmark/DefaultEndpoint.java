@@ -5,10 +5,7 @@ import java.util.List;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.GrpcControlPlane;
-import org.etcdbench.core.cluster.existing.RunPrefix;
-import org.etcdbench.core.cluster.internal.RangeSurvey;
-import org.etcdbench.core.driver.Endpoint;
+import org.etcdbench.core.cluster.existing.OtherKeys;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.time.Time;
 
@@ -24,9 +21,8 @@ public final class DefaultEndpoint {
   public static void requireUnused(URI url, Access access, Time time) throws InterruptedException {
     String option = "--endpoints=" + url.getAuthority();
     long keys;
-    try (GrpcControlPlane control = new GrpcControlPlane(List.of(Endpoint.of(url)), access, time)) {
-      control.authenticate();
-      keys = RangeSurvey.through(control.links()).countOutside(RunPrefix.OF_ALL);
+    try {
+      keys = OtherKeys.count(List.of(url), access, time);
     } catch (ClusterException e) {
       throw new UsageException(
           "without --endpoints, the cluster at the default address must be empty, which could not be checked: "

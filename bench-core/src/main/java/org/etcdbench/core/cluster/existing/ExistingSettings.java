@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param runId makes the key prefix unique: {@code /etcd-bench/<run id>/}
  * @param keepData whether to keep the run's keys afterwards
  * @param allowed the actions that the operator has allowed
- * @param hashUpToBytes the largest database for which hashes are compared
+ * @param hashUpToBytes the largest database for which hashes are compared; 0 for none
  * @param growthBytes the minimum expected database growth over all runs; 0 if unknown
  * @param version the etcd version that all members must run
  * @param readOnlyKey a key that the user may read, if the run writes nothing; otherwise null
@@ -31,10 +31,10 @@ public record ExistingSettings(
     VersionPrefix version,
     @Nullable String readOnlyKey) {
   /**
-   * Hashing this much takes about a second and may delay writes, so larger databases are hashed
-   * only on request.
+   * The limit for hashes that are requested without one. Hashing this much takes about a second,
+   * and can delay writes for longer.
    */
-  public static final long DEFAULT_HASH_UP_TO_BYTES = 256L << 20;
+  public static final long MODERATE_HASH_BYTES = 256L << 20;
 
   public ExistingSettings {
     urls = List.copyOf(urls);
@@ -69,10 +69,9 @@ public record ExistingSettings(
     this(urls, runId, keepData, allowed, hashUpToBytes, growthBytes, VersionPrefix.ANY);
   }
 
-  /** Returns default settings: no extra actions allowed, and unknown database growth. */
+  /** Returns default settings: no extra actions allowed, no hashes, and unknown database growth. */
   public static ExistingSettings of(List<URI> urls, String runId) {
-    return new ExistingSettings(
-        urls, runId, false, Set.of(), DEFAULT_HASH_UP_TO_BYTES, 0, VersionPrefix.ANY, null);
+    return new ExistingSettings(urls, runId, false, Set.of(), 0, 0, VersionPrefix.ANY, null);
   }
 
   boolean readOnly() {

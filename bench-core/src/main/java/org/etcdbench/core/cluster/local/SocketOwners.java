@@ -1,13 +1,14 @@
 package org.etcdbench.core.cluster.local;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.etcdbench.core.cluster.ClusterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,15 +17,6 @@ import org.slf4j.LoggerFactory;
 final class SocketOwners {
   private static final Logger log = LoggerFactory.getLogger(SocketOwners.class);
   static final Path PROC = Path.of("/proc");
-
-  private static final List<Path> TABLES =
-      List.of(PROC.resolve("net/tcp"), PROC.resolve("net/tcp6"));
-
-  /** Column indices in the TCP tables: the hexadecimal addresses and the socket's inode. */
-  private static final int LOCAL = 1;
-
-  private static final int REMOTE = 2;
-  private static final int INODE = 9;
 
   private SocketOwners() {}
 
@@ -40,51 +32,33 @@ final class SocketOwners {
 
   /** Whether the process owns the socket from local {@code port} to remote {@code otherPort}. */
   static boolean holds(long process, int port, int otherPort) {
-    return inode(port, otherPort)
-        .filter(inode -> has(process, "socket:[" + inode + "]"))
-        .isPresent();
+    Path directory = PROC.resolve(Long.toString(process));
+    return TcpSocket.seenBy(
+            PROC.resolve("self"),
+            socket -> socket.local().getPort() == port && socket.remotePort() == otherPort)
+        .stream()
+        .anyMatch(socket -> openFiles(directory).orElse(Set.of()).contains(socket.link()));
   }
 
-  private static Optional<String> inode(int port, int otherPort) {
-    String local = String.format(Locale.ROOT, ":%04X", port);
-    String remote = String.format(Locale.ROOT, ":%04X", otherPort);
-    for (Path table : TABLES) {
-      try {
-        for (String line : Files.readAllLines(table, StandardCharsets.US_ASCII)) {
-          String[] columns = line.strip().split("\\s+", -1);
-          if (columns.length > INODE
-              && columns[LOCAL].endsWith(local)
-              && columns[REMOTE].endsWith(remote)) {
-            return Optional.of(columns[INODE]);
-          }
-        }
-      } catch (IOException e) {
-        log.debug("{} cannot be read", table, e);
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static boolean has(long process, String socket) {
-    Path files = Path.of("/proc", Long.toString(process), "fd");
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(files)) {
-      for (Path file : all) {
-        if (links(file, socket)) {
-          return true;
+  /**
+   * The targets of a process's file descriptors; empty if it belongs to another user.
+   *
+   * @param process its directory in {@code /proc}
+   */
+  static Optional<Set<String>> openFiles(Path process) {
+    Set<String> targets = new HashSet<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(process.resolve("fd"))) {
+      for (Path file : files) {
+        try {
+          targets.add(Files.readSymbolicLink(file).toString());
+        } catch (NoSuchFileException e) {
+          log.trace("{} was closed meanwhile", file, e);
         }
       }
-    } catch (IOException e) {
-      log.debug("{} cannot be read", files, e);
-    }
-    return false;
-  }
-
-  /** Returns false if the descriptor was closed concurrently. */
-  private static boolean links(Path file, String socket) {
-    try {
-      return Files.readSymbolicLink(file).toString().equals(socket);
-    } catch (IOException e) {
-      return false;
+      return Optional.of(targets);
+    } catch (IOException | DirectoryIteratorException e) {
+      log.debug("the files of {} cannot be read", process, e);
+      return Optional.empty();
     }
   }
 }

@@ -46,7 +46,8 @@ public final class Snapshots {
    *
    * @param endpoints at least one reachable member
    * @param facts supplies details that etcd's API lacks
-   * @param hashUpToBytes the largest database to hash; hashing reads all data and may delay writes
+   * @param hashUpToBytes the largest database to hash, or 0 for none; hashing reads all data and
+   *     may delay writes
    */
   public Snapshots(
       List<Endpoint> endpoints, Access access, Time time, MemberFacts facts, long hashUpToBytes) {
@@ -60,15 +61,16 @@ public final class Snapshots {
   /**
    * Takes a snapshot. Unresponsive members and missing details do not make it fail.
    *
-   * @param compareData whether to request data hashes
+   * @param compareData whether to request data hashes, within this source's limit
    */
   public ClusterSnapshot take(boolean compareData) throws InterruptedException {
     try (Operator operator = Operator.open(urls(), access, time)) {
       List<MemberStatus> members = members(operator.statuses());
       Optional<List<MemberEntry>> listed = listed(operator);
       List<MemberStatus> others = others(operator, listed.orElse(List.of()), members);
-      String notHashed = compareData ? whyNotHashed(members) : "";
-      DataHashes hashes = compareData && notHashed.isEmpty() ? operator.hashes() : null;
+      boolean requested = compareData && hashUpToBytes > 0;
+      String notHashed = requested ? whyNotHashed(members) : "";
+      DataHashes hashes = requested && notHashed.isEmpty() ? operator.hashes() : null;
       return new ClusterSnapshot(
           time.now().truncatedTo(ChronoUnit.MILLIS),
           members,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalSettings;
 import org.etcdbench.core.cluster.local.StandingClusters;
@@ -110,6 +111,14 @@ public final class StandingHosts implements StandingClusters.Elsewhere, AutoClos
     if (clusters != null) {
       clusters.disconnect();
     }
+  }
+
+  /** The clusters that this user has started with {@code cluster up}, here or on hosts. */
+  public static StandingClusters clustersOfUser(Map<String, String> environment, Time time) {
+    return new StandingClusters(
+        EtcdBinaries.defaultCacheDir(environment).resolve("clusters"),
+        time,
+        remover(environment, time));
   }
 
   /** Removes the members of a cluster from its hosts. It does nothing for a local cluster. */

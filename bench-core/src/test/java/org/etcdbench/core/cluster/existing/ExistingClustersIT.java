@@ -392,12 +392,7 @@ class ExistingClustersIT {
       refuses(
           existing(
               new ExistingSettings(
-                  urls,
-                  runId,
-                  false,
-                  Set.of(),
-                  ExistingSettings.DEFAULT_HASH_UP_TO_BYTES,
-                  16 * mib)),
+                  urls, runId, false, Set.of(), ExistingSettings.MODERATE_HASH_BYTES, 16 * mib)),
           "this run will add about 16.0 MiB",
           "--allow-growth");
       for (int n = 0; theirs.control().statuses().get(0).dbSizeBytes() <= 13 * mib; n++) {

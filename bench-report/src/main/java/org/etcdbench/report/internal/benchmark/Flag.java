@@ -94,6 +94,7 @@ public enum Flag {
           "allow-defrag",
           "allow-disarm",
           "allow-large-range",
+          "allow-other-etcd",
           "q",
           "quiet",
           "v",
