@@ -13,6 +13,7 @@ import org.etcdbench.core.Await;
 import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.cluster.EtcdForTests;
 import org.etcdbench.core.tier.TimingTest;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,8 @@ class CaptureRunIT {
                   "--json")
               .endsWith(ExitCode.OK);
       new JsonContract("capture", "Other commands as JSON").requireMetBy(capture.out());
+
+      assertThat(OutputKind.CAPTURED_PROFILE.refusal(captured)).isEmpty();
 
       running.signal("TERM");
       assertThat(running.exitWithin(Await.LIMIT)).as(running.err()).isEqualTo(ExitCode.INTERRUPTED);

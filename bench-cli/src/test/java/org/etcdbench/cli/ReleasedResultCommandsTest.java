@@ -76,6 +76,15 @@ class ReleasedResultCommandsTest {
   }
 
   @Test
+  void reportReplacesTheStoredFilesAndThenItsOwn() {
+    String all = String.join(",", ReportFormats.names());
+    for (int time = 0; time < 2; time++) {
+      CliRun.runBare("report", result.toString(), "--format", all, "--out", result.toString())
+          .endsWith(ExitCode.OK);
+    }
+  }
+
+  @Test
   void theCsvStartsWithTheStoredColumnsAndCells() throws IOException {
     List<String> stored = Files.readAllLines(result.resolve("results.csv"));
 

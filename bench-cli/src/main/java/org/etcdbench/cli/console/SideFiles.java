@@ -6,8 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.etcdbench.core.result.store.AtomicFile;
 import org.etcdbench.core.result.store.IoErrors;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.text.internal.Printable;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,15 @@ import org.jspecify.annotations.Nullable;
  * affects neither the other files nor the command's main output.
  */
 public final class SideFiles {
+  // the file types of stat(2)
+  private static final int TYPE_BITS = 0xF000;
+  private static final int PIPE = 0x1000;
+  private static final int CHARACTER_DEVICE = 0x2000;
+
+  /** These are links to a regular file if the shell redirected the descriptor to one. */
+  private static final Pattern DESCRIPTOR =
+      Pattern.compile("/dev/std(out|err)|/(dev|proc/self)/fd/\\d+");
+
   private final PrintWriter err;
   private boolean failed;
 
@@ -34,13 +46,32 @@ public final class SideFiles {
    * Checks, before the command does any work, that a path is valid for {@link #replace}.
    *
    * @param file null if the option was not given
-   * @throws UsageException if the path is a directory or a device, or an ancestor is a file
+   * @throws UsageException if an output of this kind must not replace what is at the path, or an
+   *     ancestor is a file
    */
-  public static void checkFile(String option, @Nullable Path file) {
-    if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
-      throw new UsageException(option + ": must be a file, but is a directory or device: " + file);
+  public static void checkFile(String option, @Nullable Path file, OutputKind kind) {
+    if (file == null) {
+      return;
     }
     checkAppendable(option, file);
+    Optional<String> refusal = isStream(file) ? Optional.empty() : kind.refusal(file);
+    if (refusal.isPresent()) {
+      throw new UsageException(option + ": " + refusal.get());
+    }
+  }
+
+  /**
+   * Whether the path is a pipe, a terminal or a file descriptor, where writing replaces nothing.
+   */
+  private static boolean isStream(Path file) {
+    try {
+      int type = (Integer) Files.getAttribute(file, "unix:mode") & TYPE_BITS;
+      return type == PIPE
+          || type == CHARACTER_DEVICE
+          || DESCRIPTOR.matcher(file.toAbsolutePath().normalize().toString()).matches();
+    } catch (IOException | UnsupportedOperationException e) {
+      return false;
+    }
   }
 
   /**
@@ -75,23 +106,37 @@ public final class SideFiles {
     }
   }
 
-  /** Replaces a file atomically, creating its directory if needed. */
-  public void replace(String option, Path file, Content content) {
-    tryWrite(option, () -> AtomicFile.replace(file, bytes(content)));
+  /** Replaces a file atomically, creating its directory if needed, or writes to a stream. */
+  public void replace(String option, Path file, OutputKind kind, Content content) {
+    tryWrite(
+        option,
+        () -> {
+          byte[] bytes = kind.toSave(text(content)).getBytes(StandardCharsets.UTF_8);
+          if (isStream(file)) {
+            append(file, bytes);
+            return;
+          }
+          // hours may have passed since the check
+          Optional<String> refusal = kind.refusal(file);
+          if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+          }
+          AtomicFile.replace(file, bytes);
+        });
   }
 
   /** Appends to a file, creating the file and its directory if needed. */
   public void append(String option, Path file, Content content) {
-    tryWrite(
-        option,
-        () -> {
-          try {
-            Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
-            Files.write(file, bytes(content), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-          } catch (IOException e) {
-            throw IoErrors.describe("write", file, e);
-          }
-        });
+    tryWrite(option, () -> append(file, text(content).getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static void append(Path file, byte[] bytes) throws IOException {
+    try {
+      Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+      Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw IoErrors.describe("write", file, e);
+    }
   }
 
   /** Returns the given exit code, but changes success to failure if a write failed. */
@@ -99,10 +144,10 @@ public final class SideFiles {
     return failed && answer == ExitCode.OK ? ExitCode.FAILED : answer;
   }
 
-  private static byte[] bytes(Content content) throws IOException {
+  private static String text(Content content) throws IOException {
     StringBuilder text = new StringBuilder();
     content.write(text);
-    return Printable.of(text).getBytes(StandardCharsets.UTF_8);
+    return Printable.of(text);
   }
 
   private interface Writing {

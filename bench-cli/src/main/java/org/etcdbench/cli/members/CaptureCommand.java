@@ -26,6 +26,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.observe.metrics.internal.match.ForeignPageException;
 import org.etcdbench.core.run.ObserveSettings;
 import org.etcdbench.core.scenario.Durations;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -97,7 +98,8 @@ public final class CaptureCommand implements Callable<Integer> {
   @Option(
       names = OUT,
       paramLabel = "FILE",
-      description = "Write the profile to this file instead of printing it.")
+      description =
+          "Write the profile to this file instead of printing it. An existing file must be empty, or a captured profile that was not edited.")
   private @Nullable Path file;
 
   public CaptureCommand(Surroundings surroundings) {
@@ -106,7 +108,7 @@ public final class CaptureCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws ClusterException, InterruptedException {
-    SideFiles.checkFile(OUT, file);
+    SideFiles.checkFile(OUT, file, OutputKind.CAPTURED_PROFILE);
     ObserveSettings observe = metricsUrls.settings();
     CaptureSettings settings =
         new CaptureSettings(
@@ -114,7 +116,7 @@ public final class CaptureCommand implements Callable<Integer> {
             Options.read("--max-bytes", () -> bytes(maxBytes)),
             observe::targets);
     PrintWriter err = spec.commandLine().getErr();
-    Target target = members.target(true, surroundings, err);
+    Target target = members.named(true, surroundings, err);
     Captured captured = capture(target, settings);
     if (file != null || captured.profile().isEmpty()) {
       captured.summary().forEach(this::progress);
@@ -166,11 +168,11 @@ public final class CaptureCommand implements Callable<Integer> {
 
   private int write(String profile) {
     if (file == null) {
-      print(profile);
+      print(OutputKind.CAPTURED_PROFILE.toSave(profile));
       return ExitCode.OK;
     }
     SideFiles files = new SideFiles(spec.commandLine().getErr());
-    files.replace(OUT, file, out -> out.append(profile));
+    files.replace(OUT, file, OutputKind.CAPTURED_PROFILE, out -> out.append(profile));
     int code = files.code(ExitCode.OK);
     if (code == ExitCode.OK) {
       progress(
@@ -180,7 +182,7 @@ public final class CaptureCommand implements Callable<Integer> {
               + ResultCommand.quoted(file.toString())
               + " --dry-run");
     } else {
-      print(profile);
+      print(OutputKind.CAPTURED_PROFILE.toSave(profile));
     }
     return code;
   }

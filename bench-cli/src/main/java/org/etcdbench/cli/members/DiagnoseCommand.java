@@ -38,6 +38,7 @@ import org.etcdbench.core.diagnosis.internal.evidence.Diagnoser;
 import org.etcdbench.core.diagnosis.internal.snapshot.SnapshotReader;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.internal.export.DiagnosisJson;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.format.internal.export.SnapshotProfile;
 import org.etcdbench.report.internal.view.diagnosis.DiagnosisView;
 import org.etcdbench.report.summary.ResultCommand;
@@ -197,6 +198,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
       side.replace(
           HTML,
           html,
+          OutputKind.DIAGNOSIS_PAGE,
           CommandOutput.page(
               view.document().titled("etcd diagnosis"),
               out -> out.append(DiagnosisJson.of(diagnosis))));
@@ -208,7 +210,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
   }
 
   private void writeProfile(SnapshotProfile shaped, Path file, SideFiles side) {
-    side.replace(PROFILE, file, out -> out.append(shaped.text()));
+    side.replace(PROFILE, file, OutputKind.SNAPSHOT_PROFILE, out -> out.append(shaped.text()));
     if (side.code(ExitCode.OK) == ExitCode.OK) {
       String command =
           ResultCommand.quoted(surroundings.screen().program())
@@ -241,9 +243,9 @@ public final class DiagnoseCommand implements Callable<Integer> {
     InputFiles inputs =
         new InputFiles(
             files.isEmpty() && !live && query.isEmpty() ? List.of(InputFiles.STDIN) : files);
-    SideFiles.checkFile(HTML, html);
-    SideFiles.checkFile(PROFILE, profile);
     inputs.checkExisting(html, profile);
+    SideFiles.checkFile(HTML, html, OutputKind.DIAGNOSIS_PAGE);
+    SideFiles.checkFile(PROFILE, profile, OutputKind.SNAPSHOT_PROFILE);
     Diagnoser diagnoser = new Diagnoser(surroundings.time());
     readFiles(inputs, diagnoser);
     if (!live && query.isEmpty()) {

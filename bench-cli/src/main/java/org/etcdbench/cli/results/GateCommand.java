@@ -191,6 +191,7 @@ public final class GateCommand implements Callable<Integer> {
   private int decide(GateReport report, BenchResult result, SideFiles side) {
     Document document = GateView.of(report, failOnInconclusive);
     print(report, document);
+    spec.commandLine().getOut().flush();
     files.write(report, document, result, side);
     return code(report, failOnInconclusive);
   }

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.format.GateJUnit;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.internal.doc.Document;
@@ -51,9 +52,21 @@ final class GateFiles {
    * @throws UsageException naming the option whose path is invalid
    */
   void check() {
-    SideFiles.checkFile(JUNIT, junit);
+    SideFiles.checkFile(JUNIT, junit, OutputKind.GATE_JUNIT);
     SideFiles.checkAppendable(MARKDOWN, markdown);
     SideFiles.checkDirectory(BENCHMARK_ACTION, benchmarkAction);
+    if (benchmarkAction != null) {
+      for (ReportFormat format : actionFormats()) {
+        SideFiles.checkFile(
+            BENCHMARK_ACTION,
+            benchmarkAction.resolve(format.fileName()),
+            OutputKind.BENCHMARK_ACTION);
+      }
+    }
+  }
+
+  private static List<ReportFormat> actionFormats() {
+    return ReportFormats.allByName("benchmark-action");
   }
 
   void write(GateReport report, Document document, BenchResult result, SideFiles files) {
@@ -62,10 +75,11 @@ final class GateFiles {
         out -> GateJUnit.write(report, result.startedAt(), out),
         document.titled(GateView.sectionTitle(report.profile())));
     if (benchmarkAction != null) {
-      for (ReportFormat format : ReportFormats.allByName("benchmark-action")) {
+      for (ReportFormat format : actionFormats()) {
         files.replace(
             BENCHMARK_ACTION,
             benchmarkAction.resolve(format.fileName()),
+            OutputKind.BENCHMARK_ACTION,
             out -> format.write(result, List.of(), out));
       }
     }
@@ -81,7 +95,7 @@ final class GateFiles {
 
   private void write(SideFiles files, SideFiles.Content xml, Document section) {
     if (junit != null) {
-      files.replace(JUNIT, junit, xml);
+      files.replace(JUNIT, junit, OutputKind.GATE_JUNIT, xml);
     }
     if (markdown != null) {
       files.append(

@@ -24,6 +24,7 @@ import org.etcdbench.core.observe.logs.LogException;
 import org.etcdbench.core.result.log.LogAnalysis;
 import org.etcdbench.report.format.LogJson;
 import org.etcdbench.report.format.LogProfile;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.internal.view.logs.LogView;
 import org.etcdbench.report.summary.ResultCommand;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +101,9 @@ public final class LogsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     InputFiles inputs = new InputFiles(files.isEmpty() ? List.of(InputFiles.STDIN) : files);
-    SideFiles.checkFile(HTML, html);
-    SideFiles.checkFile(PROFILE, profile);
     inputs.check(html, profile);
+    SideFiles.checkFile(HTML, html, OutputKind.LOGS_PAGE);
+    SideFiles.checkFile(PROFILE, profile, OutputKind.LOGS_PROFILE);
     LogAnalyzer analyzer = new LogAnalyzer(surroundings.time().now());
     try {
       inputs.readEach(spec, surroundings.screen(), analyzer::read);
@@ -124,7 +125,10 @@ public final class LogsCommand implements Callable<Integer> {
     SideFiles side = new SideFiles(spec.commandLine().getErr());
     if (html != null) {
       side.replace(
-          HTML, html, CommandOutput.page(LogView.page(logs), out -> LogJson.write(logs, out)));
+          HTML,
+          html,
+          OutputKind.LOGS_PAGE,
+          CommandOutput.page(LogView.page(logs), out -> LogJson.write(logs, out)));
     }
     if (profile == null) {
       return side.code(ExitCode.OK);
@@ -138,7 +142,7 @@ public final class LogsCommand implements Callable<Integer> {
                   + ": not written, because the logs have no slow read or write of a known size");
       return ExitCode.FAILED;
     }
-    side.replace(PROFILE, profile, out -> out.append(text.get()));
+    side.replace(PROFILE, profile, OutputKind.LOGS_PROFILE, out -> out.append(text.get()));
     if (side.code(ExitCode.OK) == ExitCode.OK) {
       CommandOutput.progress(
           spec,

@@ -8,15 +8,18 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.FailedException;
+import org.etcdbench.cli.console.SideFiles;
 import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.store.AtomicFile;
 import org.etcdbench.report.format.ReportFormat;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.text.internal.Printable;
 
 /** Renders all reports in memory, then writes each file atomically. */
@@ -34,12 +37,10 @@ final class ReportFiles {
    * Renders the reports. With several results, each gets a subdirectory named after its ID.
    *
    * @param directory need not exist
-   * @throws UsageException if {@code directory} is a file, or two results have the same ID
+   * @throws UsageException if {@code directory} is a file, two results have the same ID, or a
+   *     report must not replace the file with its name
    */
   static ReportFiles of(Path directory, List<LoadedResult> results, List<ReportFormat> formats) {
-    if (Files.exists(directory) && !Files.isDirectory(directory)) {
-      throw new UsageException("--out: must be a directory, but is a file: " + directory);
-    }
     Map<Path, String> contents = new LinkedHashMap<>();
     Set<String> ids = new TreeSet<>();
     for (LoadedResult kept : results) {
@@ -48,9 +49,15 @@ final class ReportFiles {
         throw new UsageException("--out: two of the results have the same id: " + result.id());
       }
       Path of = results.size() == 1 ? directory : directory.resolve(checked(result.id()));
+      SideFiles.checkDirectory("--out", of);
       Set<String> beside = beside(formats, of);
       for (ReportFormat format : formats) {
-        contents.put(of.resolve(format.fileName()), text(format, kept, beside));
+        Path file = of.resolve(format.fileName());
+        Optional<String> refusal = OutputKind.ofFormat(format.name()).refusal(file);
+        if (refusal.isPresent()) {
+          throw new UsageException("--out: " + refusal.get());
+        }
+        contents.put(file, text(format, kept, beside));
       }
     }
     return new ReportFiles(contents);

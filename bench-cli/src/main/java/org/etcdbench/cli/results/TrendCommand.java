@@ -1,5 +1,6 @@
 package org.etcdbench.cli.results;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import org.etcdbench.cli.console.UsageException;
 import org.etcdbench.cli.console.Version;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.internal.InputFiles;
 import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.Detail;
 import org.etcdbench.cli.options.JsonOption;
@@ -20,6 +22,7 @@ import org.etcdbench.core.result.store.Summaries;
 import org.etcdbench.report.compare.RowPattern;
 import org.etcdbench.report.format.OtavaFiles;
 import org.etcdbench.report.format.TrendJson;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.trend.TrendView;
 import org.etcdbench.report.internal.write.TerminalWriter;
@@ -108,16 +111,12 @@ public final class TrendCommand implements Callable<Integer> {
   private boolean failOnRegression;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     TrendSettings settings = settings();
     if (last != null && last < 1) {
       throw new UsageException("--last must be >= 1, got: " + last);
     }
-    if (otava != null && !String.valueOf(otava.getFileName()).endsWith(".csv")) {
-      throw new UsageException("--otava must name a file that ends in .csv, got: " + otava);
-    }
-    SideFiles.checkFile(OTAVA, otava);
-    SideFiles.checkFile(HTML, html);
+    checkOutputs();
     boolean service =
         settings.metrics().stream().anyMatch(metric -> metric.name().startsWith("service."));
     ResultsDirectory read =
@@ -133,6 +132,7 @@ public final class TrendCommand implements Callable<Integer> {
     }
     Trend trend = Options.read(RowFilterOption.ROWS, () -> Trend.of(results, settings));
     print(trend, skipped);
+    spec.commandLine().getOut().flush();
     SideFiles side = new SideFiles(err);
     if (otava != null) {
       writeOtava(trend, otava, side);
@@ -140,10 +140,32 @@ public final class TrendCommand implements Callable<Integer> {
     if (html != null) {
       Document page = TrendView.of(trend, skipped).titled(TrendView.pageTitle(trend));
       side.replace(
-          HTML, html, CommandOutput.page(page, out -> TrendJson.write(trend, skipped, out)));
+          HTML,
+          html,
+          OutputKind.TREND_PAGE,
+          CommandOutput.page(page, out -> TrendJson.write(trend, skipped, out)));
     }
     boolean worse = failOnRegression && !trend.regressions().isEmpty();
     return side.code(worse ? ExitCode.REGRESSION : ExitCode.OK);
+  }
+
+  private void checkOutputs() throws IOException {
+    if (otava != null) {
+      if (!String.valueOf(otava.getFileName()).endsWith(".csv")) {
+        throw new UsageException("--otava must name a file that ends in .csv, got: " + otava);
+      }
+      Path yaml = configurationOf(otava);
+      new InputFiles(List.of()).checkExisting(otava, yaml, html);
+      SideFiles.checkFile(OTAVA, otava, OutputKind.TREND_OTAVA);
+      SideFiles.checkFile(
+          OTAVA + " also writes " + yaml.getFileName(), yaml, OutputKind.OTAVA_CONFIGURATION);
+    }
+    SideFiles.checkFile(HTML, html, OutputKind.TREND_PAGE);
+  }
+
+  private static Path configurationOf(Path csv) {
+    String name = String.valueOf(csv.getFileName());
+    return csv.resolveSibling(name.substring(0, name.length() - ".csv".length()) + ".yaml");
   }
 
   private TrendSettings settings() {
@@ -182,10 +204,12 @@ public final class TrendCommand implements Callable<Integer> {
 
   private void writeOtava(Trend trend, Path csv, SideFiles side) {
     OtavaFiles files = new OtavaFiles(trend);
-    String name = String.valueOf(csv.getFileName());
-    Path yaml = csv.resolveSibling(name.substring(0, name.length() - ".csv".length()) + ".yaml");
-    side.replace(OTAVA, csv, files::writeCsv);
-    side.replace(OTAVA, yaml, out -> files.writeConfiguration(csv.toString(), out));
+    side.replace(OTAVA, csv, OutputKind.TREND_OTAVA, files::writeCsv);
+    side.replace(
+        OTAVA,
+        configurationOf(csv),
+        OutputKind.OTAVA_CONFIGURATION,
+        out -> files.writeConfiguration(csv.toString(), out));
     if (files.leftOut() > 0) {
       spec.commandLine()
           .getErr()

@@ -31,7 +31,7 @@ class BaselinesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"[1]", "null", "{"})
+  @ValueSource(strings = {"[1]", "null", "{", "{\"p99\": 12.50}", "{\"runs\": 5}", "{}\n{}"})
   void rejectsAMalformedFile(String content) throws IOException {
     Files.writeString(folder.resolve("baselines.json"), content);
 

@@ -1,4 +1,4 @@
-/** Writes results in formats that other tools read. Internal. */
+/** Writes results in formats that other tools read, and recognizes earlier outputs. Internal. */
 @NullMarked
 package org.etcdbench.report.format.internal.export;
 
