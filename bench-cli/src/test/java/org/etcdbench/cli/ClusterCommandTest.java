@@ -8,6 +8,7 @@ import org.etcdbench.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the {@code cluster} commands without a running cluster. */
@@ -53,7 +54,48 @@ class ClusterCommandTest {
         "--name must be at most 40 characters (letters",
         "'../mine'");
     refuses(cluster(command, "--endpoints", "ftp://x"), "--endpoints must be URLs", "'ftp://x'");
-    refuses(cluster(command, "--password-file", "x"), "--password-file requires user");
+    refuses(
+        cluster(command, "--endpoints", UNREACHABLE, "--password-file", "x"),
+        "--password-file requires user");
+  }
+
+  /** The invalid password file would stop a fallback to the default address before it connects. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "cluster defrag --allow-defrag | '' | URLS",
+        "cluster alarms --disarm | '' | URLS",
+        "capture --time 2s | '' | URLS",
+        "cluster defrag --allow-defrag | 127.0.0.1:1, 127.0.0.1:2 | 127.0.0.1:1,127.0.0.1:2",
+        "cluster alarms --disarm | http://127.0.0.1:1 | http://127.0.0.1:1"
+      })
+  void showsTheCommandWithEndpointsInsteadOfUsingTheDefaultAddress(
+      String command, String variable, String shown) {
+    String typed = command + " --password-file none";
+    Map<String, String> environment =
+        Map.of("ETCD_BENCH_CACHE", cache.toString(), "ETCDCTL_ENDPOINTS", variable);
+
+    refuses(
+        CliRun.runWith(environment, typed.split(" ")),
+        "etcd-bench " + typed + " --endpoints " + shown + "\n");
+  }
+
+  @Test
+  void omitsPasswordsFromTheCommandThatItShows() {
+    Map<String, String> environment =
+        Map.of(
+            "ETCD_BENCH_CACHE",
+            cache.toString(),
+            "ETCDCTL_ENDPOINTS",
+            "http://root:hunter2@127.0.0.1:1");
+
+    CliRun refused =
+        CliRun.runWith(
+            environment, "cluster", "defrag", "--user", "root:hunter2", "--cacert", "none");
+
+    refuses(refused, "cluster defrag --user root --cacert none --endpoints ");
+    assertThat(refused.err()).doesNotContain("hunter2");
   }
 
   @Test
@@ -73,7 +115,6 @@ class ClusterCommandTest {
     refuses(
         cluster("defrag", "--endpoints", UNREACHABLE),
         "use --allow-defrag to defragment them anyway");
-    refuses(cluster("defrag"), "use --allow-defrag to defragment them anyway");
   }
 
   @Test

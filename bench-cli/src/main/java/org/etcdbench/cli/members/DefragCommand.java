@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         "Defragment the members one at a time, the leader last, and stop if a member is unhealthy. A member does not serve requests while it is being defragmented.")
 @Usage(
     examples = {
-      "etcd-bench cluster defrag",
+      "etcd-bench cluster defrag --name five",
       "etcd-bench cluster defrag --endpoints 10.0.0.1:2379 --allow-defrag"
     },
     commonOptions = {

@@ -95,7 +95,10 @@ abstract class MemberCommand implements Callable<Integer> {
   public final Integer call() throws ClusterException, InterruptedException {
     // reject an invalid format before contacting the cluster
     output.format();
-    Target target = members.target(readOnly(), surroundings, err());
+    Target target =
+        readOnly()
+            ? members.namedOrDefault(surroundings, err())
+            : members.named(false, surroundings, err());
     Outcome outcome = ask(target);
     output.print(outcome.listing(), spec);
     printNotes(outcome);
