@@ -17,6 +17,7 @@ import org.etcdbench.core.text.TextFile;
 import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.SavedPredictions;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.text.internal.Printable;
@@ -47,13 +48,14 @@ public final class PredictionStore {
       return;
     }
     try {
-      updateReports(directory, result, forecast);
+      updateReports(directory, result, forecast, warnings);
     } catch (IOException e) {
       warnings.accept("the prediction was not added to the reports: " + e.getMessage());
     }
   }
 
-  private static void updateReports(Path directory, BenchResult result, SavedForecast forecast)
+  private static void updateReports(
+      Path directory, BenchResult result, SavedForecast forecast, Consumer<String> warnings)
       throws IOException {
     Set<String> beside;
     try (Stream<Path> files = Files.list(directory)) {
@@ -67,12 +69,15 @@ public final class PredictionStore {
     StoredSeries series = StoredSeries.open(directory);
     for (String name : List.of("md", "html")) {
       ReportFormat format = leading(ReportFormats.byName(name), Optional.of(forecast));
-      if (beside.contains(format.fileName())) {
+      Path file = directory.resolve(format.fileName());
+      // run.json may have been copied to a directory with the user's own reports
+      Optional<String> refusal = OutputKind.ofFormat(name).refusal(file);
+      if (refusal.isPresent()) {
+        warnings.accept("the prediction was not added to a report: " + refusal.get());
+      } else if (beside.contains(format.fileName())) {
         StringBuilder text = new StringBuilder();
         series.write(format, result, beside, text);
-        AtomicFile.replace(
-            directory.resolve(format.fileName()),
-            Printable.of(text).getBytes(StandardCharsets.UTF_8));
+        AtomicFile.replace(file, Printable.of(text).getBytes(StandardCharsets.UTF_8));
       }
     }
   }

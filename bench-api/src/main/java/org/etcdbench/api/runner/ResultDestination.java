@@ -156,7 +156,11 @@ final class ResultDestination implements Closeable {
       Path latest = directory.resolveSibling(LatestLink.NAME);
       if (!LatestLink.pointTo(directory) && Files.exists(latest)) {
         warnings.accept(
-            latest + " still names an earlier result; remove it, so that runs can create the link");
+            latest
+                + (Files.exists(latest.resolve(ResultStore.RUN_JSON))
+                    ? " still names an earlier result"
+                    : " is not a link to a result")
+                + "; remove it, so that runs can create the link");
       }
       return new RunOutcome(result, end.failed(), Optional.of(directory), errors);
     } catch (IOException e) {

@@ -32,6 +32,7 @@ import org.etcdbench.core.run.DisturbListener;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.format.CapacityJUnit;
 import org.etcdbench.report.format.CapacityJson;
+import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
 import org.etcdbench.report.internal.write.MarkdownWriter;
 import org.etcdbench.report.summary.CapacityAnswer;
@@ -140,7 +141,7 @@ public final class CapacityCommand implements Callable<Integer> {
   public Integer call() throws ClusterException, InterruptedException {
     cluster.check(List.of());
     Experiment.Capacity search = capacity.experiment();
-    SideFiles.checkFile(JUNIT, junit);
+    SideFiles.checkFile(JUNIT, junit, OutputKind.RESULT_JUNIT);
     SideFiles.checkAppendable(MARKDOWN, markdown);
     ChosenProfile chosen =
         new ChosenProfile(
@@ -195,7 +196,7 @@ public final class CapacityCommand implements Callable<Integer> {
     }
     SideFiles side = new SideFiles(session.err());
     if (junit != null) {
-      side.replace(JUNIT, junit, to -> CapacityJUnit.write(result, to));
+      side.replace(JUNIT, junit, OutputKind.RESULT_JUNIT, to -> CapacityJUnit.write(result, to));
     }
     if (markdown != null) {
       side.append(MARKDOWN, markdown, to -> MarkdownWriter.write(CapacityView.of(result), to));

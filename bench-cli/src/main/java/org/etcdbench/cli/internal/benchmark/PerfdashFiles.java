@@ -2,8 +2,10 @@ package org.etcdbench.cli.internal.benchmark;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,21 +48,29 @@ public record PerfdashFiles(Subcommand subcommand, Map<String, String> environme
   private Path write(BenchResult result, ScenarioResult row, String operation) {
     String artifacts = environment.getOrDefault("ARTIFACTS", "");
     Path directory = Path.of(artifacts.isEmpty() ? "_artifacts" : artifacts);
-    Path file =
-        directory.resolve(
-            "EtcdAPI_benchmark_"
-                + operation
-                + "_"
-                + result.endedAt().truncatedTo(ChronoUnit.SECONDS)
-                + ".json");
     try {
       StringBuilder text = new StringBuilder();
       PerfdashFormat.write(row, operation, text);
       Files.createDirectories(directory);
+      Path file = createUnused(directory, operation, result.endedAt());
       AtomicFile.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
       return file;
     } catch (IOException e) {
-      throw new FailedException("cannot write " + file + ": " + e.getMessage(), e);
+      throw new FailedException(
+          "cannot write a perfdash file to " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The file of another run, or of the original, can have the name of the same second. */
+  private static Path createUnused(Path directory, String operation, Instant endedAt)
+      throws IOException {
+    for (Instant at = endedAt.truncatedTo(ChronoUnit.SECONDS); ; at = at.plusSeconds(1)) {
+      try {
+        return Files.createFile(
+            directory.resolve("EtcdAPI_benchmark_" + operation + "_" + at + ".json"));
+      } catch (FileAlreadyExistsException e) {
+        // Try the next second.
+      }
     }
   }
 }

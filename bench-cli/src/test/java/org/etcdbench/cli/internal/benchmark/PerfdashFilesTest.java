@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Iterator;
@@ -54,6 +55,16 @@ class PerfdashFilesTest {
     assertThat(percentiles(oneRequest()))
         .toIterable()
         .containsExactly("Perc50", "Perc90", "Perc99");
+  }
+
+  @Test
+  void keepsAFileWithTheNameOfTheSameSecond() throws IOException {
+    PerfdashFiles files =
+        new PerfdashFiles(Subcommand.PUT, Map.of("ARTIFACTS", directory.toString()));
+    Path first = Files.writeString(files.write(oneRequest().build()).get(0), "another run");
+
+    assertThat(files.write(oneRequest().build()).get(0)).isNotEqualTo(first).isNotEmptyFile();
+    assertThat(first).hasContent("another run");
   }
 
   @Test

@@ -161,6 +161,8 @@ final class SpaceReclaimer {
       return;
     }
     if (!raised.isEmpty()) {
+      String endpoints =
+          urls.stream().map(URI::toString).collect(Collectors.joining(",", " --endpoints ", ""));
       sentences.add(
           "the NOSPACE alarm is active on member "
               + raised.stream().map(ActiveAlarm::memberId).collect(Collectors.joining(", "))
@@ -168,9 +170,12 @@ final class SpaceReclaimer {
               + "etcdctl compact "
               + cluster.revision().orElse(0)
               + "), defragment its members (etcdctl defrag --cluster, or etcd-bench cluster"
-              + " defrag), then disarm the alarm (etcdctl alarm disarm, or etcd-bench cluster"
-              + " alarms"
-              + " --disarm); "
+              + " defrag --allow-defrag"
+              + endpoints
+              + "), then disarm the alarm (etcdctl alarm disarm, or etcd-bench cluster"
+              + " alarms --disarm"
+              + endpoints
+              + "); "
               + Allowance.COMPACT.option()
               + ", "
               + Allowance.DEFRAG.option()
