@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,6 +44,7 @@ class ReplacedFilesTest {
   private static final String TREND = "trend RESULTS --html OUT/trend.html --otava OUT/nightly.csv";
   private static final String GATE =
       "gate --ignore-fingerprint --baseline EARLIER LATER --junit OUT/gate.xml --benchmark-action OUT";
+  private static final List<String> PROFILES = List.of("captured.yaml", "slow.yaml", "grow.yaml");
   private static final String LOGS = "logs LOG --html OUT/logs.html --profile OUT/slow.yaml";
   private static final String DIAGNOSE =
       "diagnose SNAPSHOT --html OUT/diagnosis.html --profile OUT/grow.yaml";
@@ -157,7 +159,10 @@ class ReplacedFilesTest {
     }
     replacesAll(command, code);
     for (Path file : written) {
-      released(String.valueOf(file.getFileName()));
+      String name = String.valueOf(file.getFileName());
+      if (!PROFILES.contains(name)) {
+        released(name);
+      }
     }
     replacesAll(command, code);
   }
@@ -208,13 +213,16 @@ class ReplacedFilesTest {
     "gate.xml, GATE_JUNIT",
     "EtcdAPI_benchmark_etcd-bench.json, PERFDASH",
     "benchmark-action-bigger.json, BENCHMARK_ACTION",
-    "nightly.yaml, OTAVA_CONFIGURATION",
-    "captured.yaml, CAPTURED_PROFILE",
-    "slow.yaml, LOGS_PROFILE",
-    "grow.yaml, SNAPSHOT_PROFILE"
+    "nightly.yaml, OTAVA_CONFIGURATION"
   })
   void takesAnOutputOfTheReleaseForItsKindOnly(String name, OutputKind kind) throws IOException {
     assertThat(kindsThatReplace(released(name))).containsExactly(kind);
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROFILES")
+  void keepsAProfileOfTheReleaseBecauseItHasNoChecksum(String name) throws IOException {
+    assertThat(kindsThatReplace(released(name))).isEmpty();
   }
 
   private static List<OutputKind> kindsThatReplace(Path file) {
@@ -255,10 +263,6 @@ class ReplacedFilesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "captured.yaml | conns: 10 | conns: 20",
-        "captured.yaml | scenarios: | 'members: 5\nscenarios:'",
-        "slow.yaml | rate: 50 | rate: 500",
-        "grow.yaml | rate: 100 | rate: 250",
         "nightly.yaml | direction: 1 | 'direction: 1\n        scale: 2'",
         "results.csv | resumed_stops | resumed_stops,comment",
         "report.md | '## etcd' | '# Our plan\n\n## etcd'",
