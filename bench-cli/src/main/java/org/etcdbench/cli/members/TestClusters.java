@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.core.cluster.ClusterException;
-import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.local.StandingCluster;
 import org.etcdbench.core.cluster.local.StandingClusters;
 import org.etcdbench.core.cluster.ssh.StandingHosts;
@@ -18,10 +17,7 @@ final class TestClusters {
   private TestClusters() {}
 
   static StandingClusters of(Surroundings surroundings) {
-    return new StandingClusters(
-        EtcdBinaries.defaultCacheDir(surroundings.environment()).resolve("clusters"),
-        surroundings.time(),
-        StandingHosts.remover(surroundings.environment(), surroundings.time()));
+    return StandingHosts.clustersOfUser(surroundings.environment(), surroundings.time());
   }
 
   /** Whether every URL belongs to a fully running cluster started by {@code cluster up}. */

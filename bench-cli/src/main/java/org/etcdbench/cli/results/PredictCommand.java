@@ -130,7 +130,7 @@ public final class PredictCommand implements Callable<Integer> {
           "specify either a saved result, or a cluster to measure with --endpoints");
     }
     measurement.check();
-    hosts.check(false);
+    hosts.checkWithoutLocalMembers();
     SideFiles.checkAppendable(MARKDOWN, markdown);
     SloOption.parse(slo)
         .forEach(target -> Options.read(SloOption.NAME, () -> TargetCheck.predictable(target)));
