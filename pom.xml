@@ -699,7 +699,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- with quick: compares the public classes with the release's jars, which .ci/api builds -->
+      <!-- compares the supported API with the release's; .ci/api builds the jars of both -->
       <id>api</id>
       <build>
         <plugins>
@@ -707,45 +707,46 @@
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
             <version>0.27.0</version>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-              </execution>
-            </executions>
+            <inherited>false</inherited>
             <configuration>
-              <oldVersion>
-                <file>
-                  <path>${released.jars}/${project.artifactId}.jar</path>
+              <!-- all modules at once, because the API returns types of the others -->
+              <oldVersions>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>${released.jars}/bench-core.jar</path>
                 </file>
-              </oldVersion>
-              <newVersion>
-                <file>
-                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>${released.jars}/bench-report.jar</path>
                 </file>
-              </newVersion>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>${released.jars}/bench-api.jar</path>
+                </file>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>${released.jars}/bench-junit.jar</path>
+                </file>
+              </oldVersions>
+              <newVersions>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>bench-core/target/bench-core-${project.version}.jar</path>
+                </file>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>bench-report/target/bench-report-${project.version}.jar</path>
+                </file>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>bench-api/target/bench-api-${project.version}.jar</path>
+                </file>
+                <file implementation="japicmp.maven.ConfigurationFile">
+                  <path>bench-junit/target/bench-junit-${project.version}.jar</path>
+                </file>
+              </newVersions>
               <parameter>
+                <postAnalysisScript>${project.basedir}/config/api/supported.groovy</postAnalysisScript>
+                <skipPomModules>false</skipPomModules>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                <!-- the release's private methods name internal classes, which may have moved -->
-                <ignoreMissingClassesByRegularExpressions>
-                  <ignoreMissingClassesByRegularExpression>org\.etcdbench\.(\w+\.)*internal\..*</ignoreMissingClassesByRegularExpression>
-                </ignoreMissingClassesByRegularExpressions>
-                <excludes>
-                  <!-- compiled from the HTML templates -->
-                  <exclude>org.etcdbench.report.html.*Generated</exclude>
-                  <!-- public only to cross a package boundary; includes their subpackages -->
-                  <exclude>org.etcdbench.*.internal</exclude>
-                  <!-- members of a package-private interface, which no program could name -->
-                  <exclude>org.etcdbench.core.profile.KeySpace$Bytes</exclude>
-                  <exclude>org.etcdbench.core.profile.KeySpace$Count</exclude>
-                  <!-- has a default value, but japicmp takes it for a new abstract method -->
-                  <exclude>org.etcdbench.junit.EtcdBench#failIfInconclusive()</exclude>
-                </excludes>
+                <!-- those of other libraries -->
+                <ignoreMissingClasses>true</ignoreMissingClasses>
               </parameter>
             </configuration>
           </plugin>

@@ -9,39 +9,27 @@ import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntFunction;
+import org.etcdbench.core.access.Access;
+import org.etcdbench.core.api.PublicTypes;
 import org.etcdbench.core.scenario.Scenario;
+import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.core.tier.LintRules;
 import org.junit.jupiter.api.Test;
 
 /**
- * A record that gains a component keeps its previous constructor for compatibility. Code that
- * copies the record through that constructor still compiles, and loses the new component.
+ * A supported record that users construct keeps its previous constructor when it gains a component.
+ * Code that copies the record through that constructor still compiles, and loses the component.
  *
  * <p>Deprecation would not prevent this, because javac does not warn about uses within the same
  * class, which is where most copies are made.
  */
 @LintRules
 class ConstructorRulesTest {
-  /** Allowed convenience constructors, as record name and parameter count. */
-  private static final Set<String> SHORTHANDS =
-      Set.of(
-          "Check/6",
-          "Database/1",
-          "Difference/5",
-          "Fact/2",
-          "Quorum/3",
-          "Run/0",
-          "Section/4",
-          "Session/5",
-          "SshSettings/1",
-          "Surroundings/3",
-          "Verdict/1");
-
   @Test
   void theProductCallsNoConstructorThatIsKeptForCompatibility() {
     assertThat(violations(ArchitectureTest.CLASSES))
+        .filteredOn(call -> isSupported(call.getTargetOwner()))
         .extracting(JavaAccess::getDescription)
         .as("calls that must pass every component")
         .isEmpty();
@@ -71,6 +59,12 @@ class ConstructorRulesTest {
         .toList();
   }
 
+  private static boolean isSupported(JavaClass type) {
+    return PublicTypes.isInSupportedPackage(type)
+        || type.isEquivalentTo(Access.class)
+        || type.isEquivalentTo(Slo.class);
+  }
+
   private static boolean isDelegation(JavaAccess<?> access) {
     return access.getOrigin().isConstructor()
         && access.getOriginOwner().equals(access.getTargetOwner());
@@ -82,8 +76,7 @@ class ConstructorRulesTest {
     return constructor.isAnnotatedWith(Deprecated.class)
         || (owner.isRecord()
             && constructor.getModifiers().contains(JavaModifier.PUBLIC)
-            && parameters < owner.reflect().getRecordComponents().length
-            && !SHORTHANDS.contains(owner.getSimpleName() + "/" + parameters));
+            && parameters < owner.reflect().getRecordComponents().length);
   }
 
   public record Grown(int first, int second) {

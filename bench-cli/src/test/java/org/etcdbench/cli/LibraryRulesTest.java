@@ -15,13 +15,13 @@ import org.etcdbench.core.api.PublicTypes;
 import org.etcdbench.core.tier.LintRules;
 import org.junit.jupiter.api.Test;
 
-/** The public API becomes permanent with the next release, so it must be intended and tested. */
+/** The library becomes permanent with the next release, so it must be intended and tested. */
 @LintRules
 class LibraryRulesTest {
   private static final Set<String> GENERATED = Set.of("equals", "hashCode", "toString");
 
   @Test
-  void everyPublicTypeOutsideInternalPackagesIsListed() throws IOException {
+  void everyPublicTypeOfTheLibraryIsListed() throws IOException {
     PublicTypes.requireListed("types", ArchitectureTest.CLASSES);
   }
 

@@ -10,12 +10,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** The types that a user's program can name, and that therefore must stay. */
+/** The types that a user's program can name. */
 public final class PublicTypes {
   private static final Pattern INTERNAL = Pattern.compile("\\.internal(\\.|$)");
 
-  /** Compiled from the HTML templates. The compatibility check omits them too. */
+  /** Compiled from the HTML templates. */
   private static final Pattern TEMPLATE = Pattern.compile("\\.report\\.html\\..*Generated$");
+
+  private static final Set<String> SUPPORTED_PACKAGES =
+      Set.of("org.etcdbench.api", "org.etcdbench.junit");
 
   private PublicTypes() {}
 
@@ -27,18 +30,21 @@ public final class PublicTypes {
         && type.getEnclosingClass().map(PublicTypes::isOffered).orElse(true);
   }
 
-  /** Asserts that the list in {@code config/api} has exactly the offered types, by package. */
+  /** Whether the type is offered in a package whose public members are all supported. */
+  public static boolean isInSupportedPackage(JavaClass type) {
+    return isOffered(type) && SUPPORTED_PACKAGES.contains(type.getPackageName());
+  }
+
+  /** Asserts that the list in {@code config/api} has exactly the supported packages' types. */
   public static void requireListed(String list, JavaClasses classes) throws IOException {
     Map<String, Set<String>> offered = new TreeMap<>();
     classes.stream()
-        .filter(PublicTypes::isOffered)
+        .filter(PublicTypes::isInSupportedPackage)
         .forEach(
             type ->
                 offered
                     .computeIfAbsent(type.getPackageName(), name -> new TreeSet<>())
                     .add(type.getName().substring(type.getPackageName().length() + 1)));
-    ApiList.named(list)
-        .requireMatch(
-            offered, offered, "Keep the type. A class that moves leaves a deprecated forwarder.");
+    ApiList.named(list).requireMatch(offered, offered, "Keep the type: it is supported.");
   }
 }
