@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.etcdbench.api.EtcdBench;
 import org.etcdbench.api.InconclusiveException;
 import org.etcdbench.api.Prediction;
@@ -18,6 +20,7 @@ import org.etcdbench.api.ScaleOut;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.api.JsonContract;
 import org.etcdbench.core.tier.QuickSystemTest;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +34,11 @@ class ClusterInUseTest {
 
   /** Like {@link #STOPPED}, but a compaction began 1.6 s before the end of one window. */
   private static final String BEHIND = "late-compaction-after";
+
+  /** Like {@link #STOPPED}, with a read of 828 ms and a write of 5.8 s during the compaction. */
+  private static final String LONG_STALL = "five-stopped";
+
+  private static final Pattern LIMIT = Pattern.compile("--stop-if '?([^' ]+)");
 
   @TempDir private Path results;
 
@@ -58,8 +66,64 @@ class ClusterInUseTest {
     String summary = unwrapped(CliRun.runBare("report", result(STOPPED)).out());
 
     assertThat(summary)
-        .containsSubsequence("PRELIMINARY", "48.9 ms", "Run 4", "compaction", "p99>5s")
+        .containsSubsequence("PRELIMINARY", "48.9 ms", "Run 4", "compaction", "p99>500ms")
         .doesNotContain("invalid");
+  }
+
+  @Test
+  void aCompactionThatStoppedTheLoadIsAvoidedInsteadOfTolerated() throws IOException {
+    assertThat(unwrapped(CliRun.runBare("report", result(LONG_STALL)).out()))
+        .containsSubsequence("just after a compaction", "run writes", "--stop-if 'p99>500ms'");
+  }
+
+  @Test
+  void aStallNearTheTimeoutsOfClientsGetsNoCommandUnlessACompactionCausedIt() throws IOException {
+    Path file = Path.of(result(LONG_STALL), "run.json");
+    Files.writeString(file, Files.readString(file).replace("db_compaction", "db_other"));
+
+    assertThat(unwrapped(CliRun.runBare("report", file.toString()).out()))
+        .containsSubsequence("PRELIMINARY", "Lower the load")
+        .doesNotContain("run writes");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "p99>500ms, --remove=cp-4;cp-5,",
+    "never, --remove=cp-4;cp-5,",
+    "p99>50ms, --remove=cp-4;cp-5, p99>50ms",
+    "p99>500ms, --members=7, p99>500ms",
+    "p99>30s, --members=7, p99>1s",
+    "never, --members=7, p99>1s"
+  })
+  void theNextMeasurementHasTheLimitOfThePredictedCluster(
+      String given, String change, @Nullable String expected) throws IOException {
+    Path file = Path.of(result(LONG_STALL), "run.json");
+    Files.writeString(file, Files.readString(file).replace("p99>500ms", given));
+
+    String out = CliRun.runBare("predict", file.toString(), change.replace(';', ',')).out();
+
+    assertThat(out).contains(" run writes ");
+    assertThat(LIMIT.matcher(out).results().map(found -> found.group(1)))
+        .isEqualTo(Stream.ofNullable(expected).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1/runs/2, just after a compaction;",
+    "0/runs/0, end within about 2 min",
+    "1/runs/2 0/runs/2, Lower the load"
+  })
+  void earlierCompactionsShowWhetherAMeasurementFitsBetweenTwo(String runs, String advice)
+      throws IOException {
+    Path file = Path.of(result(LONG_STALL), "run.json");
+    JsonNode stored = json(Files.readString(file));
+    for (String run : runs.split(" ", -1)) {
+      ((ObjectNode) stored.at("/scenarios/" + run))
+          .set("observations", stored.at("/scenarios/1/runs/3/observations"));
+    }
+    Files.writeString(file, stored.toString());
+
+    assertThat(unwrapped(CliRun.runBare("report", file.toString()).out())).contains(advice);
   }
 
   @Test

@@ -202,7 +202,9 @@ abstract class GuardContract {
     EntryPoint.Outcome outcome = slowedDuring("operation: range, target: all, key-space: 100_000");
 
     requireStop(outcome, "prefill was stopped");
-    assertThat(outcome.text()).containsPattern("--stop-if\\s+'p99>\\w+'");
+    assertThat(outcome.text())
+        .as("a limit above reads of 600 ms would be near the clients' timeouts")
+        .doesNotContain("p99>");
 
     assertThat(raw.revision() - before).as("transactions of 100 keys").isLessThan(500);
   }

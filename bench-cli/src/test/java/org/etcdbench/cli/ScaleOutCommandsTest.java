@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.api.JsonContract;
+import org.etcdbench.core.result.internal.StopLimits;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,7 +83,7 @@ class ScaleOutCommandsTest {
   @CsvSource({
     "--members 7 --sync 28ms, 500ms",
     "--members 5 --sync 28ms, 500ms",
-    "--members 5 --sync 80ms, 2s",
+    "--members 5 --sync 80ms, 1s",
     "--members 5 --sync 8ms,",
     "--members 7,"
   })
@@ -94,6 +95,16 @@ class ScaleOutCommandsTest {
                 line.endsWith(
                     " run writes --endpoints https://198.18.1.1:2379 -p runs=5 --cluster-members -p target=leader,all"
                         + (limit == null ? "" : " --stop-if 'p99>" + limit + "'")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"28ms, false", "200ms, true"})
+  void onlyMembersTooSlowForEverySafeLimitAreAdvisedAgainst(String sync, boolean tooSlow)
+      throws IOException {
+    String text = predict("--members 5 --sync " + sync).replaceAll("\\s+", " ");
+
+    assertThat(text.contains(StopLimits.NO_HIGHER)).isEqualTo(tooSlow);
+    assertThat(text).containsPattern("--stop-if 'p99>(500ms|1s)'");
   }
 
   @Test

@@ -21,6 +21,7 @@ import org.etcdbench.core.profile.Profiles;
 import org.etcdbench.core.record.IntervalRecording;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.IterationResult;
+import org.etcdbench.core.result.internal.StopLimits;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.tier.SystemTest;
 import org.etcdbench.core.time.Time;
@@ -79,7 +80,7 @@ class ObserveBenchmarkIT {
           .anyMatch(
               step -> step.probeReads() != null && step.probeReads().maxNs() > 1_000_000_000L);
       assertThat(end.result().scenarios().get(0).verdict().findings())
-          .anyMatch(finding -> finding.message().contains("--stop-if 'p99>"));
+          .anyMatch(finding -> finding.message().contains(StopLimits.NO_HIGHER));
     }
   }
 

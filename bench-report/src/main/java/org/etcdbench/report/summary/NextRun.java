@@ -30,6 +30,9 @@ final class NextRun {
   /** Returns a command that resumes the result if possible, and otherwise repeats it. */
   static Optional<ResultCommand> resumeOrRepeat(BenchResult result) {
     EarlyStop stop = new EarlyStop(result);
+    if (stop.wouldRecur()) {
+      return Optional.empty();
+    }
     Optional<String> limit = stop.higherLimit();
     if (limit.isPresent()) {
       return repeat(result)

@@ -1,36 +1,64 @@
 package org.etcdbench.core.result.internal;
 
 import java.time.Duration;
-import java.util.stream.LongStream;
+import java.util.Optional;
 import org.etcdbench.core.scenario.Durations;
 
-/** Chooses the limits that are suggested for {@code --stop-if}. */
+/** Chooses the limits that are suggested for {@code --stop-if}. Each still protects clients. */
 public final class StopLimits {
-  /** The highest limit that the option accepts. */
-  private static final Duration MAX_LIMIT = Duration.ofMinutes(1);
+  /**
+   * The highest limit that is ever suggested. It is half of the shortest timeout among a cluster's
+   * usual clients: the Kubernetes API server fails its readiness check if etcd takes 2 s.
+   */
+  public static final Duration HIGHEST = Duration.ofSeconds(1);
+
+  /** Says why no limit is suggested. */
+  public static final String NO_HIGHER = "a higher limit could let other clients time out";
+
+  private static final Duration LOWEST = Duration.ofMillis(500);
 
   /** The margin of a suggested limit. A full benchmark sees slower requests than a short one. */
   private static final int HEADROOM = 4;
 
+  /** A limit with a smaller margin would probably stop the load again. */
+  private static final int LEAST_HEADROOM = 2;
+
   private StopLimits() {}
 
-  /** A limit with room to spare above the slowest request of a stopped load. */
-  public static Duration above(double slowestNs) {
-    return atLeast(HEADROOM * slowestNs);
+  /** Whether a limit that may be suggested leaves room above reads of this duration. */
+  public static boolean canAllow(double readNs) {
+    return LEAST_HEADROOM * readNs <= HIGHEST.toNanos();
   }
 
-  /** The next round limit. */
-  public static Duration atLeast(double neededNs) {
-    return LongStream.of(500, 1_000, 2_000, 5_000, 10_000, 30_000)
-        .mapToObj(Duration::ofMillis)
-        .filter(round -> round.toNanos() >= neededNs)
-        .findFirst()
-        .orElse(MAX_LIMIT);
+  /**
+   * A limit under which a stopped load would run; empty if it would not protect other clients.
+   *
+   * @param readNs the probe's slowest read
+   * @param requestNs the load's slowest request, which further reads may have to wait for
+   */
+  public static Optional<Duration> above(double readNs, double requestNs) {
+    return canAllow(readNs)
+        ? Optional.of(roundUp(HEADROOM * Math.max(readNs, requestNs)))
+        : Optional.empty();
   }
 
-  /** A clause to append to the reason for a stop, which suggests a limit above the slowest read. */
-  public static String advice(double slowestNs) {
-    return "; if other clients tolerate that, use --stop-if '" + rule(above(slowestNs)) + "'";
+  /** The limit for reads that are predicted to take up to this long, at most {@link #HIGHEST}. */
+  public static Duration forPredicted(double readNs) {
+    return roundUp(LEAST_HEADROOM * readNs);
+  }
+
+  private static Duration roundUp(double neededNs) {
+    return neededNs <= LOWEST.toNanos() ? LOWEST : HIGHEST;
+  }
+
+  /** A clause to append to the reason for a stop, which says how to continue. */
+  public static String advice(double readNs) {
+    return above(readNs, 0)
+        .map(limit -> "; if other clients tolerate that, use --stop-if '" + rule(limit) + "'")
+        .orElse(
+            "; "
+                + NO_HIGHER
+                + ", so choose a quieter period, or find the cause with etcd-bench diagnose");
   }
 
   /** The value of {@code --stop-if} for a limit. */

@@ -55,18 +55,31 @@ public final class PauseReads {
     return tookNs.length == 0 ? Optional.empty() : Optional.of(Latency.ofValues(tookNs));
   }
 
-  /** Says how long the load was paused, and which limit these reads would have met. */
+  /** Says how long the load was paused, and which limit would keep it running, if any. */
   Finding finding(long pausedNs) {
     long slowestNs = latenciesNs.values().stream().mapToLong(Long::longValue).max().orElse(0);
     return new Finding(
         Finding.Code.LOAD_PAUSED,
         String.format(
             Locale.ROOT,
-            "The load was paused for %.1f s because other clients were slow, so outages may have been missed. %s keep it running with --stop-if '%s'",
+            "The load was paused for %.1f s because other clients were slow, so outages may have been missed. %s",
             pausedNs / NS_PER_S,
-            slowestNs == 0
-                ? "To tolerate slower reads,"
-                : "If they tolerate reads of " + Units.time(slowestNs / NS_PER_MS) + ",",
-            StopLimits.rule(StopLimits.above((double) slowestNs))));
+            advice(slowestNs)));
+  }
+
+  private static String advice(long slowestNs) {
+    String slowest = Units.time(slowestNs / NS_PER_MS);
+    String condition =
+        slowestNs == 0 ? "To tolerate slower reads" : "If they tolerate reads of " + slowest;
+    return StopLimits.above((double) slowestNs, 0)
+        .map(
+            limit ->
+                condition + ", keep it running with --stop-if '" + StopLimits.rule(limit) + "'")
+        .orElse(
+            "Their reads took up to "
+                + slowest
+                + ", and "
+                + StopLimits.NO_HIGHER
+                + ", so make the next change in a quieter period");
   }
 }

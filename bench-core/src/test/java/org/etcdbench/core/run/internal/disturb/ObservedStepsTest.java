@@ -137,11 +137,20 @@ class ObservedStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 500ms", "125, 500ms", "126, 1s", "544, 5s", "10001, 1m", "45000, 1m"})
-  void aPauseSuggestsAFiniteLimitWellAboveTheSlowestRead(long slowestMs, String limit) {
+  @CsvSource({"2, 500ms", "125, 500ms", "126, 1s", "500, 1s"})
+  void aPauseSuggestsALimitWellAboveTheSlowestRead(long slowestMs, String limit) {
     PauseReads reads = new PauseReads(0);
     reads.add(Map.of(0L, MS, 200 * MS, slowestMs * MS), Duration.ZERO);
 
     assertThat(reads.finding(10_000 * MS).message()).endsWith("--stop-if 'p99>" + limit + "'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"501", "828", "45000"})
+  void aPauseSuggestsNoLimitNearTheTimeoutsOfClients(long slowestMs) {
+    PauseReads reads = new PauseReads(0);
+    reads.add(Map.of(0L, slowestMs * MS), Duration.ZERO);
+
+    assertThat(reads.finding(10_000 * MS).message()).doesNotContain("stop-if");
   }
 }

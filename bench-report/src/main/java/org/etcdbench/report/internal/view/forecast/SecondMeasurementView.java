@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -29,8 +31,6 @@ public final class SecondMeasurementView {
   /** The slowest reads through a member take about this multiple of their mean. */
   private static final int TAIL_FACTOR = 2;
 
-  private static final int HEADROOM = 2;
-
   private SecondMeasurementView() {}
 
   /**
@@ -51,18 +51,23 @@ public final class SecondMeasurementView {
     ResultCommand command =
         overAllMembers(result, ResultCommand.of(result).with("--cluster-members"));
     List<String> notes = new ArrayList<>();
-    Optional<Duration> limit =
-        Stream.concat(
-                higherLimit(result, sizes).stream(),
-                new EarlyStop(result)
-                    .limitAboveStop().stream().filter(any -> !endsSlowness(forecast)))
-            .max(Comparator.naturalOrder());
+    Optional<Double> readNs = slowReadNs(sizes);
+    Optional<Duration> limit = otherLimit(new EarlyStop(result), sizes, readNs);
     if (limit.isPresent()) {
-      command = command.withoutOverrides("stop-if").with("--stop-if", StopLimits.rule(limit.get()));
+      command = command.withoutOverrides("stop-if").without("--stop-if");
+    }
+    if (limit.filter(Predicate.not(EarlyStop.DEFAULT_LIMIT::equals)).isPresent()) {
+      command = command.with("--stop-if", StopLimits.rule(limit.get()));
       notes.add(
           "With this --stop-if, other clients may wait "
               + Units.time((double) limit.get().toMillis())
               + ", so choose a quiet period.");
+    }
+    if (readNs.filter(Predicate.not(StopLimits::canAllow)).isPresent()) {
+      notes.add(
+          "Slow reads may stop that measurement, and "
+              + StopLimits.NO_HIGHER
+              + ". Use faster members instead.");
     }
     if (sizes.stream()
         .flatMap(size -> size.assumed().stream())
@@ -82,16 +87,28 @@ public final class SecondMeasurementView {
                 new Block.Prose(String.join(" ", notes)))));
   }
 
-  /** Whether every outcome is without the slow members that may have stopped the measurement. */
-  private static boolean endsSlowness(Forecast forecast) {
-    return forecast.tests().get(0).sizes().stream()
-        .allMatch(
-            size ->
-                size.clients()
-                    .filter(clients -> clients.causes().slowMemberMs().isEmpty())
-                    .map(Forecast.Clients::writes)
-                    .filter(writes -> writes.predictedMs().high() < writes.currentMs())
-                    .isPresent());
+  /**
+   * The limit for the predicted cluster; empty if that of the first measurement suits it. What the
+   * measured cluster needed counts only if all its members stay.
+   */
+  private static Optional<Duration> otherLimit(
+      EarlyStop first, List<Forecast.Size> sizes, Optional<Double> readNs) {
+    if (first.limitIsInProfile()) {
+      return Optional.empty();
+    }
+    boolean membersLeave =
+        sizes.stream()
+            .allMatch(
+                size -> size.assumed().filter(members -> !members.leaving().isEmpty()).isPresent());
+    Optional<Duration> needed =
+        Stream.concat(
+                readNs.map(StopLimits::forPredicted).stream(),
+                first.limitAboveStop().filter(any -> !membersLeave).stream())
+            .max(Comparator.naturalOrder());
+    Duration highest = membersLeave ? needed.orElse(EarlyStop.DEFAULT_LIMIT) : StopLimits.HIGHEST;
+    return !first.isGuarded() || first.givenLimit().compareTo(highest) > 0
+        ? Optional.of(highest)
+        : needed.filter(limit -> limit.compareTo(first.givenLimit()) > 0);
   }
 
   /** Adds writes over all members if the first measurement lacks them, to check the prediction. */
@@ -117,7 +134,8 @@ public final class SecondMeasurementView {
         .text(program);
   }
 
-  private static Optional<Duration> higherLimit(BenchResult result, List<Forecast.Size> sizes) {
+  /** The slowest read in the predicted clusters; empty if the default limit allows it. */
+  private static Optional<Double> slowReadNs(List<Forecast.Size> sizes) {
     List<Forecast.Causes> causes =
         sizes.stream()
             .flatMap(size -> size.clients().map(Forecast.Clients::causes).or(size::causes).stream())
@@ -129,7 +147,15 @@ public final class SecondMeasurementView {
             .max()
             .orElse(0);
     double memberMs =
-        causes.stream().flatMapToDouble(one -> one.slowMemberMs().stream()).max().orElse(0);
+        DoubleStream.concat(
+                causes.stream().flatMapToDouble(one -> one.slowMemberMs().stream()),
+                // these are known even if the prediction is withheld
+                sizes.stream()
+                    .flatMap(size -> size.assumed().stream())
+                    .flatMap(members -> members.joiningSyncMs().stream())
+                    .mapToDouble(Double::doubleValue))
+            .max()
+            .orElse(0);
     if (causes.stream().noneMatch(Forecast.Causes::slowQuorum)
         && Math.max(readMs, READ_FACTOR * memberMs) < EarlyStop.DEFAULT_LIMIT.toMillis()) {
       return Optional.empty();
@@ -139,7 +165,6 @@ public final class SecondMeasurementView {
             .flatMap(size -> size.latencyMs().stream())
             .mapToDouble(Forecast.Range::value)
             .reduce(memberMs, Math::max);
-    return new EarlyStop(result)
-        .limitAllowing(HEADROOM * Math.max(readMs, READ_FACTOR * slowestMs) * Units.NS_PER_MS);
+    return Optional.of(Math.max(readMs, READ_FACTOR * slowestMs) * Units.NS_PER_MS);
   }
 }

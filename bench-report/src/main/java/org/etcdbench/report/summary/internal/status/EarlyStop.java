@@ -66,21 +66,53 @@ public record EarlyStop(BenchResult result) {
   public Optional<String> limitAdvice() {
     return slowWithoutLoad()
         .map(finding -> RowWords.sentence(finding.message()))
-        .or(
-            () ->
-                Optional.of(
-                        "Reads were slower than --stop-if allows. Lower the load, or raise the limit if other clients tolerate that.")
-                    .filter(advice -> exceededLimit()));
+        .or(() -> exceededLimit() ? Optional.of(slowReadsAdvice()) : Optional.empty());
   }
 
-  /** Suggests a {@code --stop-if} limit that would let the stopped load run. */
+  private String slowReadsAdvice() {
+    return "Reads were slower than --stop-if allows"
+        + (stoppingCompaction().isPresent() ? " during a compaction. " : ". ")
+        + remedyAtSameLimit()
+            .orElse("Lower the load, or raise the limit if other clients tolerate that.");
+  }
+
+  /** What to do about slow reads instead of raising the limit; empty if it may be raised. */
+  private Optional<String> remedyAtSameLimit() {
+    if (!exceededLimit() || limitAboveStop().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        stoppingCompaction()
+            .map(StoppingCompaction::advice)
+            .orElse(
+                "Lower the load or choose a quieter period, because "
+                    + StopLimits.NO_HIGHER
+                    + "."));
+  }
+
+  /** Reads that were too slow throughout the check before the load are not a passing stall. */
+  private Optional<StoppingCompaction> stoppingCompaction() {
+    return exceededLimit() && slowWithoutLoad().isEmpty()
+        ? StoppingCompaction.in(result)
+        : Optional.empty();
+  }
+
+  /** Whether the load would be stopped again, at any time and under any limit that we suggest. */
+  public boolean wouldRecur() {
+    return exceededLimit() && limitAboveStop().isEmpty() && stoppingCompaction().isEmpty();
+  }
+
+  /**
+   * Suggests a {@code --stop-if} limit that would let the stopped load run. It is empty if the load
+   * only has to avoid a compaction, or if that limit would not protect other clients.
+   */
   public Optional<String> higherLimit() {
     return limitAboveStop().map(StopLimits::rule);
   }
 
   /** Like {@link #higherLimit}, as a time. */
   public Optional<Duration> limitAboveStop() {
-    if (!exceededLimit()) {
+    if (!exceededLimit() || stoppingCompaction().isPresent()) {
       return Optional.empty();
     }
     double slowestNs =
@@ -92,7 +124,7 @@ public record EarlyStop(BenchResult result) {
             .max()
             .orElse(0);
     long readNs = Math.max(slowestReadNs().orElse(0), givenLimit().toNanos());
-    return Optional.of(StopLimits.above(Math.max(slowestNs, (double) readNs)));
+    return StopLimits.above((double) readNs, slowestNs);
   }
 
   /** The probe's slowest read in the stopped run; empty if it was stopped during its warm-up. */
@@ -116,7 +148,8 @@ public record EarlyStop(BenchResult result) {
         + (CompletedRuns.compacted(stopped) ? " during a compaction" : "")
         + ". That "
         + (exceededLimit() ? "slow " : "")
-        + "run is left out, so the figures may be too good.";
+        + "run is left out, so the figures may be too good."
+        + remedyAtSameLimit().map(" "::concat).orElse("");
   }
 
   /** Names the stops after which the result was resumed; empty if there were none. */
@@ -170,15 +203,9 @@ public record EarlyStop(BenchResult result) {
                     .findFirst());
   }
 
-  /**
-   * A limit that allows reads of this duration; empty if the result's own is as high, is off, or is
-   * set by its profile.
-   */
-  public Optional<Duration> limitAllowing(double readNs) {
-    boolean inProfile =
-        result.profile().text().lines().anyMatch(line -> line.startsWith("stop-if:"));
-    return Optional.of(StopLimits.atLeast(readNs))
-        .filter(limit -> !inProfile && isGuarded() && limit.compareTo(givenLimit()) > 0);
+  /** Whether the profile's own text sets the limit. */
+  public boolean limitIsInProfile() {
+    return result.profile().text().lines().anyMatch(line -> line.startsWith("stop-if:"));
   }
 
   /** Whether the benchmark failed on SSH hosts, with no crash in a run that resuming would keep. */
@@ -192,7 +219,8 @@ public record EarlyStop(BenchResult result) {
                         && run.lostHosts().isEmpty());
   }
 
-  private Duration givenLimit() {
+  /** The highest limit that the command gave, or else the default. */
+  public Duration givenLimit() {
     return result.profile().overrides().stream()
         .filter(override -> override.startsWith(STOP_IF))
         .flatMap(override -> LIMIT.matcher(override).results())
@@ -201,7 +229,8 @@ public record EarlyStop(BenchResult result) {
         .orElse(DEFAULT_LIMIT);
   }
 
-  private boolean isGuarded() {
+  /** False if the command turned the limit off. */
+  public boolean isGuarded() {
     return !result.profile().overrides().contains(STOP_IF + "never");
   }
 
