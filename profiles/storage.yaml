@@ -10,8 +10,7 @@
 # yaml-language-server: $schema=../docs/profile.schema.json
 
 members: 3
-etcd:
-  version: latest
+# The compact event pins etcd to 3.5.30. To measure your own version, add --etcd-version.
 
 db-size: [256MiB, 1GiB, 2GiB]
 db-value-size: 3KiB       # a typical Kubernetes object
