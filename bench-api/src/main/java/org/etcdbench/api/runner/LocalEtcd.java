@@ -9,6 +9,7 @@ import org.etcdbench.core.cluster.binary.BinaryRequest;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.binary.EtcdNotFoundException;
+import org.etcdbench.core.cluster.binary.PlannedBinary;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +45,7 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
       Consumer<String> progress)
       throws ClusterException, InterruptedException {
     try {
-      EtcdBinaries binaries =
-          EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress);
+      EtcdBinaries binaries = binaries(environment, progress);
       BinaryRequest request = new BinaryRequest(binary, version == null ? otherwise : version);
       return announced(
           compacts ? binaries.resolveForCompaction(request) : binaries.resolve(request), progress);
@@ -59,20 +59,42 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
     }
   }
 
+  /** Like {@link #find}, but fetches and announces nothing. */
+  PlannedBinary plan(String otherwise, boolean compacts, Map<String, String> environment)
+      throws InterruptedException {
+    try {
+      return binaries(environment, line -> {})
+          .plan(new BinaryRequest(binary, version == null ? otherwise : version), compacts);
+    } catch (EtcdNotFoundException | IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
+  /** Like {@link #upgradeTarget}, but fetches and announces nothing. */
+  static PlannedBinary planUpgrade(String version, Map<String, String> environment)
+      throws InterruptedException {
+    try {
+      return binaries(environment, line -> {}).planUpgrade(version);
+    } catch (EtcdNotFoundException | IllegalArgumentException e) {
+      throw RunRefusedException.because(e);
+    }
+  }
+
   /** Finds the binary for an {@code upgrade} event, whatever binary the members start with. */
   static EtcdBinary upgradeTarget(
       String version, Map<String, String> environment, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     try {
-      return announced(
-          EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress)
-              .resolveUpgrade(version),
-          progress);
+      return announced(binaries(environment, progress).resolveUpgrade(version), progress);
     } catch (EtcdNotFoundException e) {
       throw new ClusterException(String.valueOf(e.getMessage()), e);
     } catch (IllegalArgumentException e) {
       throw RunRefusedException.because(e);
     }
+  }
+
+  private static EtcdBinaries binaries(Map<String, String> environment, Consumer<String> progress) {
+    return EtcdBinaries.of(environment, EtcdBinaries.defaultCacheDir(environment), progress);
   }
 
   private static EtcdBinary announced(EtcdBinary etcd, Consumer<String> progress) {

@@ -125,11 +125,9 @@ public final class EtcdBinaries {
   private EtcdBinary resolve(BinaryRequest request, String byDefault, VersionPrefix fallback)
       throws EtcdNotFoundException, InterruptedException {
     VersionPrefix wanted = request.wanted();
-    EtcdSource option = new ExplicitSource(OPTION, request.explicitPath(), probe);
     List<String> reasons = new ArrayList<>();
     boolean newest = wanted.equals(VersionPrefix.LATEST);
-    Optional<EtcdBinary> found =
-        new Sources(List.of(option, variable)).first(newest ? VersionPrefix.ANY : wanted, reasons);
+    Optional<EtcdBinary> found = named(request, reasons);
     if (found.isEmpty() && newest) {
       found = latest.find(reasons);
     } else if (found.isEmpty()) {
@@ -139,6 +137,50 @@ public final class EtcdBinaries {
               : search(wanted, reasons);
     }
     return found.orElseThrow(() -> notFound(wanted, byDefault, reasons));
+  }
+
+  /** The binary that the user named by its path; empty if there is none. */
+  private Optional<EtcdBinary> named(BinaryRequest request, List<String> reasons)
+      throws EtcdNotFoundException, InterruptedException {
+    VersionPrefix wanted = request.wanted();
+    return new Sources(List.of(new ExplicitSource(OPTION, request.explicitPath(), probe), variable))
+        .first(wanted.equals(VersionPrefix.LATEST) ? VersionPrefix.ANY : wanted, reasons);
+  }
+
+  /**
+   * Like {@link #resolve}, but never uses the network.
+   *
+   * @param compacts whether {@link #COMPACTING_VERSION} is the default
+   * @throws EtcdNotFoundException if the path that the user named is wrong
+   */
+  public PlannedBinary plan(BinaryRequest request, boolean compacts)
+      throws EtcdNotFoundException, InterruptedException {
+    Optional<EtcdBinary> named = named(request, new ArrayList<>());
+    if (named.isPresent()) {
+      return PlannedBinary.of(named.get());
+    }
+    String byDefault = compacts ? COMPACTING_VERSION : DEFAULT_VERSION;
+    return plan(request.wanted().isAny() ? new VersionPrefix(byDefault) : request.wanted());
+  }
+
+  private PlannedBinary plan(VersionPrefix wanted)
+      throws EtcdNotFoundException, InterruptedException {
+    return new PlannedBinary(
+        wanted,
+        wanted.equals(VersionPrefix.LATEST)
+            ? latest.known()
+            : here.first(wanted, new ArrayList<>()));
+  }
+
+  /** Like {@link #resolveUpgrade}, but never uses the network. */
+  public PlannedBinary planUpgrade(String version)
+      throws EtcdNotFoundException, InterruptedException {
+    VersionPrefix wanted = VersionPrefix.parse(version);
+    try {
+      return PlannedBinary.of(variable.find(wanted));
+    } catch (UnavailableException | EtcdNotFoundException e) {
+      return plan(wanted);
+    }
   }
 
   /**

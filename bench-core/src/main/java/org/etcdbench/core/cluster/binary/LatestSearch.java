@@ -57,6 +57,11 @@ record LatestSearch(
     }
   }
 
+  /** The newest binary, if a recent search makes another unnecessary. */
+  Optional<EtcdBinary> known() throws EtcdNotFoundException, InterruptedException {
+    return searchedRecently() ? here.newest(VersionPrefix.LATEST) : Optional.empty();
+  }
+
   private static EtcdBinary limited(EtcdBinary found, String unreachable) {
     return new EtcdBinary(
         found.path(),
