@@ -119,7 +119,7 @@ class ClusterInUseTest {
     JsonNode stored = json(Files.readString(file));
     for (String run : runs.split(" ", -1)) {
       ((ObjectNode) stored.at("/scenarios/" + run))
-          .set("observations", stored.at("/scenarios/1/runs/3/observations"));
+          .set("observed", stored.at("/scenarios/1/runs/3/observed"));
     }
     Files.writeString(file, stored.toString());
 

@@ -32,6 +32,10 @@ public record EarlyStop(BenchResult result) {
   private static final String STOP_IF = "stop-if=";
   private static final Pattern LIMIT = Pattern.compile(">\\s*([\\w.]+)");
 
+  /** Only {@code stop-if} has values in which a percentile is greater than a time. */
+  private static final Pattern PROFILE_LIMIT =
+      Pattern.compile("\\b(?i:p\\d{1,2}|max) ?> ?(\\d{1,5}(?:\\.\\d{1,3})?(?:ms|s|m))\\b");
+
   /**
    * The reason and what to do about it.
    *
@@ -123,7 +127,8 @@ public record EarlyStop(BenchResult result) {
             .filter(Double::isFinite)
             .max()
             .orElse(0);
-    long readNs = Math.max(slowestReadNs().orElse(0), givenLimit().toNanos());
+    // reads that were not stored are only known to have exceeded the limit
+    long readNs = Math.max(slowestReadNs().orElse(0), givenLimit().toNanos() + 1);
     return StopLimits.above((double) readNs, slowestNs);
   }
 
@@ -219,14 +224,26 @@ public record EarlyStop(BenchResult result) {
                         && run.lostHosts().isEmpty());
   }
 
-  /** The highest limit that the command gave, or else the default. */
+  /** The highest limit that the command gave, or else the profile, or else the default. */
   public Duration givenLimit() {
     return result.profile().overrides().stream()
         .filter(override -> override.startsWith(STOP_IF))
         .flatMap(override -> LIMIT.matcher(override).results())
         .map(limit -> Durations.parse(limit.group(1)))
         .max(Comparator.naturalOrder())
+        .or(this::limitOfProfile)
         .orElse(DEFAULT_LIMIT);
+  }
+
+  private Optional<Duration> limitOfProfile() {
+    return result
+        .profile()
+        .text()
+        .lines()
+        .map(line -> line.split("#", 2)[0])
+        .flatMap(line -> PROFILE_LIMIT.matcher(line).results())
+        .map(limit -> Durations.parse(limit.group(1)))
+        .max(Comparator.naturalOrder());
   }
 
   /** False if the command turned the limit off. */
