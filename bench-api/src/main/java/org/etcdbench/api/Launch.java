@@ -59,7 +59,8 @@ record Launch(
             System.getenv(),
             Time.SYSTEM,
             Optional.empty(),
-            settings.placement().allowOtherEtcd());
+            settings.placement().allowOtherEtcd(),
+            /* dryRun= */ false);
     return new Launch(options, experiment, settings.pprof(), failures, settings.methods());
   }
 

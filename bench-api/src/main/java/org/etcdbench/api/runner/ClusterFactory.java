@@ -13,6 +13,7 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.NoClusters;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.cluster.binary.PlannedBinary;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
 import org.etcdbench.core.cluster.internal.GrowthAdvice;
 import org.etcdbench.core.cluster.local.DatabaseBuilder;
@@ -200,7 +201,7 @@ final class ClusterFactory {
   }
 
   /** Finds each binary once, because planning may need it before the provider does. */
-  EtcdBinary binary(LocalEtcd etcd, Plan plan, Consumer<String> progress)
+  private EtcdBinary binary(LocalEtcd etcd, Plan plan, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     List<Object> key = List.of(etcd, plan.etcdVersion(), plan.compacts());
     EtcdBinary found = binaries.get(key);
@@ -209,6 +210,22 @@ final class ClusterFactory {
       binaries.put(key, found);
     }
     return found;
+  }
+
+  /** The binary that planning checks. A dry run does not fetch it. */
+  PlannedBinary planned(LocalEtcd etcd, Plan plan, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    return options.dryRun()
+        ? etcd.plan(plan.etcdVersion(), plan.compacts(), options.environment())
+        : PlannedBinary.of(binary(etcd, plan, progress));
+  }
+
+  /** Like {@link #planned}, for an upgrade event. */
+  PlannedBinary plannedUpgrade(String version, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    return options.dryRun()
+        ? LocalEtcd.planUpgrade(version, options.environment())
+        : PlannedBinary.of(upgradeTarget(version, progress));
   }
 
   /**
@@ -227,7 +244,7 @@ final class ClusterFactory {
   }
 
   /** The binary that an upgrade event installs, whatever binary the members start with. */
-  EtcdBinary upgradeTarget(String version, Consumer<String> progress)
+  private EtcdBinary upgradeTarget(String version, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     return LocalEtcd.upgradeTarget(version, options.environment(), progress);
   }

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
+import org.etcdbench.core.cluster.binary.PlannedBinary;
 import org.etcdbench.core.cluster.local.LocalClusters;
 import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
@@ -104,22 +105,36 @@ record DisturbPlanner(
     if (kind == ScriptKind.IMPACT) {
       FewConnections.warning(plan, members).ifPresent(warnings);
     }
-    String version = clusters.binary(etcd, plan, progress).version();
-    boolean addsWhileDown = Release.of(version).addsWhileVoterIsDown();
+    Optional<String> version = clusters.planned(etcd, plan, progress).version();
+    boolean addsWhileDown = mayAddWhileVoterIsDown(version);
     Map<String, Path> binaries = new HashMap<>();
     for (DisturbEvent event : script.events()) {
       if (event.action() == Action.UPGRADE) {
-        EtcdBinary target = clusters.upgradeTarget(event.version(), progress);
-        checkUpgrade(event, version, target.version(), authenticates(plan)).ifPresent(warnings);
-        requireArguments(event, target, plan.etcdArgs());
-        binaries.put(event.version(), target.path());
+        PlannedBinary target = clusters.plannedUpgrade(event.version(), progress);
+        if (version.isPresent() && target.version().isPresent()) {
+          checkUpgrade(event, version.get(), target.version().get(), authenticates(plan))
+              .ifPresent(warnings);
+        }
+        if (target.file().isPresent()) {
+          requireArguments(event, target.file().get(), plan.etcdArgs());
+          binaries.put(event.version(), target.file().get().path());
+        }
+        if (version.isEmpty() || target.file().isEmpty()) {
+          warnings.accept(
+              "event " + event.text() + " is not fully checked until etcd is downloaded");
+        }
         version = target.version();
-        addsWhileDown |= Release.of(version).addsWhileVoterIsDown();
+        addsWhileDown |= mayAddWhileVoterIsDown(version);
       }
     }
     check(
         script, members, allowQuorumLoss, joinRules(new EtcdArgs(plan.etcdArgs()), addsWhileDown));
     return kind.plan(plan, script, binaries);
+  }
+
+  /** A dry run that cannot tell the version must not refuse what the real run would accept. */
+  private static boolean mayAddWhileVoterIsDown(Optional<String> version) {
+    return version.map(Release::of).map(Release::addsWhileVoterIsDown).orElse(true);
   }
 
   /** A flag without a value is true, and the false values are those of Go's {@code ParseBool}. */

@@ -213,7 +213,11 @@ record Planner(
           planOf(sized(resumed.withStoredOverrides(resumed.profile())), gentle), plan);
       Optional<LocalEtcd> etcd = LocalEtcd.of(options.site());
       if (etcd.isPresent() && !plan.drivers().contains(DriverKind.LOOPBACK)) {
-        check.requireSameEtcd(clusters.binary(etcd.get(), plan, progress)).ifPresent(warnings::add);
+        clusters
+            .planned(etcd.get(), plan, progress)
+            .file()
+            .flatMap(check::requireSameEtcd)
+            .ifPresent(warnings::add);
       }
     }
     RepetitionPlanner planner =

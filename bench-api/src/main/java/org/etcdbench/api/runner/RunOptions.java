@@ -21,6 +21,7 @@ import org.etcdbench.core.time.Time;
  * @param environment environment variables
  * @param invocation the command line to store in results; empty for the library
  * @param allowOtherEtcd whether members may start on this machine beside another etcd
+ * @param dryRun whether the experiment is only planned, so that nothing may be downloaded
  */
 public record RunOptions(
     RunProfile profile,
@@ -32,7 +33,8 @@ public record RunOptions(
     Map<String, String> environment,
     Time time,
     Optional<Invocation> invocation,
-    boolean allowOtherEtcd) {
+    boolean allowOtherEtcd,
+    boolean dryRun) {
 
   RunOptions with(RunProfile profile, Site site, Optional<Path> results) {
     return new RunOptions(
@@ -45,7 +47,8 @@ public record RunOptions(
         environment,
         time,
         invocation,
-        allowOtherEtcd);
+        allowOtherEtcd,
+        dryRun);
   }
 
   BenchResult withInvocation(BenchResult result) {

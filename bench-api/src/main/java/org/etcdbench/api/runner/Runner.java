@@ -104,6 +104,9 @@ public final class Runner {
                     new Experiment.Disturb(disturb.allowQuorumLoss(), List.of()))
             : new Planner(options, existing, clusters, progress).plan(experiment);
     planned.jobs().forEach(job -> ExistingRanges.requireSupported(job.plan(), experiment, options));
+    if (options.dryRun()) {
+      Fetches.of(planned.jobs(), options.environment()).forEach(progress);
+    }
     LoadConsent consent = new LoadConsent(planned.excess(), existing, experiment, options);
     return new Runner(
         options, withHostNotice(planned, experiment, options), clusters, consent, false);

@@ -52,6 +52,9 @@ public sealed interface Site {
       ClusterProvider prepare(
           Plan plan, Path failedLogs, @Nullable LocalSecurity security, Consumer<String> progress)
           throws ClusterException, InterruptedException;
+
+      /** The name of the image that a plan's members run. */
+      String image(Plan plan);
     }
   }
 

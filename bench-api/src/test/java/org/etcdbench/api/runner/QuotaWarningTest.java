@@ -11,12 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** 3,000 writes/s of 16 KiB fill the default quota of 8 GiB in 175 s. */
 class QuotaWarningTest {
-  private static final Site MANAGED =
-      new Site.Containers(
-          (plan, logs, security, progress) -> {
-            throw new AssertionError("planning starts no members");
-          },
-          EtcdSecurity.NONE);
+  private static final Site MANAGED = new Site.Local(LocalEtcd.ANY, EtcdSecurity.NONE);
 
   private static Optional<String> warning(String... overrides) {
     Plan plan =

@@ -45,7 +45,8 @@ class ResultDestinationTest {
         Map.of(),
         Time.SYSTEM,
         Optional.of(new Invocation("run", List.of(), List.of())),
-        false);
+        /* allowOtherEtcd= */ false,
+        /* dryRun= */ false);
   }
 
   private RunOutcome runAndBlock(String file, int fromIteration) throws Exception {

@@ -39,10 +39,7 @@ record ContainerClusters(
               + "-containers.tar.gz where you unpacked etcd-bench, or install the package etcd-bench-containers");
     }
     try {
-      EtcdImage etcd =
-          image
-              .map(EtcdImage::new)
-              .orElseGet(() -> EtcdImage.ofVersion(version.orElse(versionOf(plan))));
+      EtcdImage etcd = new EtcdImage(image(plan));
       progress.accept("etcd from image " + etcd.name());
       return DockerClusters.prepare(
           new DockerSettings(
@@ -57,6 +54,18 @@ record ContainerClusters(
           surroundings.environment(),
           surroundings.time(),
           progress);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public String image(Plan plan) {
+    try {
+      return image
+          .map(EtcdImage::new)
+          .orElseGet(() -> EtcdImage.ofVersion(version.orElse(versionOf(plan))))
+          .name();
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }

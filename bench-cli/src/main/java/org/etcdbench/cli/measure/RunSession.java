@@ -75,7 +75,8 @@ record RunSession(
             surroundings.environment(),
             surroundings.time(),
             Optional.of(invocation),
-            cluster.allowOtherEtcd());
+            cluster.allowOtherEtcd(),
+            command.commandLine().getParseResult().matchedOptionValue("--dry-run", false));
     Runner runner =
         command.commandLine().getParseResult().matchedOptionValue(RunCommand.PPROF, false)
             ? Runner.prepareWithPprof(options, experiment, this::say)
