@@ -26,7 +26,7 @@ import org.etcdbench.core.time.Time;
  * cluster.
  */
 public final class Capture {
-  private static final long REPORT_KEYS = 1_000_000;
+  private static final long REPORT_KEYS = 250_000;
 
   private final List<MemberAddress> members;
   private final Access access;

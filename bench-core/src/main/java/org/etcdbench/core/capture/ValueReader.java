@@ -8,8 +8,8 @@ import org.etcdbench.core.internal.Units;
 
 /** Samples the value sizes of each key set. */
 final class ValueReader {
-  /** The batch size, which limits the reads in flight. */
-  private static final int BATCH_SIZE = 25;
+  /** Limits the reads in flight. A member holds each value twice: as loaded, and as encoded. */
+  private static final int BATCH_SIZE = 10;
 
   private ValueReader() {}
 

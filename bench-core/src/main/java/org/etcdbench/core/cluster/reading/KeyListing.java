@@ -1,6 +1,9 @@
 package org.etcdbench.core.cluster.reading;
 
+import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.RangeResponse;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.core.cluster.Answer;
@@ -13,34 +16,53 @@ import org.etcdbench.core.time.Time;
  * so that even a large listing finishes. Single use.
  */
 final class KeyListing {
-  private static final int PAGE = 1_000;
+  /**
+   * A member loads the values of a page, and of the key after it, even to return only the keys. No
+   * request reveals their sizes first, so a page must be safe if all have the largest size: it then
+   * loads 38 MiB by default, and 250 MiB at the highest {@code --max-request-bytes} that etcd
+   * recommends.
+   */
+  static final int PAGE_KEYS = 24;
 
-  /** Large key spaces need fewer pages, because each {@code Range} counts all remaining keys. */
-  private static final int LARGE_PAGE = 10_000;
+  /**
+   * Each page counts all remaining keys of its span. Longer spans are split, or the time would grow
+   * with the square of the number of keys.
+   */
+  private static final int MAX_SPAN_KEYS = 1_000;
 
-  private static final long MANY_KEYS = 1_000_000;
+  /** Reads the first keys of a span at a revision, which is 0 for the latest. */
+  interface Pages {
+    RangeResponse first(KeySpan span, long revision, int maxKeys)
+        throws ClusterException, InterruptedException;
+  }
 
-  private final BlockingMemberCall member;
+  /** A span whose keys all begin with the same {@code sharedBytes} bytes. */
+  private record Part(KeySpan span, int sharedBytes) {}
+
+  private final Pages pages;
   private final Time time;
   private final Consumer<byte[]> reader;
-  private int maxKeys = PAGE;
+
+  /** The keys that are left, lowest first. */
+  private final Deque<Part> unread = new ArrayDeque<>();
+
   private long revision;
   private int revisions;
 
-  /** Creates a listing that passes each key to the reader. */
-  KeyListing(BlockingMemberCall member, Time time, Consumer<byte[]> reader) {
-    this.member = member;
+  /** Creates a listing that passes each key to the reader, in order. */
+  KeyListing(Pages pages, Time time, Consumer<byte[]> reader) {
+    this.pages = pages;
     this.time = time;
     this.reader = reader;
   }
 
   void read(KeySpan span) throws ClusterException, InterruptedException {
-    Optional<KeySpan> left = Optional.of(span);
-    while (left.isPresent()) {
-      KeySpan range = left.get();
-      Optional<RangeResponse> page = Patience.ask(time, () -> page(range));
+    unread.push(new Part(span, 0));
+    while (!unread.isEmpty()) {
+      KeySpan next = unread.element().span();
+      Optional<RangeResponse> page = Patience.ask(time, () -> page(next));
       if (page.isPresent()) {
-        left = take(page.get(), range);
+        take(page.get(), unread.pop());
       } else {
         revision = 0;
       }
@@ -51,8 +73,7 @@ final class KeyListing {
   private Optional<RangeResponse> page(KeySpan range)
       throws ClusterException, InterruptedException {
     try {
-      return Optional.of(
-          member.ask("read keys", channel -> Ranges.keys(channel, range, revision, maxKeys)));
+      return Optional.of(pages.first(range, revision, PAGE_KEYS));
     } catch (ClusterException e) {
       if (revision != 0 && Answer.ofCompacted(String.valueOf(e.getMessage()))) {
         return Optional.empty();
@@ -61,17 +82,27 @@ final class KeyListing {
     }
   }
 
-  /** Passes a page to the reader and returns the remaining range, if any. */
-  private Optional<KeySpan> take(RangeResponse page, KeySpan range) {
+  /** Passes a page to the reader, and queues the rest of its part. */
+  private void take(RangeResponse page, Part part) {
     if (revision == 0) {
       revision = page.getHeader().getRevision();
       revisions++;
     }
-    maxKeys = page.getCount() > MANY_KEYS ? LARGE_PAGE : maxKeys;
     page.getKvsList().forEach(pair -> reader.accept(pair.getKey().toByteArray()));
-    return page.getMore()
-        ? Optional.of(range.after(page.getKvs(page.getKvsCount() - 1).getKey()))
-        : Optional.empty();
+    if (!page.getMore()) {
+      return;
+    }
+    ByteString last = page.getKvs(page.getKvsCount() - 1).getKey();
+    KeySpan rest = part.span().after(last);
+    int shared = part.sharedBytes();
+    if (page.getCount() <= MAX_SPAN_KEYS || last.size() <= shared) {
+      unread.push(new Part(rest, shared));
+      return;
+    }
+    // separates the keys that share one more byte with the last key from those that do not
+    Optional<KeySpan> beyond = rest.beyond(last.substring(0, shared + 1));
+    beyond.ifPresent(span -> unread.push(new Part(span, shared)));
+    unread.push(new Part(beyond.map(rest::before).orElse(rest), shared + 1));
   }
 
   /** Returns the number of revisions read from: one, unless a compaction intervened. */

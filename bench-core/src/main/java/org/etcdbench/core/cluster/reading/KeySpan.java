@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import org.etcdbench.core.internal.RangeEnd;
 
 /**
  * A contiguous range of keys in byte order.
@@ -30,6 +32,19 @@ record KeySpan(ByteString from, ByteString to) {
   /** Returns the part of this range after the key. */
   KeySpan after(ByteString key) {
     return new KeySpan(key.concat(ZERO), to);
+  }
+
+  /** Returns the part of this range above all keys with the prefix; empty if there is none. */
+  Optional<KeySpan> beyond(ByteString prefix) {
+    ByteString border = ByteString.copyFrom(RangeEnd.ofPrefix(prefix.toByteArray()));
+    return !border.equals(ZERO) && (unbounded() || ORDER.compare(border, to) < 0)
+        ? Optional.of(new KeySpan(border, to))
+        : Optional.empty();
+  }
+
+  /** Returns the part of this range before one of its later parts. */
+  KeySpan before(KeySpan later) {
+    return new KeySpan(from, later.from);
   }
 
   private boolean unbounded() {

@@ -93,7 +93,12 @@ public final class MemberData implements AutoCloseable {
    * @return the number of revisions read from: one, unless a compaction intervened
    */
   public int readKeys(Consumer<byte[]> reader) throws ClusterException, InterruptedException {
-    KeyListing listing = new KeyListing(member, time, reader);
+    KeyListing listing =
+        new KeyListing(
+            (span, revision, maxKeys) ->
+                member.ask("read keys", channel -> Ranges.keys(channel, span, revision, maxKeys)),
+            time,
+            reader);
     for (KeySpan span : readable) {
       listing.read(span);
     }
