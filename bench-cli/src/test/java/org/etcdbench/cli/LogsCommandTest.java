@@ -101,7 +101,8 @@ class LogsCommandTest {
   @Test
   void logTextStaysTextInTheTerminalAndThePage() throws IOException {
     Path page = directory.resolve("page.html");
-    String log = file("m1.log", PASTED.replace("replicasets", "<script>a\\u001b[2J\\n<b>"));
+    String markup = "<script>a\\u001b[2J\\n<b>";
+    String log = file("m1.log", PASTED.replace("replicasets", markup).replace("192.0.2.7", markup));
 
     String out =
         CliRun.runBare("logs", log, "--full", "--html", page.toString())

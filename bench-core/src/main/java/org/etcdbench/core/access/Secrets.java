@@ -1,5 +1,8 @@
 package org.etcdbench.core.access;
 
+import static org.etcdbench.core.access.SecretForms.IN_QUERY;
+import static org.etcdbench.core.access.SecretForms.NAME;
+
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Redacts secrets from text that is printed, logged or saved. Users sometimes put a password in a
- * URL or an unknown option, and error messages would echo it. Immutable.
+ * Redacts secrets from all text that is printed, saved or quoted: messages, profiles, imported
+ * files and lines of logs. Immutable.
  */
 public final class Secrets {
   /** The replacement for a redacted secret. */
@@ -19,36 +22,15 @@ public final class Secrets {
   /** Knows no specific secrets, and redacts by pattern only. */
   public static final Secrets UNKNOWN = new Secrets(Set.of());
 
-  /**
-   * Suffixes of names whose values are secret. Excludes etcd's {@code --auth-token} and {@code
-   * --initial-cluster-token}.
-   */
-  private static final String NAME =
-      "(?:password|passwd|passphrase|(?<![a-z])pass|pwd|secret|credentials?"
-          + "|(?<!auth-)(?<!cluster-)token|(?:api|access|secret|private)[-_]?key)";
+  /** {@code --secret NAME} of {@code workers} names a Kubernetes Secret. */
+  private static final Pattern OPTION = Pattern.compile("(?i)(?!--secret$)--?[\\w.-]*?" + NAME);
 
-  private static final String IN_QUERY = "[?&][\\w.-]*(?:key|sig|signature|auth|session|code)=";
+  private static final Pattern FIELD = Pattern.compile("(?i)" + NAME + "$");
 
-  /** Matches {@code http://user:password@host}, with any non-space character in the password. */
-  private static final Pattern USER_OF_URL = Pattern.compile("(?<=://)(?:(?!://)\\S)*@");
+  /** Substrings of the JVM's options that hold or locate a secret. */
+  private static final List<String> IN_JVM_OPTION =
+      List.of("password", "passwd", "passphrase", "pwd", "secret", "token", "key", "credential");
 
-  /** Matches {@code user:password@host} without a scheme, but not an image digest. */
-  private static final Pattern USER_OF_HOST =
-      Pattern.compile("(?<![\\w./@-])[^\\s:/'\"=,@]+:[^\\s/'\"]+@(?!sha\\d+:)");
-
-  private static final Pattern NAMED =
-      Pattern.compile("(?i)(" + NAME + "[ \\t]*=[ \\t]*|" + IN_QUERY + ")[^\\s&]+");
-
-  /** Matches a YAML key that names a secret, but not a file path with the same suffix. */
-  private static final Pattern KEY =
-      Pattern.compile("(?im)((?:^|[\\s{,'\"#])[\\w.-]*?" + NAME + "['\"]?[ \\t]*:[ \\t]+)\\S.*$");
-
-  /** {@code --user name:password}, as etcdctl takes it. */
-  private static final Pattern WITH_USER =
-      Pattern.compile(
-          "(?i)(\\buser(?:name)?(?:[ \\t]*[=:][ \\t]*|[ \\t]+)['\"]?[^\\s:='\",]+:)(?!//)\\S+");
-
-  private static final Pattern OPTION = Pattern.compile("(?i)--?[\\w.-]*?" + NAME);
   private static final Pattern USER_OPTION = Pattern.compile("(?i)-u|--user(?:name)?");
 
   /** Captures the password of a URL, or its user if that is all it has, which may be a token. */
@@ -118,12 +100,32 @@ public final class Secrets {
 
   /** Replaces known secrets, and text that looks like a secret, with {@link #HIDDEN}. */
   public String hidden(String text) {
-    String shown = hiddenIfKnown(text);
-    shown = USER_OF_URL.matcher(shown).replaceAll(HIDDEN + "@");
-    shown = USER_OF_HOST.matcher(shown).replaceAll(HIDDEN + "@");
-    shown = WITH_USER.matcher(shown).replaceAll("$1" + HIDDEN);
-    shown = NAMED.matcher(shown).replaceAll("$1" + HIDDEN);
-    return KEY.matcher(shown).replaceAll("$1" + HIDDEN);
+    return SecretForms.withoutSecrets(hiddenIfKnown(text));
+  }
+
+  /**
+   * Replaces only passwords and the users of URLs. It is for names that tell tests apart, in which
+   * text such as {@code token=a} is a label.
+   */
+  public static String hiddenInLabel(String label) {
+    return SecretForms.withoutLogins(label);
+  }
+
+  /**
+   * Replaces the whole value of a JVM option that mentions a secret, because an agent's options can
+   * embed one in any form. The result is part of the fingerprint of an environment.
+   */
+  public static String hiddenInJvmOption(String option) {
+    String lower = option.toLowerCase(Locale.ROOT);
+    int value = option.indexOf('=');
+    return value >= 0 && IN_JVM_OPTION.stream().anyMatch(lower::contains)
+        ? option.substring(0, value + 1) + HIDDEN
+        : UNKNOWN.hidden(option);
+  }
+
+  /** Whether a field with this name holds a secret. */
+  public static boolean isSecret(String field) {
+    return FIELD.matcher(field).find();
   }
 
   /** Replaces only known secrets with {@link #HIDDEN}. */

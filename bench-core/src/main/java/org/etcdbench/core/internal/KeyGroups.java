@@ -1,8 +1,10 @@
 package org.etcdbench.core.internal;
 
+import static org.etcdbench.core.internal.KeyNames.ALL;
+import static org.etcdbench.core.internal.KeyNames.RUNS;
+
 import com.google.common.base.CharMatcher;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,9 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Groups keys by their first two segments, such as {@code /registry/pods}. Segments that may
- * identify an object are hashed. To bound the number of groups, numerous siblings are merged into
- * one, such as {@code /users/*}. Not thread-safe.
+ * Groups keys by their first two segments, such as {@code /registry/pods}. The segments that {@link
+ * KeyNames} does not show are hashed. To bound the number of groups, numerous siblings are merged
+ * into one, such as {@code /users/*}. Not thread-safe.
  *
  * @param <T> the statistics of a group
  */
@@ -30,12 +32,6 @@ public final class KeyGroups<T> {
 
   /** Kubernetes has up to a few hundred kinds. More names suggest data such as customer IDs. */
   private static final int MAX_KINDS = 300;
-
-  private static final int SALT_BYTES = 16;
-  private static final String ALL = "*";
-
-  /** The prefix of etcd-bench's own keys, followed by the run name and the key set name. */
-  private static final String RUNS = "/etcd-bench/";
 
   /** The path under which the keys of all etcd-bench runs are grouped. */
   public static final String BENCH_PATH = RUNS + ALL + "/";
@@ -61,9 +57,6 @@ public final class KeyGroups<T> {
   private final Map<String, Set<String>> objects = new HashMap<>();
   private final Map<String, Set<String>> kinds = new HashMap<>();
 
-  /** Never stored, so that a name cannot be confirmed by hashing a guess. */
-  private final byte[] salt = new byte[SALT_BYTES];
-
   /**
    * Creates an empty set of groups.
    *
@@ -75,7 +68,6 @@ public final class KeyGroups<T> {
     this.create = create;
     this.merge = merge;
     this.splitApiGroups = splitApiGroups;
-    new SecureRandom().nextBytes(salt);
   }
 
   /** All groups, in the order of their paths. */
@@ -114,9 +106,9 @@ public final class KeyGroups<T> {
     String text = new String(key, StandardCharsets.UTF_8);
     String path = path(text);
     if (path.endsWith(ALL)) {
-      return path.substring(0, path.length() - 1) + KeyLevel.hidden(text, salt);
+      return path.substring(0, path.length() - 1) + KeyNames.hash(text);
     }
-    return slashesIn(path) == slashesIn(text) ? path : path + "/" + KeyLevel.hidden(text, salt);
+    return slashesIn(path) == slashesIn(text) ? path : path + "/" + KeyNames.hash(text);
   }
 
   /** A group's path with its hashes replaced by the segments of one of its keys. */
@@ -156,14 +148,14 @@ public final class KeyGroups<T> {
   private String child(String parent, String key, int from) {
     int end = key.indexOf('/', from);
     String name = key.substring(from, end < 0 ? key.length() : end);
-    boolean kind = end >= 0 && KeyLevel.isKind(name);
+    boolean kind = end >= 0 && KeyNames.isKind(parent, name);
     int limit = kind ? MAX_KINDS : MAX_OBJECTS;
     Set<String> siblings =
         (kind ? kinds : objects).computeIfAbsent(parent, path -> new HashSet<>());
     if (siblings.size() > limit) {
       return parent + ALL;
     }
-    String path = parent + (kind ? name : KeyLevel.hidden(name, salt));
+    String path = parent + (KeyNames.isPublic(parent, name, end < 0) ? name : KeyNames.hash(name));
     if (siblings.add(path) && siblings.size() > limit) {
       merge(siblings, byPath.computeIfAbsent(parent + ALL, create));
       return parent + ALL;

@@ -6,6 +6,7 @@ import static org.etcdbench.core.internal.Units.NS_PER_S;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.etcdbench.core.internal.QuotedKeys;
 import org.etcdbench.core.internal.Units;
 import org.jspecify.annotations.Nullable;
 
@@ -101,7 +102,7 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
    *
    * @param text the log message
    * @param expectedNs etcd's warning threshold
-   * @param request the request, abbreviated
+   * @param request the request, abbreviated, and without the private parts of its keys
    * @param responseCount number of keys in the response
    */
   public record Sample(
@@ -132,7 +133,8 @@ public record LogEvents(Kind kind, long count, List<Sample> samples) {
         }
       }
       if (request != null && !request.isEmpty()) {
-        words.append(": ").append(request);
+        // stored results may have whole keys
+        words.append(": ").append(QuotedKeys.hidden(request));
       }
       if (responseCount != null && responseCount > 0 && responseBytes != null) {
         words.append(": ").append(responseCount).append(responseCount == 1 ? " key, " : " keys, ");

@@ -258,14 +258,14 @@ class CaptureIT {
     try (LocalClusters clusters = clusters();
         Cluster cluster = clusters.open(1, "learner");
         RawEtcd raw = new RawEtcd(cluster.endpoints().get(0))) {
-      raw.put("/a/b/c", "1");
+      raw.put("/registry/pods/c", "1");
       try (LearnerProcess learner =
           LearnerProcess.join(EtcdForTests.any(), workRoot, cluster.endpoints().get(0))) {
         CapturedActivity activity =
             capture(List.of(learner.endpoint()), Access.OPEN, what -> {})
                 .observe(settings(Duration.ofSeconds(1), 1 << 20), (elapsed, bytes) -> {});
 
-        assertThat(set(activity, "/a/b").keys()).isEqualTo(1);
+        assertThat(set(activity, "/registry/pods").keys()).isEqualTo(1);
         assertThat(activity.writes()).isEmpty();
         assertThat(activity.remarks().toString())
             .contains("Cannot watch writes: ", "not supported for learner");

@@ -36,7 +36,7 @@ class KeySetsTest {
     "/registry/apiextensions.k8s.io/customresourcedefinitions/x, /registry/apiextensions.k8s.io",
     "/registry/v1beta1/x, /registry/v1beta1",
     "registry/pods/x, registry/pods",
-    "/calico/resources/v3/x, /calico/resources"
+    "/registry/k3s.cattle.io/addons/x, /registry/k3s.cattle.io"
   })
   void namesKeysByTheirFirstTwoLevels(String key, String path) {
     assertThat(path(key)).isEqualTo(path);
@@ -46,6 +46,8 @@ class KeySetsTest {
   @ValueSource(
       strings = {
         "/users/SECRET",
+        "/users/SECRET/profile",
+        "/customers/SECRET.smith/orders",
         "/users/SECRET42/profile",
         "/users/SECRET@example.org/profile",
         "/users/12345678-SECRET/profile",
@@ -61,9 +63,6 @@ class KeySetsTest {
     KeyGroups<KeySet> oneCapture = KeySet.groups();
     byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
     assertThat(oneCapture.of(bytes)).isSameAs(oneCapture.of(bytes));
-    assertThat(Stream.generate(() -> KeySet.groups().of(bytes).path()).limit(3).distinct())
-        .as("each capture has its own salt")
-        .hasSizeGreaterThan(1);
     assertThat(
             Stream.of("SECRET", "SACRED", "SORTED")
                 .map(name -> path(key.replace("SECRET", name)))
@@ -99,11 +98,11 @@ class KeySetsTest {
     byte[] kind = bytes("/users/admins/u1");
     sets.of(kind).addKey(kind);
 
-    assertThat(paths()).isEqualTo("/users/* /users/admins");
-    assertThat(sets.all().get(0).keys()).isEqualTo(1000);
-    assertThat(sets.all().get(0).updated()).isEqualTo(1000);
-    assertThat(sets.all().get(0).writtenBytes()).isEqualTo(10_000);
-    assertThat(sets.all().get(0).sample()).hasSize(KeySample.SIZE);
+    assertThat(paths()).matches("/users/#\\w{6} /users/\\*");
+    assertThat(sets.all().get(1).keys()).isEqualTo(1000);
+    assertThat(sets.all().get(1).updated()).isEqualTo(1000);
+    assertThat(sets.all().get(1).writtenBytes()).isEqualTo(10_000);
+    assertThat(sets.all().get(1).sample()).hasSize(KeySample.SIZE);
   }
 
   @Test

@@ -30,7 +30,9 @@ import org.etcdbench.report.text.JsonText;
 public final class LogJson {
   private LogJson() {}
 
-  public static void write(LogAnalysis logs, Appendable out) throws IOException {
+  /** Writes the analysis without the parts of keys that can name a person. */
+  public static void write(LogAnalysis analysis, Appendable out) throws IOException {
+    LogAnalysis logs = analysis.withHiddenKeys();
     LogAnswer answer = LogAnswer.of(logs);
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     root.put("headline", answer.headline());

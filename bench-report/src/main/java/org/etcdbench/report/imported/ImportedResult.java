@@ -3,7 +3,6 @@ package org.etcdbench.report.imported;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
@@ -11,14 +10,10 @@ import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.ImportedRow;
 import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.store.ImportedSecrets;
 
 /** Builds a result from imported files. */
 public final class ImportedResult {
-  /** Matches passwords in the command lines of benchmark and etcdctl. */
-  private static final Pattern PASSWORD =
-      Pattern.compile(
-          "(--user[= ]\\s?[^\\s:]{1,200}:|--password[= ]\\s?)(?:\"[^\"\\n]*\"|'[^'\\n]*'|\\S+)");
-
   private ImportedResult() {}
 
   /**
@@ -31,7 +26,7 @@ public final class ImportedResult {
   }
 
   /**
-   * Combines the rows of all files, in order.
+   * Combines the rows of all files, in order, and redacts secrets.
    *
    * @param at the import time, since the measurement time is unknown
    * @param toolVersion the version of etcd-bench
@@ -47,27 +42,29 @@ public final class ImportedResult {
       List<String> settings,
       GivenKeys given) {
     List<ScenarioResult> rows = files.stream().flatMap(file -> file.rows().stream()).toList();
-    return new BenchResult(
-        BenchResult.SCHEMA_VERSION,
-        id,
-        BenchResult.Status.COMPLETE,
-        at,
-        at,
-        new ProfileSource(
-            joined(files.stream().map(ImportedFile::name)),
-            PASSWORD.matcher(text(files)).replaceAll("$1***"),
-            settings,
+    BenchResult result =
+        new BenchResult(
+            BenchResult.SCHEMA_VERSION,
+            id,
+            BenchResult.Status.COMPLETE,
+            at,
+            at,
+            new ProfileSource(
+                joined(files.stream().map(ImportedFile::name)),
+                text(files),
+                settings,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null),
+            environment(toolVersion, files, rows, given),
+            rows,
             null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null),
-        environment(toolVersion, files, rows, given),
-        rows,
-        null,
-        null);
+            null);
+    return ImportedSecrets.hiddenIn(result);
   }
 
   /** Counts the valid rows that have measurements. */

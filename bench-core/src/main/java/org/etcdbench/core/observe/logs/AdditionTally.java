@@ -156,9 +156,7 @@ final class AdditionTally {
   private static LogFault ofMember(List<Unstarted> lines) {
     Unstarted worst = lines.get(0);
     String place =
-        worst.url().isEmpty()
-            ? ""
-            : " at " + LogQuotes.printable(LogQuotes.withoutSecrets(worst.url()));
+        worst.url().isEmpty() ? "" : " at " + LogQuotes.printable(LogQuotes.shareable(worst.url()));
     return new LogFault(
         Fault.MEMBERSHIP.code(),
         worst.kind().title() + " (" + worst.id() + place + ")",

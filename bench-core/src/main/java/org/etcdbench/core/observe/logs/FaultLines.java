@@ -53,7 +53,7 @@ final class FaultLines {
   /** The error of an entry, with its message unless that only wraps the error. */
   static String cause(LogEntry entry) {
     boolean wrapped = !entry.error().isEmpty() && LogMessage.WRAPS_ERROR.begins(entry.message());
-    return wrapped ? LogQuotes.withoutSecrets(entry.error()) : LogTexts.withError(entry);
+    return wrapped ? LogQuotes.shareable(entry.error()) : LogTexts.withError(entry);
   }
 
   /** Messages that have the phrase of a fault without reporting one. */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.LogEvents.Kind;
 import org.etcdbench.core.result.LogEvents.Sample;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +103,8 @@ record LogLine(Kind kind, Sample sample, @Nullable String to) {
     }
     String method = entry.text("response type");
     String kind = entry.text("prefix") + method.substring(method.lastIndexOf('/') + 1);
-    String text = (kind.strip() + " " + HEADER.matcher(request).replaceFirst("").strip()).strip();
+    String shown = LogQuotes.shareable(HEADER.matcher(request).replaceFirst("").strip());
+    String text = (kind.strip() + " " + shown).strip();
     return text.length() <= MAX_REQUEST_CHARS ? text : text.substring(0, MAX_REQUEST_CHARS) + "…";
   }
 }

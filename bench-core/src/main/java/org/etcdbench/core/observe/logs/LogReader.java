@@ -171,7 +171,7 @@ final class LogReader {
   String withoutEtcd() {
     if (!clientError.isEmpty()) {
       return "is the log of an etcd client, whose first error is '"
-          + LogQuotes.printable(LogQuotes.withoutSecrets(clientError))
+          + LogQuotes.printable(LogQuotes.shareable(clientError))
           + "'"
           + Fault.reportedBy(clientError).map(fault -> " (" + fault.title() + ")").orElse("")
           + "; pass the logs of the members";

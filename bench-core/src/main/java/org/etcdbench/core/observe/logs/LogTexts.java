@@ -1,10 +1,11 @@
 package org.etcdbench.core.observe.logs;
 
 import com.google.common.base.Ascii;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.internal.KeyNames;
 import org.etcdbench.core.observe.logs.internal.LogQuotes;
 import org.etcdbench.core.result.log.LoggedRequest;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,7 @@ final class LogTexts {
   /** A long field, such as a request, must not displace the IDs and figures after it. */
   private static final int MAX_FIELD_CHARS = 80;
 
-  /** The roots of Kubernetes and OpenShift. */
-  private static final List<String> KUBERNETES =
-      List.of("/registry/", "/kubernetes.io/", "/openshift.io/");
+  private static final Pattern KUBERNETES = Pattern.compile("/" + KeyNames.KUBERNETES_ROOT + "/");
 
   private static final Pattern NUMBER = Pattern.compile("\\b[0-9a-f]{12,16}\\b|\\d[\\d.]*");
 
@@ -31,16 +30,16 @@ final class LogTexts {
           "stacktrace",
           "round-tripper-name",
           "package",
-          "panic",
-          "discovery-token",
-          "password",
-          "token");
+          "panic");
+
+  /** The fields that hold one key, or the name of one of etcd's users. */
+  private static final Set<String> NAMING = Set.of("key", "range-end", "user", "user-name");
 
   private LogTexts() {}
 
   static String withError(LogEntry entry) {
     String error = entry.error();
-    return LogQuotes.withoutSecrets(entry.message() + (error.isEmpty() ? "" : ": " + error));
+    return LogQuotes.shareable(entry.message() + (error.isEmpty() ? "" : ": " + error));
   }
 
   /** The message of an entry with its error and its other fields. */
@@ -49,12 +48,12 @@ final class LogTexts {
     new TreeMap<>(entry.fields())
         .forEach(
             (name, value) -> {
-              if (!NOT_QUOTED.contains(name) && !value.isEmpty()) {
+              if (!NOT_QUOTED.contains(name) && !value.isEmpty() && !Secrets.isSecret(name)) {
+                String field =
+                    LogQuotes.shareable(
+                        name + "=" + (NAMING.contains(name) ? KeyNames.shortened(value) : value));
                 text.append(' ')
-                    .append(name)
-                    .append('=')
-                    .append(
-                        Ascii.truncate(LogQuotes.withoutSecrets(value), MAX_FIELD_CHARS, "..."));
+                    .append(Ascii.truncate(field, name.length() + 1 + MAX_FIELD_CHARS, "..."));
               }
             });
     return text.toString();
@@ -76,7 +75,7 @@ final class LogTexts {
       return withoutDirectory(request);
     }
     int second = key.indexOf('/', first + 1);
-    if (!KUBERNETES.contains(key.substring(0, first + 1))) {
+    if (!KUBERNETES.matcher(key).lookingAt()) {
       return key.substring(0, (second < 0 ? first : second) + 1);
     }
     if (second < 0) {

@@ -81,7 +81,10 @@ final class OpenRequest {
       keysInRange = returnedKeys;
     }
     responseBytes = responseBytes == null ? LogLine.responseBytes(entry) : responseBytes;
-    error = entry.text("error").isEmpty() ? null : LogQuotes.printable(entry.text("error"));
+    error =
+        entry.text("error").isEmpty()
+            ? null
+            : LogQuotes.printable(LogQuotes.shareable(entry.text("error")));
   }
 
   /** Merges the "request stats" line, whose duration includes the wait for consensus. */

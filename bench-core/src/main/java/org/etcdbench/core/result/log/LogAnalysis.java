@@ -123,6 +123,22 @@ public record LogAnalysis(
     }
   }
 
+  /** The analysis for a file, with hashes for the parts of prefixes that can name a person. */
+  public LogAnalysis withHiddenKeys() {
+    return new LogAnalysis(
+        sources,
+        members,
+        leaderChanges,
+        lostLeaders,
+        causes,
+        requests.withHiddenKeys(),
+        timeline,
+        otherWarnings,
+        assumedUtc,
+        faults,
+        notChecked);
+  }
+
   /** The other warnings, without those that healthy members log too. */
   public List<Warning> unusualWarnings() {
     return otherWarnings.stream().filter(one -> !one.routine()).toList();

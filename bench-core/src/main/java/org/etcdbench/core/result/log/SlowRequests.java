@@ -2,6 +2,7 @@ package org.etcdbench.core.result.log;
 
 import java.util.List;
 import java.util.Map;
+import org.etcdbench.core.internal.KeyNames;
 
 /**
  * All slow requests of the logs.
@@ -22,6 +23,43 @@ public record SlowRequests(
     prefixes = List.copyOf(prefixes);
     clients = List.copyOf(clients);
     worst = List.copyOf(worst);
+  }
+
+  /** These requests with hashes for the parts of their keys that can name a person. */
+  SlowRequests withHiddenKeys() {
+    return new SlowRequests(
+        byCost,
+        prefixes.stream().map(SlowRequests::hidden).toList(),
+        clients,
+        worst.stream().map(SlowRequests::hidden).toList());
+  }
+
+  private static RequestGroup hidden(RequestGroup group) {
+    return new RequestGroup(
+        hidden(group.name()), group.requests(), group.expensive(), group.time(), group.bytes());
+  }
+
+  private static SlowRequest hidden(SlowRequest slow) {
+    LoggedRequest request = slow.request();
+    String key =
+        request.type() == LoggedRequest.Type.OTHER ? request.key() : KeyNames.hashed(request.key());
+    return new SlowRequest(
+        slow.member(),
+        new LoggedRequest(
+            request.type(), key, request.paged(), request.writes(), request.valueBytes()),
+        hidden(slow.prefix()),
+        slow.cost(),
+        slow.at(),
+        slow.took(),
+        slow.keys(),
+        slow.bytes(),
+        slow.client(),
+        slow.error());
+  }
+
+  /** A group such as {@code (lease grant)} is no key, because a key's prefix cannot end so. */
+  private static String hidden(String prefix) {
+    return prefix.startsWith("(") && prefix.endsWith(")") ? prefix : KeyNames.hashed(prefix);
   }
 
   public long count() {

@@ -118,7 +118,7 @@ public final class ResultStore implements Closeable {
    * @throws ResultFormatException if there is no result, or none that this version can read
    */
   public static BenchResult load(Path path) throws IOException {
-    return RunJson.read(runJson(path));
+    return ImportedSecrets.hiddenIn(RunJson.read(runJson(path)));
   }
 
   /**

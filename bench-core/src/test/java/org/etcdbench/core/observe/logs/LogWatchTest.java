@@ -77,7 +77,7 @@ class LogWatchTest {
             + "\"}\n");
 
     assertThat(watch.read().get(0).events().get(0).longest().request())
-        .isEqualTo("put:<key:\"a\" >");
+        .isEqualTo("put:<key:\"*\" >");
   }
 
   @ParameterizedTest
@@ -106,7 +106,7 @@ class LogWatchTest {
 
     assertThat(slow.samples())
         .extracting(LogEvents.Sample::request)
-        .containsExactly("Range key:\"/big/\" range_end:\"/big0\"", "Range key:\"x\"");
+        .containsExactly("Range key:\"/big/\" range_end:\"/big0\"", "Range key:\"*\"");
     LogEvents.Sample large = slow.samples().get(0);
     assertThat(large.at()).isEqualTo(Instant.parse("2026-11-24T20:05:32.517724Z"));
     assertThat(large.tookNs()).isEqualTo(312_050_640);
@@ -119,7 +119,7 @@ class LogWatchTest {
   void leavesOutTheNumbersOfRequests(String version) throws IOException {
     assertThat(events(read(version), Kind.SLOW_APPLY).samples())
         .extracting(LogEvents.Sample::request)
-        .contains("put:<key:\"foo\" value_size:3 >")
+        .contains("put:<key:\"*\" value_size:3 >")
         .anyMatch(request -> String.valueOf(request).startsWith("txn:<compare:<result:GREATER"));
   }
 

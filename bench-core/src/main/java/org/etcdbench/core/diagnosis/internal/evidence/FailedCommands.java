@@ -199,7 +199,7 @@ final class FailedCommands {
         standing.computeIfAbsent(key, first -> new CommandFailure(file, failed, key.destination()));
     failure.add(
         LogQuotes.excerpt(
-            LogQuotes.withoutSecrets(
+            LogQuotes.shareable(
                 FailureLines.error(line) + connection.map(one -> ": " + one.reason()).orElse(""))));
     all.add(failure);
     if (key.logOf() != null && unattributed.size() < MAX_UNATTRIBUTED) {

@@ -1,20 +1,12 @@
 package org.etcdbench.core.observe.logs.internal;
 
-import java.util.regex.Pattern;
+import org.etcdbench.core.access.Secrets;
+import org.etcdbench.core.internal.QuotedKeys;
 
 /** Makes text from a log or a transcript safe to show. */
 public final class LogQuotes {
   public static final int MAX_CHARS = 200;
   private static final int MAX_EXCERPT_CHARS = 400;
-
-  /**
-   * etcd logs rejected tokens, and the values of unknown variables such as ETCD_ROOT_PASSWORD.
-   * Other programs log their options, and URLs with a password.
-   */
-  private static final Pattern SECRET =
-      Pattern.compile(
-          "(invalid (?:auth|jwt) token: |\\bETCD_\\w{1,100}=|(?i:token|password|secret(?:[-_]?key)?)=)(?:\"[^\"]*+\"|\\S+)"
-              + "|(://[^\\s/:@]{0,100}:)[^\\s/]{1,200}(?=@)");
 
   private LogQuotes() {}
 
@@ -43,10 +35,8 @@ public final class LogQuotes {
     return printable(text, MAX_EXCERPT_CHARS) + (text.length() > MAX_EXCERPT_CHARS ? "..." : "");
   }
 
-  /** Replaces tokens and passwords with an ellipsis. */
-  public static String withoutSecrets(String text) {
-    return text.contains("token: ") || text.contains("=") || text.contains("@")
-        ? SECRET.matcher(text).replaceAll("$1$2...")
-        : text;
+  /** Hides secrets, and the parts of keys that can name a person. Call it before any cut. */
+  public static String shareable(String text) {
+    return QuotedKeys.hidden(Secrets.UNKNOWN.hidden(text));
   }
 }

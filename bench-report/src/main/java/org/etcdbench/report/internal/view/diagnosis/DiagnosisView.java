@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ import org.etcdbench.report.internal.doc.Tone;
 import org.etcdbench.report.internal.view.logs.LogView;
 import org.etcdbench.report.summary.LogAnswer;
 import org.etcdbench.report.summary.internal.logs.LogProblems;
+import org.jspecify.annotations.Nullable;
 
 /** One ranked answer from all evidence, with what was checked and what is missing. */
 public final class DiagnosisView {
@@ -42,15 +44,22 @@ public final class DiagnosisView {
   private static final Pattern DEEP_PATH = Pattern.compile("^(/?[^/]+)/[^/]+/.+/([^/]+/[^/]+)$");
 
   private final ClusterDiagnosis diagnosis;
+  private final @Nullable LogAnalysis logs;
   private final List<Problem> problems;
 
+  /** Creates a view that hides the parts of keys that can name a person. */
   public DiagnosisView(ClusterDiagnosis diagnosis) {
+    this(diagnosis, LogAnalysis::withHiddenKeys);
+  }
+
+  private DiagnosisView(ClusterDiagnosis diagnosis, UnaryOperator<LogAnalysis> shown) {
     this.diagnosis = diagnosis;
+    this.logs = Optional.ofNullable(diagnosis.logs()).map(shown).orElse(null);
     this.problems = Ranking.of(logs().map(LogProblems::of).orElse(List.of()), diagnosis);
   }
 
   private Optional<LogAnalysis> logs() {
-    return Optional.ofNullable(diagnosis.logs());
+    return Optional.ofNullable(logs);
   }
 
   /** The problems, most serious first. */
@@ -117,14 +126,14 @@ public final class DiagnosisView {
     return LogView.otherWarnings(diagnosis.warnings(), unexplained().isPresent());
   }
 
-  /** The document for a file, in which the names of a snapshot's keys are hidden. */
+  /** The document for a file, in which the names of keys are hidden. */
   public Document document() {
     return document(Snapshot.Name::hidden);
   }
 
   /** The document for a terminal, whose user needs the names to act on them. */
   public Document withKeyNames() {
-    return document(Snapshot.Name::full);
+    return new DiagnosisView(diagnosis, UnaryOperator.identity()).document(Snapshot.Name::full);
   }
 
   private Document document(Function<Snapshot.Name, String> names) {

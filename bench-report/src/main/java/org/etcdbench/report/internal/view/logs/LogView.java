@@ -37,6 +37,7 @@ public final class LogView {
     this.problems = LogProblems.of(logs);
   }
 
+  /** The document for a terminal, whose user needs the prefixes to act on them. */
   public static Document of(LogAnalysis logs) {
     LogView view = new LogView(logs);
     Block full = new Block.Graphic(view::firstScreen, view.diagnosis(false));
@@ -44,9 +45,9 @@ public final class LogView {
         .plus(() -> view.sections(view.problems));
   }
 
-  /** The document with the title of its HTML page. */
+  /** The document for an HTML page, without the parts of keys that can name a person. */
   public static Document page(LogAnalysis logs) {
-    return of(logs).titled("etcd log analysis");
+    return of(logs.withHiddenKeys()).titled("etcd log analysis");
   }
 
   /** Whether the headline names the first problem. */
