@@ -107,6 +107,15 @@ class SharedFilesTest {
   }
 
   @Test
+  void labelsThatDifferOnlyInAPasswordStayDistinct() throws IOException {
+    Path result = imported("variant,operation,qps\nuser=a:hunter2,put,1\nuser=a:hunter3,put,2\n");
+
+    assertThat(ResultStore.load(result).scenarios())
+        .extracting(row -> row.scenario().variant())
+        .containsExactly("user=a:***", "user=a:*** (2)");
+  }
+
+  @Test
   void labelsThatOnlyResembleSecretsStillIdentifyTheirTests() throws IOException {
     Path result = imported("variant,operation,qps\ntoken=a,put,100\ntoken=b,put,200\n");
 

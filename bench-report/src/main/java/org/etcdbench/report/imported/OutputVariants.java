@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.internal.Units;
 
 /** Distinguishes outputs that have equal keys, by the settings or titles in which they differ. */
@@ -53,8 +52,7 @@ final class OutputVariants {
       Function<RowDraft, String> text,
       String noun) {
     List<List<RowDraft>> groups = List.copyOf(groups(rows, property));
-    List<String> texts =
-        groups.stream().map(group -> Secrets.hiddenInLabel(text.apply(group.get(0)))).toList();
+    List<String> texts = groups.stream().map(group -> text.apply(group.get(0))).toList();
     boolean usable =
         texts.stream().distinct().count() == texts.size()
             && texts.stream().allMatch(one -> one.length() <= MAX_CHARS);

@@ -5,6 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.result.BenchResult;
@@ -14,6 +18,11 @@ import org.etcdbench.core.result.BenchResult;
  * redacted when they are read, because they may hold secrets.
  */
 public final class ImportedSecrets {
+  /** The redacted form of each variant. */
+  private final Map<String, String> variants = new HashMap<>();
+
+  private final Multiset<String> redactedVariants = HashMultiset.create();
+
   private ImportedSecrets() {}
 
   /** Returns the result without secrets. A result that was measured is returned as it is. */
@@ -23,7 +32,7 @@ public final class ImportedSecrets {
     }
     try {
       JsonNode tree = RunJson.MAPPER.valueToTree(result);
-      return RunJson.MAPPER.treeToValue(hidden("", tree), BenchResult.class);
+      return RunJson.MAPPER.treeToValue(new ImportedSecrets().hidden("", tree), BenchResult.class);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot redact result " + result.id(), e);
     }
@@ -35,7 +44,7 @@ public final class ImportedSecrets {
         .anyMatch(text -> Secrets.UNKNOWN.hidden(text).contains(Secrets.HIDDEN));
   }
 
-  private static JsonNode hidden(String field, JsonNode node) {
+  private JsonNode hidden(String field, JsonNode node) {
     if (node instanceof ObjectNode object) {
       object.properties().forEach(one -> one.setValue(hidden(one.getKey(), one.getValue())));
     } else if (node instanceof ArrayNode array) {
@@ -44,10 +53,18 @@ public final class ImportedSecrets {
       }
     } else if (node.isTextual()) {
       String text = node.textValue();
-      // a variant is part of its test's ID
       return TextNode.valueOf(
-          field.equals("variant") ? Secrets.hiddenInLabel(text) : Secrets.UNKNOWN.hidden(text));
+          field.equals("variant")
+              ? variants.computeIfAbsent(text, this::distinct)
+              : Secrets.UNKNOWN.hidden(text));
     }
     return node;
+  }
+
+  /** A variant is part of its test's ID, so those that differ only in a password are numbered. */
+  private String distinct(String variant) {
+    String shown = Secrets.hiddenInLabel(variant);
+    int earlier = redactedVariants.add(shown, 1);
+    return earlier == 0 ? shown : shown + " (" + (earlier + 1) + ")";
   }
 }
