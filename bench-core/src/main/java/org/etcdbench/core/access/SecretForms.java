@@ -1,7 +1,9 @@
 package org.etcdbench.core.access;
 
+import com.google.common.base.CharMatcher;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,9 +25,21 @@ final class SecretForms {
           + "|(?<!auth-|etcd_auth_|cluster[-_])token"
           + "|(?:api|access|secret|private|certificate)[-_]?key)";
 
-  /** A text in lower case that has none of these has no {@link #NAME}. */
-  private static final List<String> IN_NAME =
-      List.of("pass", "pwd", "secret", "credential", "token", "key");
+  /** Each {@link #NAME} ends with one of these. */
+  private static final List<String> ENDINGS =
+      List.of(
+          "password",
+          "passwd",
+          "passphrase",
+          "pass",
+          "pwd",
+          "secret",
+          "credential",
+          "credentials",
+          "token",
+          "key");
+
+  private static final CharMatcher NOT_BLANK = CharMatcher.noneOf(" \t");
 
   static final String IN_QUERY = "[?&][\\w.-]{0,60}(?:key|sig|signature|auth|session|code)=";
 
@@ -57,7 +71,7 @@ final class SecretForms {
   private static final String OPTION = "(?<![\\w-])(?!--no-|--secret\\s)--?(?=[a-z])[\\w.-]{0,60}?";
 
   private static final String BEFORE_USER =
-      "(?:(?<![a-z])user(?:name)?[\"']?(?:[ \\t]*+[=:][ \\t]*+|"
+      "(?=[u-])(?:(?<![a-z])user(?:name)?[\"']?(?:[ \\t]*+[=:][ \\t]*+|"
           + GAP
           + "(?:add )?)|(?<!\\S)-u[ \\t]++)";
 
@@ -67,69 +81,92 @@ final class SecretForms {
   /**
    * A pattern whose match is replaced, apart from its first group.
    *
-   * @param signs spare most texts the pattern, which matches only if they have one in lower case
+   * @param possible tests the text in lower case, to spare most lines of a log the slow pattern
    */
-  private record Form(List<String> signs, Pattern pattern) {
-    Form(List<String> signs, String before, String secret) {
-      this(signs, Pattern.compile("(?im)(" + before + ")" + secret));
+  private record Form(Predicate<String> possible, Pattern pattern) {
+    Form(Predicate<String> possible, String before, String secret) {
+      this(possible, Pattern.compile("(?im)(" + before + ")" + secret));
     }
   }
+
+  private static final Predicate<String> HAS_USER = has("user", "-u").and(has(":"));
+
+  private static final Predicate<String> HAS_OPTION =
+      has(ENDINGS.toArray(String[]::new)).and(Pattern.compile("(?<![\\w-])--?[a-z]").asPredicate());
 
   /** The forms that can only be a login. */
   private static final List<Form> LOGINS =
       List.of(
           // the password of a URL may have any character, and a user without one may be a token
-          new Form(List.of("@"), "://", "(?:(?!://)[^\\s\"]){0,2000}(?=@)"),
+          new Form(has("@"), "://", "(?:(?!://)[^\\s\"]){0,2000}(?=@)"),
           // without a scheme; neither a time before a prompt, nor an image digest
           new Form(
-              List.of("@"),
+              has("@"),
               "(?<![\\w./@-])",
               "(?![\\[(]?\\d++:)[^\\s:/'\"=,@]{1,100}+:[^\\s/'\"]{1,200}(?=@(?!sha\\d++:))"),
-          new Form(List.of("user", "-u"), BEFORE_USER + "\"" + USER, "[^\"\\n]++"),
-          new Form(List.of("user", "-u"), BEFORE_USER + "'" + USER, "[^'\\n]++"),
-          new Form(List.of("user", "-u"), BEFORE_USER + USER, VALUE),
-          new Form(List.of("pass"), "[?&][\\w.-]{0,60}" + PASSWORD + "=", "[^\\s&\"']++"),
-          new Form(List.of("pass"), assigned(PASSWORD), NOT_HARMLESS + unlessInQuery(VALUE)),
-          new Form(List.of("pass"), OPTION + PASSWORD + GAP, NOT_PROSE + VALUE));
+          new Form(HAS_USER, BEFORE_USER + "\"" + USER, "[^\"\\n]++"),
+          new Form(HAS_USER, BEFORE_USER + "'" + USER, "[^'\\n]++"),
+          new Form(HAS_USER, BEFORE_USER + USER, VALUE),
+          new Form(hasNameBefore("="), "[?&][\\w.-]{0,60}" + PASSWORD + "=", "[^\\s&\"']++"),
+          new Form(hasNameBefore("="), assigned(PASSWORD), NOT_HARMLESS + unlessInQuery(VALUE)),
+          new Form(has("pass").and(HAS_OPTION), OPTION + PASSWORD + GAP, NOT_PROSE + VALUE));
 
   private static final List<Form> OTHERS =
       List.of(
-          new Form(List.of("?", "&"), IN_QUERY + "|[?&][\\w.-]{0,60}" + NAME + "=", "[^\\s&\"']++"),
-          new Form(IN_NAME, assigned(NAME), NOT_HARMLESS + unlessInQuery(VALUE)),
-          new Form(IN_NAME, OPTION + NAME + GAP, NOT_PROSE + NOT_HARMLESS + VALUE),
+          new Form(has("?", "&"), IN_QUERY + "|[?&][\\w.-]{0,60}" + NAME + "=", "[^\\s&\"']++"),
+          new Form(hasNameBefore("="), assigned(NAME), NOT_HARMLESS + unlessInQuery(VALUE)),
+          new Form(HAS_OPTION, OPTION + NAME + GAP, NOT_PROSE + NOT_HARMLESS + VALUE),
           // JSON, and the text format of protobuf
-          new Form(IN_NAME, NAME + "(?:\\\\?[\"']: ?|:)(?=\\\\?[\"'])", QUOTED),
+          new Form(hasNameBefore(":\"'\\"), NAME + "(?:\\\\?[\"']: ?|:)(?=\\\\?[\"'])", QUOTED),
           // a key of YAML, but not the verdict of etcdctl check perf
           new Form(
-              IN_NAME,
+              hasNameBefore(":\"'"),
               "(?:^[ \\t#-]*+|[{,] ?|: |['\"])(?!(?-i:PASS|Pass):)[\\w.-]{0,60}?"
                   + NAME
                   + "['\"]?[ \\t]*+:[ \\t]++",
               NOT_HARMLESS + "(?!\\*\\*\\*)\\S.*+"),
           // in a sentence, the name is more often followed by the reason for an error
           new Form(
-              IN_NAME,
+              hasNameBefore(":\"'"),
               "(?:(?<!or |/)"
                   + PASSWORD
                   + "|invalid (?:auth|jwt) token|"
                   + NAME
                   + "(?=: [\\w.=+-]{16})): ",
               VALUE),
-          new Form(
-              List.of("authorization"), "authorization[\"']?[:=] ?[\"']?(?:bearer|basic) ", VALUE),
+          new Form(has("authorization"), "authorization[\"']?[:=] ?[\"']?(?:bearer|basic) ", VALUE),
           // etcd logs the values of variables that it does not know, and so cannot judge
-          new Form(List.of("etcd_"), "environment[- ]variable[ =]ETCD_\\w{1,100}+=", VALUE),
+          new Form(has("etcd_"), "environment[- ]variable[ =]ETCD_\\w{1,100}+=", VALUE),
           // a JSON Web Token, and a token of k3s
-          new Form(List.of("eyj"), "(?<![\\w-])", "(?-i:eyJ)[\\w-]{8,}+\\.[\\w-]{8,}+\\.[\\w-]*+"),
-          new Form(List.of("k10"), "\\b", "K10[0-9a-f]{64}::" + VALUE),
+          new Form(has("eyj"), "(?<![\\w-])", "(?-i:eyJ)[\\w-]{8,}+\\.[\\w-]{8,}+\\.[\\w-]*+"),
+          new Form(has("k10"), "\\b", "K10[0-9a-f]{64}::" + VALUE),
           new Form(
-              List.of("private key-----"),
+              has("private key-----"),
               "-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----\\s*+",
               "(?:[\\s\\\\]*+[a-z0-9+/=]++)++"));
 
   private static final List<Form> ALL = Stream.concat(LOGINS.stream(), OTHERS.stream()).toList();
 
   private SecretForms() {}
+
+  private static Predicate<String> has(String... signs) {
+    return text -> Stream.of(signs).anyMatch(text::contains);
+  }
+
+  /** Whether the next character after a name, apart from spaces, is one of these. */
+  private static Predicate<String> hasNameBefore(String marks) {
+    return text -> ENDINGS.stream().anyMatch(ending -> isBefore(text, ending, marks));
+  }
+
+  private static boolean isBefore(String text, String word, String marks) {
+    for (int at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
+      int next = NOT_BLANK.indexIn(text, at + word.length());
+      if (next >= 0 && marks.indexOf(text.charAt(next)) >= 0) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /** A space after the sign, without one before it, ends an empty variable. */
   private static String assigned(String name) {
@@ -153,7 +190,7 @@ final class SecretForms {
     String lower = text.toLowerCase(Locale.ROOT);
     String shown = text;
     for (Form form : forms) {
-      if (form.signs().stream().anyMatch(lower::contains)) {
+      if (form.possible().test(lower)) {
         shown = form.pattern().matcher(shown).replaceAll("$1" + Secrets.HIDDEN);
       }
     }
