@@ -65,7 +65,7 @@ final class SecretForms {
           + "(?![^\\s,.:;]))";
 
   /** Between an option and its value: in a command, a continued line or a JSON array. */
-  private static final String GAP = "(?:(?:[ \\t]|\\\\\\r?\\n)++|\", ?(?=\"[^-]))";
+  private static final String GAP = "(?:(?:\\h|\\\\\\r?\\n)++|\", ?(?=\"[^-]))";
 
   /** {@code --secret NAME} of {@code workers} names a Kubernetes Secret. */
   private static final String OPTION = "(?<![\\w-])(?!--no-|--secret\\s)--?(?=[a-z])[\\w.-]{0,60}?";
