@@ -74,6 +74,9 @@ class ArchitectureTest {
         // it judges a test again, without its stopped run
         .and()
         .doNotHaveSimpleName("CompletedRuns")
+        // it redacts a new import as the store redacts a saved one
+        .and()
+        .doNotHaveSimpleName("ImportedResult")
         .should()
         .dependOnClassesThat(
             resideInAPackage("org.etcdbench..")

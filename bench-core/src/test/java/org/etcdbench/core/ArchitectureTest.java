@@ -181,7 +181,13 @@ class ArchitectureTest {
 
   private static ArchRule resultStore() {
     return knows(
-        "result.store..", "result", "result.internal..", "result.member..", "scenario..", "text..");
+        "result.store..",
+        "access",
+        "result",
+        "result.internal..",
+        "result.member..",
+        "scenario..",
+        "text..");
   }
 
   private static Stream<ArchRule> observationArrows() {
@@ -209,7 +215,7 @@ class ArchitectureTest {
             "result",
             "result.internal",
             "time.."),
-        knows("observe.logs..", "fault.internal", "result", "result.log.."));
+        knows("observe.logs..", "access", "fault.internal", "result", "result.log.."));
   }
 
   private static Stream<ArchRule> diagnosisArrows() {

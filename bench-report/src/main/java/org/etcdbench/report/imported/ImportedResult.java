@@ -10,7 +10,7 @@ import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.ImportedRow;
 import org.etcdbench.core.result.ScenarioResult;
-import org.etcdbench.core.result.store.ImportedSecrets;
+import org.etcdbench.core.result.store.ResultStore;
 
 /** Builds a result from imported files. */
 public final class ImportedResult {
@@ -64,7 +64,7 @@ public final class ImportedResult {
             rows,
             null,
             null);
-    return ImportedSecrets.hiddenIn(result);
+    return ResultStore.withoutSecrets(result);
   }
 
   /** Counts the valid rows that have measurements. */

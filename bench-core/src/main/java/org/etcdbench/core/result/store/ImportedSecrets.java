@@ -17,7 +17,7 @@ import org.etcdbench.core.result.BenchResult;
  * Redacts an imported result, any of whose texts can quote the user's files. Stored results are
  * redacted when they are read, because they may hold secrets.
  */
-public final class ImportedSecrets {
+final class ImportedSecrets {
   /** The redacted form of each variant. */
   private final Map<String, String> variants = new HashMap<>();
 
@@ -26,7 +26,7 @@ public final class ImportedSecrets {
   private ImportedSecrets() {}
 
   /** Returns the result without secrets. A result that was measured is returned as it is. */
-  public static BenchResult hiddenIn(BenchResult result) {
+  static BenchResult hiddenIn(BenchResult result) {
     if (!result.imported() || !hasSecrets(result.profile())) {
       return result;
     }

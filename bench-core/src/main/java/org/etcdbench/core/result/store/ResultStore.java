@@ -118,7 +118,12 @@ public final class ResultStore implements Closeable {
    * @throws ResultFormatException if there is no result, or none that this version can read
    */
   public static BenchResult load(Path path) throws IOException {
-    return ImportedSecrets.hiddenIn(RunJson.read(runJson(path)));
+    return withoutSecrets(RunJson.read(runJson(path)));
+  }
+
+  /** Redacts an imported result, which quotes the user's files. Returns any other as it is. */
+  public static BenchResult withoutSecrets(BenchResult result) {
+    return ImportedSecrets.hiddenIn(result);
   }
 
   /**
