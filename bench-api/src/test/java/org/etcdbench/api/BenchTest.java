@@ -323,4 +323,21 @@ class BenchTest {
     assertThat(new Row(new ResultSamples().build(), overloaded).toString())
         .contains("OVERLOADED", "140 requests/s");
   }
+
+  @Test
+  void anotherEtcdIsAllowedOnlyOnRequestAndOnlyForLocalMembers() {
+    Bench local = EtcdBench.local(1).measure("put");
+
+    assertThat(local.launch(RunMethod.RUN, new Experiment.Run()).options().allowOtherEtcd())
+        .isFalse();
+    assertThat(
+            local
+                .allowOtherEtcd()
+                .launch(RunMethod.RUN, new Experiment.Run())
+                .options()
+                .allowOtherEtcd())
+        .isTrue();
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> EtcdBench.existing("http://etcd.example.org:2379").allowOtherEtcd());
+  }
 }

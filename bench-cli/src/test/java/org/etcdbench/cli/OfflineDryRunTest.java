@@ -2,8 +2,8 @@ package org.etcdbench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ class OfflineDryRunTest {
   @TempDir private Path cache;
 
   private final AtomicInteger connections = new AtomicInteger();
-  private final ServerSocket proxy = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+  private final ServerSocket proxy = new ServerSocket(0, 0, InetAddresses.forString("127.0.0.1"));
 
   OfflineDryRunTest() throws IOException {}
 
