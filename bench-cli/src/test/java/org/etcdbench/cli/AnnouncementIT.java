@@ -27,10 +27,16 @@ class AnnouncementIT {
   @TempDir(factory = EtcdForTests.TempDirs.class)
   private Path directory;
 
-  /** Excludes profiles that set etcd flags, which cannot run on an existing cluster. */
+  /**
+   * Excludes profiles that set etcd flags or a database size, which cannot run on an existing
+   * cluster.
+   */
   static Stream<String> profiles() {
     return BuiltInProfiles.names().stream()
-        .filter(name -> !BuiltInProfiles.text(name).orElseThrow().contains("\netcd:"));
+        .filter(
+            name ->
+                Stream.of("\netcd:", "\ndb-size:")
+                    .noneMatch(BuiltInProfiles.text(name).orElseThrow()::contains));
   }
 
   @ParameterizedTest

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What commands and the library send to a cluster that holds another program's key. */
+/** Tests the default load and checks on a cluster that holds another program's key. */
 class HarmlessDefaultsIT {
   private static final String THEIRS = "/registry/pods/default/a";
   private static final String SHORT =

@@ -183,8 +183,8 @@ class MemberEvidenceIT {
   }
 
   @Test
-  void aRunThroughOneEndpointNotesThatTheDataWasNotCompared() throws Exception {
-    assertThat(measured("--endpoints " + urls.get(0)).verdict().findings())
+  void requestedHashesThroughOneEndpointNoteThatTheDataWasNotCompared() throws Exception {
+    assertThat(measured("--hash-up-to 256MiB --endpoints " + urls.get(0)).verdict().findings())
         .filteredOn(finding -> finding.code() == Finding.Code.DATA_NOT_COMPARED)
         .singleElement()
         .satisfies(finding -> assertThat(finding.message()).contains("m2", "m3"));

@@ -98,6 +98,7 @@ class OutOfMemoryIT {
         profile.toString(),
         "--endpoints=" + member.url(),
         "--stop-if=p99>1m",
+        "--yes",
         "--out=" + directory.resolve("results"));
   }
 

@@ -196,6 +196,7 @@ class RunIT {
                   "bench",
                   "--password-file",
                   password.toString(),
+                  "--yes",
                   "--driver",
                   "lean,jetcd")
               .measures(results);

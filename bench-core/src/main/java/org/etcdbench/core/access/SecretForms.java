@@ -59,7 +59,7 @@ final class SecretForms {
           + "(?!(?<=(?:private[-_]?key|credentials?|pwd)[= ]|private[-_]?key: )"
           + "[\"']?(?:[~.]{0,2}/|\\S{1,200}\\.(?:pem|key)\\b))";
 
-  /** What follows an option that a sentence mentions, or that has no value. */
+  /** Excludes an option that a sentence only mentions, or that has no value. */
   private static final String NOT_PROSE =
       "(?![-&|;<>]|(?:is|was|are|and|or|to|for|with|in|must|cannot|requires|needs|flag|option)"
           + "(?![^\\s,.:;]))";

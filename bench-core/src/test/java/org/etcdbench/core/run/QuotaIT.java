@@ -167,7 +167,8 @@ class QuotaIT extends RunsOnExistingMembers {
       assertThat(of(run, Code.QUOTA_NEAR))
           .singleElement()
           .asString()
-          .contains("the load stops at 3.8 MiB to stay below the quota");
+          .contains(
+              "the load stops at " + (growth ? "3.8" : "3.2") + " MiB to stay below the quota");
       assertThat(run.ok().count()).isPositive();
       assertThat(run.iterations()).allMatch(iteration -> iteration.errorTexts().isEmpty());
       assertThat(run.after().raised()).isEmpty();

@@ -80,7 +80,7 @@ public record EarlyStop(BenchResult result) {
             .orElse("Lower the load, or raise the limit if other clients tolerate that.");
   }
 
-  /** What to do about slow reads instead of raising the limit; empty if it may be raised. */
+  /** The remedy for slow reads that keeps the limit; empty if it may be raised. */
   private Optional<String> remedyAtSameLimit() {
     if (!exceededLimit() || limitAboveStop().isPresent()) {
       return Optional.empty();
