@@ -250,6 +250,21 @@ class OptionsOfEachMethodIT {
                 planned -> planned.safety().allowed().equals(Set.of(Allowance.GROWTH)))
             .refusedBy(Where.MANAGED),
         Option.of(
+                "saturate",
+                Bench::saturate,
+                planned -> planned.safety().consent() && !planned.safety().gentle())
+            .refusedBy(Where.MANAGED),
+        Option.of(
+                "hashUpTo",
+                bench -> bench.hashUpTo(7),
+                planned -> planned.safety().hashUpToBytes() == 7)
+            .refusedBy(Where.MANAGED),
+        Option.of(
+                "allowOtherEtcd",
+                Bench::allowOtherEtcd,
+                planned -> planned.launch.options().allowOtherEtcd())
+            .refusedBy(Where.EXISTING),
+        Option.of(
             "saveTo",
             bench -> bench.saveTo(folder),
             planned -> planned.launch.options().results().equals(Optional.of(folder))),

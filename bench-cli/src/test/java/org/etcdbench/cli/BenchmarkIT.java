@@ -351,7 +351,7 @@ class BenchmarkIT {
             "stm --total=6 --txn-wr-percent=100 --stm-locker=lock-client",
             "stm --total=6 --txn-wr-percent=100 --stm-locker=lock-rpc",
             "watch --put-total=6 --watch-per-stream=2")) {
-      completes("--user=bench --clients=2 " + words);
+      completes("--user=bench --clients=2 --yes " + words);
       assertThat(latest().scenarios().get(0).ok().count()).as(words).isEqualTo(6);
     }
   }
@@ -385,6 +385,7 @@ class BenchmarkIT {
           profile.toString(),
           "--driver=jetcd",
           "--keep",
+          "--yes",
           "--stop-if=never",
           "-p",
           "generator-warmup=0s",

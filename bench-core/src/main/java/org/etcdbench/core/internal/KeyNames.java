@@ -45,7 +45,9 @@ public final class KeyNames {
   private static final Pattern RESOURCE =
       Pattern.compile("%1$s(?:[.-]%1$s)*+".formatted("[a-z]*+\\d{0,2}+[a-z]*+\\d?+"));
 
-  /** The segments before a resource: a root, then the API group of a custom resource, or services. */
+  /**
+   * The segments before a resource: a root, then the API group of a custom resource, or services.
+   */
   private static final Pattern BEFORE_RESOURCE =
       Pattern.compile("/?" + KUBERNETES_ROOT + "/(?:(?:[^/.]*+\\.[^/]*+|services)/)?");
 
