@@ -26,7 +26,7 @@ import org.etcdbench.report.stats.StartSpread;
 
 /**
  * Finds a result's baseline: by pinned name, by directory, or as the newest usable earlier results
- * in a folder.
+ * in a folder. In a folder that has the reference of a pair, that is the baseline of its build.
  *
  * @param resultsFolder holds the pinned baselines, and other results that show the usual spread
  * @param ignoreFingerprint whether to accept results with a different fingerprint
@@ -60,8 +60,10 @@ record BaselineSearch(
     if (!Files.exists(named)) {
       return Optional.empty();
     }
-    boolean folder = Files.isDirectory(named) && !Files.exists(named.resolve(ResultStore.RUN_JSON));
-    return folder ? ofFolder(named) : chosen(List.of(ResultFiles.load(named)));
+    if (!Files.isDirectory(named) || Files.exists(named.resolve(ResultStore.RUN_JSON))) {
+      return chosen(List.of(ResultFiles.load(named)));
+    }
+    return isBuildOfPair() ? ofBuild(named) : ofEarlier(earlier(named, skipped));
   }
 
   private List<Path> pinned(String name) {
@@ -94,7 +96,7 @@ record BaselineSearch(
     List<BenchResult> others =
         enough
             ? List.of()
-            : lastGood(earlier(resultsFolder, why -> {}), 0, why -> {}).stream()
+            : lastGood(ofOneSide(earlier(resultsFolder, why -> {})), 0, why -> {}).stream()
                 .filter(
                     of ->
                         results.stream()
@@ -118,8 +120,70 @@ record BaselineSearch(
         && result.scenarios().stream().allMatch(row -> row.runCount() > 1);
   }
 
-  private Optional<GateBaseline> ofFolder(Path folder) {
+  private boolean isBuildOfPair() {
+    return PairSides.index(result).filter(side -> side != PairSides.REFERENCE).isPresent();
+  }
+
+  private Optional<GateBaseline> ofBuild(Path folder) {
+    List<Path> all = results(folder);
+    Optional<Path> recorded =
+        result.profile().pairSide().flatMap(side -> withName(all, side.partner()));
+    if (recorded.isPresent()) {
+      return chosen(List.of(ResultFiles.load(recorded.get())));
+    }
     List<Earlier> earlier = earlier(folder, skipped);
+    // a reference that was renamed, or that no side records, shows by its time
+    Optional<BenchResult> newest =
+        earlier.stream()
+            .filter(one -> one.isSide(PairSides.REFERENCE))
+            .filter(one -> one.summary().profile().name().equals(result.profile().name()))
+            .findFirst()
+            .map(one -> ResultFiles.load(one.path()));
+    if (newest.filter(reference -> reference.endedAt().isAfter(result.startedAt())).isPresent()) {
+      return chosen(List.of(newest.get()));
+    }
+    // earlier nights are a much weaker check, which must not replace a lost reference unnoticed
+    if (newest.isPresent() && withName(all, result.id()).isPresent()) {
+      skipped.accept("the reference that was measured with " + result.id() + " is missing");
+      return Optional.empty();
+    }
+    return ofEarlier(earlier);
+  }
+
+  private static Optional<Path> withName(List<Path> results, String name) {
+    return results.stream().filter(path -> name.equals(path.toFile().getName())).findFirst();
+  }
+
+  /**
+   * Keeps one side of all pairs, because two builds in one baseline widen its usual range. That is
+   * the result's own side or else the build, unless only another side is comparable.
+   */
+  private List<Earlier> ofOneSide(List<Earlier> earlier) {
+    int own = PairSides.index(result).orElse(PairSides.FIRST_BUILD);
+    List<Integer> sides =
+        earlier.stream()
+            .flatMap(one -> PairSides.index(one.summary()).stream())
+            .distinct()
+            .sorted(Comparator.comparing((Integer side) -> side != own).thenComparing(side -> side))
+            .toList();
+    if (sides.size() < 2) {
+      return earlier;
+    }
+    int kept =
+        sides.stream()
+            .filter(
+                side ->
+                    earlier.stream()
+                        .anyMatch(one -> one.isSide(side) && good(one, why -> {}).isPresent()))
+            .findFirst()
+            .orElse(sides.get(0));
+    return earlier.stream()
+        .filter(one -> PairSides.index(one.summary()).orElse(kept) == kept)
+        .toList();
+  }
+
+  private Optional<GateBaseline> ofEarlier(List<Earlier> newestFirst) {
+    List<Earlier> earlier = ofOneSide(newestFirst);
     List<BenchResult> good = lastGood(earlier, SPARES, skipped);
     int newest = Math.min(last, good.size());
     return good.isEmpty()
@@ -148,7 +212,11 @@ record BaselineSearch(
     return good;
   }
 
-  private record Earlier(Path path, ResultSummary summary) {}
+  private record Earlier(Path path, ResultSummary summary) {
+    boolean isSide(int index) {
+      return PairSides.index(summary).equals(Optional.of(index));
+    }
+  }
 
   /** Lists earlier results, newest first. Uses start times, as directories can be renamed. */
   private List<Earlier> earlier(Path folder, Consumer<String> onSkipped) {
