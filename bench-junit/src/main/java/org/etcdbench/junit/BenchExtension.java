@@ -58,7 +58,10 @@ final class BenchExtension
       throw thrown;
     }
     if (annotation(annotated(context)).orElseThrow().failIfInconclusive()) {
-      throw new AssertionError(thrown.getMessage(), thrown);
+      throw new AssertionError(
+          String.valueOf(thrown.getMessage()).strip()
+              + "\nTo skip a test that cannot decide, use @EtcdBench(failIfInconclusive = false).",
+          thrown);
     }
     throw new TestAbortedException(thrown.getMessage(), thrown);
   }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  * org.etcdbench.api.Bench} or {@link org.etcdbench.api.Members}. The cluster starts when the first
  * test needs it, and stops after the last test of the class.
  *
- * <p>A test with an inconclusive measurement, for example on a busy machine, is aborted, unless
- * {@link #failIfInconclusive} is set. No other test in the same process runs concurrently.
+ * <p>A test with an inconclusive measurement, for example on a busy machine, fails, unless {@link
+ * #failIfInconclusive} is false. No other test in the same process runs concurrently.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -28,6 +28,9 @@ public @interface EtcdBench {
   /** The etcd version, or a prefix such as {@code 3.5}; empty for the default version. */
   String version() default "";
 
-  /** Whether an assertion that cannot decide fails the test. Build tools skip an aborted test. */
-  boolean failIfInconclusive() default false;
+  /**
+   * Whether an assertion that cannot decide fails the test. Otherwise it aborts the test, which
+   * build tools count as skipped.
+   */
+  boolean failIfInconclusive() default true;
 }

@@ -24,7 +24,7 @@ class BenchExtensionIT {
   private static final Set<URI> SEEN = new HashSet<>();
 
   /** A fixture that only the test below runs. */
-  @EtcdBench(members = 1)
+  @EtcdBench(members = 1, failIfInconclusive = false)
   static class Subject {
     private static Result run(Bench bench, OwnOperation operation) {
       return bench

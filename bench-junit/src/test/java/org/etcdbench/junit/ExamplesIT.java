@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples of the README and {@code docs/guides/library.md}. */
-@org.etcdbench.junit.EtcdBench(members = 3)
+@org.etcdbench.junit.EtcdBench(members = 3, failIfInconclusive = false)
 class ExamplesIT {
   @TempDir private Path folder;
 

@@ -13,8 +13,8 @@ class InconclusiveAssertionsTest {
   private static final Ratio UNDECIDED = new Ratio("a / b", 1, 0.5, 2);
 
   /** A fixture that only the tests below run. */
-  @EtcdBench
-  static class ByDefault {
+  @EtcdBench(failIfInconclusive = false)
+  static class OptedOut {
     @Test
     void undecided() {
       UNDECIDED.assertBelow(1);
@@ -22,8 +22,8 @@ class InconclusiveAssertionsTest {
   }
 
   /** A fixture that only the tests below run. */
-  @EtcdBench(failIfInconclusive = true)
-  static class Strict {
+  @EtcdBench
+  static class ByDefault {
     @Test
     void undecided() {
       UNDECIDED.assertBelow(1);
@@ -51,13 +51,13 @@ class InconclusiveAssertionsTest {
   }
 
   @Test
-  void abortTheTestByDefault() {
-    assertThat(run(ByDefault.class).aborted().count()).isEqualTo(1);
+  void abortTheTestIfTheClassOptsOut() {
+    assertThat(run(OptedOut.class).aborted().count()).isEqualTo(1);
   }
 
   @Test
-  void failTheTestIfTheClassOrAnEnclosingOneAsksForIt() {
-    Events events = run(Strict.class);
+  void failTheTestByDefaultAlsoInANestedClass() {
+    Events events = run(ByDefault.class);
 
     assertThat(events.failed().count()).isEqualTo(2);
     assertThat(events.succeeded().count()).isEqualTo(1);
