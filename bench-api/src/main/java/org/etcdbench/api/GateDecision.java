@@ -1,24 +1,25 @@
 package org.etcdbench.api;
 
 import org.etcdbench.api.runner.GateRunner;
+import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.report.gate.GateRefusal;
-import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.report.summary.GateAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of comparing a result with its baseline on throughput, latency, error rate, and the
- * CPU time and memory of managed members.
+ * CPU time and memory of managed members. It includes the result's own targets.
  */
 public final class GateDecision {
 
-  private final GateReport report;
+  private final GateAnswer answer;
   private final ProgramHints hints;
 
-  private GateDecision(GateReport report, ProgramHints hints) {
-    this.report = report;
+  private GateDecision(GateAnswer answer, ProgramHints hints) {
+    this.answer = answer;
     this.hints = hints;
   }
 
@@ -29,38 +30,50 @@ public final class GateDecision {
    * @param cause what its custom code threw, if anything
    */
   static GateDecision of(
-      GateRunner.Answer answer, boolean failed, @Nullable Throwable cause, ProgramHints hints) {
+      GateRunner.Answer answer,
+      BenchResult result,
+      boolean failed,
+      @Nullable Throwable cause,
+      ProgramHints hints) {
     if (answer instanceof GateRunner.Answer.Decided decided) {
-      return new GateDecision(decided.report(), hints);
+      return new GateDecision(GateAnswer.of(decided.report(), result), hints);
     }
     GateRefusal refusal = ((GateRunner.Answer.Refused) answer).refusal();
     String message = hints.reword(refusal.what() + ": " + String.join("; ", refusal.reasons()));
+    if (refusal.kind() == GateRefusal.Kind.TARGET_MISSED) {
+      throw new AssertionError(message);
+    }
     throw failed && refusal.kind() == GateRefusal.Kind.INVALID
         ? new BenchException(message, cause)
         : new InconclusiveException(message);
   }
 
-  /** Returns whether a metric is worse than its tolerance allows, with statistical significance. */
+  /**
+   * Returns whether a metric is significantly worse than its tolerance allows, too many requests
+   * failed, or a target was missed.
+   */
   public boolean regression() {
-    return report.verdict() == GateVerdict.REGRESSION;
+    return answer.verdict() == GateVerdict.REGRESSION;
   }
 
   /** Returns whether there is too little data to confirm or rule out a regression. */
   public boolean inconclusive() {
-    return report.verdict() == GateVerdict.INCONCLUSIVE;
+    return answer.verdict() == GateVerdict.INCONCLUSIVE;
   }
 
   /**
-   * Fails the calling test if there is a regression.
+   * Fails the calling test unless {@code etcd-bench gate} would exit with 0. An {@link
+   * #inconclusive} comparison passes only against earlier results, if everything was checked and
+   * the result is not suspicious.
    *
-   * @throws InconclusiveException if the comparison is inconclusive; {@code bench-junit} then
-   *     aborts the test
+   * @throws AssertionError if there is a {@link #regression}
+   * @throws InconclusiveException if the comparison is inconclusive and does not pass
    */
   public void assertNoRegression() {
     if (regression()) {
       throw new AssertionError(toString());
     }
-    if (inconclusive()) {
+    if (answer.outcome() == GateAnswer.Outcome.UNDECIDED) {
       throw new InconclusiveException(toString());
     }
   }
@@ -71,7 +84,7 @@ public final class GateDecision {
     return BenchException.unchecked(
         () -> {
           StringBuilder text = new StringBuilder();
-          TerminalWriter.USUAL.writeSummary(GateView.of(report).withoutCommand(), text);
+          TerminalWriter.USUAL.writeSummary(GateView.of(answer).withoutCommand(), text);
           return hints.reword(text.toString());
         });
   }

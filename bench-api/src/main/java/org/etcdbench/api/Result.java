@@ -33,13 +33,14 @@ import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.internal.scaleout.MembershipPlan;
 import org.etcdbench.report.internal.scaleout.SavedForecast;
 import org.etcdbench.report.internal.view.Views;
-import org.etcdbench.report.internal.view.summary.SummaryView;
+import org.etcdbench.report.internal.view.gate.TargetNotes;
 import org.etcdbench.report.internal.write.TerminalWriter;
 import org.etcdbench.report.scaleout.Forecast;
 import org.etcdbench.report.scaleout.Forecaster;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 
 /** The result of a benchmark. */
 public final class Result {
@@ -149,7 +150,8 @@ public final class Result {
     if (summary.objectives().isEmpty()) {
       throw new IllegalStateException(details.id() + " has no target; add one with Bench.slo");
     }
-    String outcomes = ProgramHints.of(details).reword(SummaryView.targetLines(summary));
+    String outcomes =
+        ProgramHints.of(details).reword(String.join("\n", TargetNotes.text(Targets.of(summary))));
     if (summary.missed()) {
       throw new AssertionError(outcomes, failures.of(details.scenarios()).orElse(null));
     }
@@ -267,6 +269,8 @@ public final class Result {
    *     are used
    * @throws InconclusiveException if there is no baseline, the results cannot be compared, or this
    *     result was loaded from {@code latest} and a newer run did not complete
+   * @throws AssertionError instead of that, if there is no comparable baseline and a target was
+   *     missed
    * @throws BenchException if requests failed, or a test did not keep up with its load
    */
   public GateDecision gate(Path baseline) {
@@ -299,6 +303,7 @@ public final class Result {
    * Bench#compareVersions}.
    *
    * @throws InconclusiveException if the results cannot be compared
+   * @throws AssertionError instead of that, if this result missed a target
    * @throws BenchException if requests failed, or a test is missing or did not keep up with its
    *     load
    */
@@ -329,13 +334,14 @@ public final class Result {
     ProgramHints hints = ProgramHints.of(details);
     Optional<GateRefusal> stale = directory.flatMap(source -> StaleLatest.refusal(source, details));
     if (stale.isPresent()) {
-      return GateDecision.of(new GateRunner.Answer.Refused(stale.get()), false, null, hints);
+      return GateDecision.of(
+          new GateRunner.Answer.Refused(stale.get()), details, false, null, hints);
     }
     // the gate refuses a valid result only if it lacks a test or a figure
     boolean failed =
         details.valid() || rows().stream().anyMatch(row -> row.faulty() || row.tooSlow());
     return GateDecision.of(
-        comparison.get(), failed, failures.of(details.scenarios()).orElse(null), hints);
+        comparison.get(), details, failed, failures.of(details.scenarios()).orElse(null), hints);
   }
 
   /**

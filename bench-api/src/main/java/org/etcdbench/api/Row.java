@@ -254,7 +254,11 @@ public final class Row {
               + " of "
               + name()
               + (Measured.of(details).okCount() < metric.leastOk()
-                  ? " requires " + metric.leastOk() + " requests, got: " + details.requests()
+                  ? " requires "
+                      + metric.leastOk()
+                      + " requests, got: "
+                      + details.requests()
+                      + "; measure for longer"
                   : " is not in the imported result"));
     }
     return value;
@@ -310,7 +314,11 @@ public final class Row {
     String message = "the measurements of " + name() + " are invalid: " + described + error;
     throw faulty()
         ? new BenchException(message, failures.of(List.of(details)).orElse(null))
-        : new InconclusiveException(message);
+        : new InconclusiveException(
+            message
+                + (tooSlow()
+                    ? "; lower the load, or measure for longer"
+                    : "; measure again on an idle machine"));
   }
 
   /** Returns the details if the metric describes etcd rather than the test setup. */

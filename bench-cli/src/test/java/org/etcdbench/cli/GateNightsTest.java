@@ -162,11 +162,10 @@ class GateNightsTest {
     Path slow = keep(SLOW);
     Path xml = results.resolve("gate.xml");
 
-    assertThat(gate(slow, "--metrics=qps", "--junit=" + xml).endsWith(ExitCode.OK).out())
+    assertThat(gate(slow, "--metrics=qps", "--junit=" + xml).endsWith(ExitCode.INCONCLUSIVE).out())
         .startsWith("INCONCLUSIVE: 1 test not checked");
     assertThat(xml).content().contains("skipped=\"1\"");
     assertThat(json(gate(slow, "--metrics=qps", "--json")).get("unchecked")).hasSize(1);
-    gate(slow, "--metrics=qps", "--fail-on-inconclusive").endsWith(ExitCode.INCONCLUSIVE);
   }
 
   @Test
@@ -249,13 +248,15 @@ class GateNightsTest {
 
   @ParameterizedTest
   @CsvSource({"2.0, false", "2.28, false", "2.65, true", "1.4, false"})
-  void aSuspiciousNightExitsWithZeroAndIsMarkedInEveryFormat(double medianMs, boolean suspicious)
+  void aSuspiciousNightExitsWithElevenAndIsMarkedInEveryFormat(double medianMs, boolean suspicious)
       throws IOException {
     keep(HEALTHY);
     Path tonight = keep(medianMs);
     Path junit = results.resolve("gate.xml");
 
-    CliRun text = gate(tonight, "--junit", junit.toString()).endsWith(ExitCode.OK);
+    CliRun text =
+        gate(tonight, "--junit", junit.toString())
+            .endsWith(suspicious ? ExitCode.INCONCLUSIVE : ExitCode.OK);
 
     assertThat(text.out().startsWith("INCONCLUSIVE: suspicious; ")).isEqualTo(suspicious);
     assertThat(Files.readString(junit).contains("name=\"Suspicious\" value=\"true\""))

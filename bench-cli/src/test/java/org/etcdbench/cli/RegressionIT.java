@@ -46,7 +46,9 @@ class RegressionIT {
     CliRun run = compare("GOGC=100", "--max-time", "20s");
     Path results = directory.resolve("results");
 
-    assertThat(run.code()).as(run.err()).isIn(ExitCode.REGRESSION, ExitCode.OK);
+    assertThat(run.code())
+        .as(run.err())
+        .isIn(ExitCode.REGRESSION, ExitCode.INCONCLUSIVE, ExitCode.OK);
     BenchResult first = ResultStore.load(Repo.list(results).get(0));
     BenchResult second = ResultStore.load(Repo.list(results).get(1));
     assertThat(List.of(first, second))
@@ -62,7 +64,9 @@ class RegressionIT {
     CliRun run = compare("GOGC=5", "--json");
 
     // four runs on a loaded machine may be too few for significance
-    assertThat(run.code()).as(run.err()).isIn(ExitCode.REGRESSION, ExitCode.OK);
+    assertThat(run.code())
+        .as(run.err())
+        .isIn(ExitCode.REGRESSION, ExitCode.INCONCLUSIVE, ExitCode.OK);
     JsonNode cpu = new ObjectMapper().readTree(run.out()).at("/decisions/0/figures/0");
     assertThat(cpu.path("metric").asText()).isEqualTo("cpu");
     assertThat(cpu.path("tolerance").asDouble()).isEqualTo(0.04);

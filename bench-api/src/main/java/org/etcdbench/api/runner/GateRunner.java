@@ -19,6 +19,8 @@ import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.ResultGate;
 import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.gate.Tolerances;
+import org.etcdbench.report.internal.view.gate.TargetNotes;
+import org.etcdbench.report.summary.Targets;
 
 /**
  * Compares a result with a baseline, for the {@code gate} command and the library.
@@ -181,7 +183,16 @@ public record GateRunner(
     }
   }
 
+  /** A result that missed a target fails, even if it has no baseline. */
   private static Answer refuse(BenchResult result, Kind kind, String what, List<String> reasons) {
+    Targets targets = kind == Kind.NOT_COMPARABLE ? Targets.of(result) : Targets.NONE;
+    if (!targets.missed().isEmpty()) {
+      return refuse(
+          result,
+          Kind.TARGET_MISSED,
+          "a target was missed; " + what,
+          Stream.concat(TargetNotes.text(targets).stream(), reasons.stream()).toList());
+    }
     return new Answer.Refused(
         new GateRefusal(result.id(), result.profile().name(), kind, what, reasons));
   }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.etcdbench.api.internal.UncheckedTargets;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.disturb.Action;
@@ -82,6 +84,7 @@ record Planner(
       // a search fits its trials to the quota
       if (!(experiment instanceof Experiment.Capacity)) {
         QuotaWarning.of(job).ifPresent(warnings::add);
+        warnings.addAll(uncheckedTargets(experiment, job.plan()));
       }
     }
     RunPreview preview = planned.preview();
@@ -89,6 +92,28 @@ record Planner(
     return planned.with(
         new RunPreview(
             preview.plans(), preview.expected(), preview.notice(), List.copyOf(warnings)));
+  }
+
+  private List<String> uncheckedTargets(Experiment experiment, Plan plan) {
+    if (plan.source().objectives().isEmpty()) {
+      return List.of();
+    }
+    if (experiment instanceof Experiment.Run run
+        && isGentle(run)
+        && !options.profile().sets("slo")) {
+      return List.of(
+          "The profile's targets cannot be checked, because its load is reduced; add --saturate");
+    }
+    UncheckedTargets targets = new UncheckedTargets(plan);
+    boolean fixedLength =
+        plan.source().script().isEmpty()
+            && plan.source().runGoal().isEmpty()
+            && (experiment instanceof Experiment.Compare
+                || (experiment instanceof Experiment.Run run && run.fixed()));
+    return Stream.concat(
+            targets.withoutTests().stream(),
+            fixedLength ? targets.withFewRequests().stream() : Stream.empty())
+        .toList();
   }
 
   /** A job's profile as the user gave it. Asking for the gentle load replaces the file's load. */
@@ -397,7 +422,12 @@ record Planner(
       Plan plan = runs.expected(read(variant.profile()));
 
       requireNoEvents(plan);
-      jobs.add(Job.ofVariant(plan.source().name() + "-" + variant.name(), plan, variant.site()));
+      Job job = Job.ofVariant(plan.source().name() + "-" + variant.name(), plan, variant.site());
+      Optional<String> competing = new UncheckedTargets(plan).sideBySide();
+      if (job.sideBySide() && competing.isPresent()) {
+        throw new RunRefusedException(competing.get());
+      }
+      jobs.add(job);
     }
     Plan first = jobs.get(0).plan();
     if (first.drivers().contains(DriverKind.LOOPBACK)) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.etcdbench.api.internal.SweepQuota;
 import org.etcdbench.api.internal.ToolBuild;
+import org.etcdbench.api.internal.UncheckedTargets;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.DatabaseImages;
@@ -308,6 +309,13 @@ public final class Runner {
         .memberCpus()
         .flatMap(cpus -> SweepQuota.of(job.plan(), cpus))
         .ifPresent(listener::warning);
+    // compared variants have the same targets and CPUs
+    if (job.equals(planned.jobs().get(0))) {
+      provider
+          .memberCpus()
+          .flatMap(new UncheckedTargets(job.plan())::underQuota)
+          .ifPresent(listener::warning);
+    }
     Optional<DatabaseImages> images = factory.images(job, to, listener);
     images.ifPresent(cache -> closer.register((Closeable) cache::close));
     return new Session(

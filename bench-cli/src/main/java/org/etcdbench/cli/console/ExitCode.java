@@ -36,4 +36,9 @@ public final class ExitCode {
   public static final int INTERRUPTED = 130;
 
   private ExitCode() {}
+
+  /** Combines two checks. The first failure stands; only it outranks an inconclusive check. */
+  public static int worse(int first, int second) {
+    return first == OK || (first == INCONCLUSIVE && second != OK) ? second : first;
+  }
 }

@@ -1,5 +1,6 @@
 package org.etcdbench.cli.console;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.etcdbench.api.runner.ResultFiles;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
+import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.internal.PprofKind;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
@@ -19,6 +21,7 @@ import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.Views;
 import org.etcdbench.report.internal.view.capacity.CapacityView;
 import org.etcdbench.report.internal.view.disturb.DisturbView;
+import org.etcdbench.report.internal.view.gate.TargetNotes;
 import org.etcdbench.report.internal.view.pprof.PprofView;
 import org.etcdbench.report.internal.view.summary.InterleavedView;
 import org.etcdbench.report.internal.view.summary.SideBySideView;
@@ -28,6 +31,7 @@ import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.DisturbAnswer;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 import org.etcdbench.report.summary.internal.run.Title;
 
 /** Prints summaries to the terminal. */
@@ -59,8 +63,7 @@ public final class SummaryOutput {
    */
   @Deprecated(since = "0.1.0")
   public void print(TurnsText turns, List<BenchResult> results) {
-    printInterleaved(
-        new InterleavedView(turns.summary(), turns.decision(), turns.allUsable()), results);
+    printInterleaved(turns.view(), results);
   }
 
   /** Prints how the second of two results that alternated compares with the first. */
@@ -101,6 +104,15 @@ public final class SummaryOutput {
     TuningView view =
         new TuningView(Title.subject(results, comparison), summary, comparison, settings);
     print(view.document());
+    for (int i = 0; i < results.size(); i++) {
+      Targets targets = Targets.of(results.get(i));
+      if (!targets.objectives().isEmpty()) {
+        String title =
+            "Targets with " + Joiner.on(", ").withKeyValueSeparator('=').join(settings.get(i));
+        out.println();
+        print(Document.of(Secrets.UNKNOWN.hidden(title), List.of(TargetNotes.of(targets))));
+      }
+    }
   }
 
   /** Prints the summary that suits the kind of the result. */

@@ -102,7 +102,7 @@ record DisturbRun(RunSession session, boolean json, boolean full) {
       if (outcome.measured() || outcome.failure().isPresent()) {
         own = session.end(outcome, own);
       }
-      code = code == ExitCode.OK || answer.standing() == DisturbAnswer.Standing.LOST ? own : code;
+      code = answer.standing() == DisturbAnswer.Standing.LOST ? own : ExitCode.worse(code, own);
     }
     return code;
   }

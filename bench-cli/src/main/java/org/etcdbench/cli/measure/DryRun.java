@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.etcdbench.api.internal.LocalMethod;
+import org.etcdbench.api.internal.UncheckedTargets;
 import org.etcdbench.api.runner.RunPreview;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.run.Estimate;
@@ -113,6 +114,9 @@ final class DryRun {
         Units.count(runs.runs(0, plan.repetitions()), "run"),
         Units.clock(expected.plus(method.map(LocalMethod::addedTime).orElse(Duration.ZERO))));
     method.ifPresent(known -> out.println(known.cpus().sentence() + "."));
+    method
+        .flatMap(known -> new UncheckedTargets(plan).underQuota(known.cpus()))
+        .ifPresent(text -> out.println("WARNING: " + text));
     if (runs.oneCpu()) {
       out.println("The headline is an estimate from extra runs with all members on one CPU.");
     }

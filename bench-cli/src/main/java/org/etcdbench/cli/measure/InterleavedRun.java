@@ -20,6 +20,7 @@ import org.etcdbench.cli.console.SummaryOutput;
 import org.etcdbench.cli.console.Surroundings;
 import org.etcdbench.cli.console.internal.DocumentPrinter;
 import org.etcdbench.cli.internal.CommandOutput;
+import org.etcdbench.cli.options.SloOption;
 import org.etcdbench.cli.results.GateCommand;
 import org.etcdbench.core.access.Secrets;
 import org.etcdbench.core.cluster.ClusterException;
@@ -34,7 +35,6 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.format.TurnsJson;
 import org.etcdbench.report.gate.Gate;
-import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.view.run.ComparisonView;
@@ -42,8 +42,10 @@ import org.etcdbench.report.internal.view.summary.InterleavedView;
 import org.etcdbench.report.internal.view.summary.SideBySideView;
 import org.etcdbench.report.stats.LogEstimate;
 import org.etcdbench.report.stats.internal.RankLimit;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 import org.etcdbench.report.summary.internal.status.ReliableResult;
 
 /**
@@ -175,8 +177,10 @@ final class InterleavedRun {
       lacking.forEach(reason -> err.println("  " + reason));
       code = ExitCode.INVALID;
     }
-    List<GateReport> decisions =
-        lacking.isEmpty() ? gates.stream().map(Gate::judge).toList() : List.of();
+    List<GateAnswer> decisions = new ArrayList<>();
+    for (int i = 0; lacking.isEmpty() && i < gates.size(); i++) {
+      decisions.add(GateAnswer.of(gates.get(i).judge(), results.get(i + 1)));
+    }
     if (json) {
       CommandOutput.print(
           session.command(), to -> TurnsJson.write(results, directories, decisions, to));
@@ -196,7 +200,15 @@ final class InterleavedRun {
       new SummaryOutput(surroundings.screen(), out)
           .printProfileChanges(outcomes.stream().flatMap(one -> one.directory().stream()).toList());
     }
-    return code == ExitCode.OK ? code(decisions) : code;
+    if (code != ExitCode.OK) {
+      return code;
+    }
+    // a tuning run has no reference, so the targets of all its variants count
+    Stream<Integer> codes =
+        tuning
+            ? results.stream().map(Targets::of).map(SloOption::code)
+            : decisions.stream().map(GateCommand::code);
+    return codes.reduce(ExitCode.OK, ExitCode::worse);
   }
 
   private static List<Gate> gates(List<BenchResult> results) {
@@ -207,14 +219,6 @@ final class InterleavedRun {
         .toList();
   }
 
-  private static int code(List<GateReport> decisions) {
-    int code = ExitCode.OK;
-    for (GateReport decision : decisions) {
-      code = GateCommand.worse(code, GateCommand.code(decision, false));
-    }
-    return code;
-  }
-
   /** Compares the second of two results with the first. */
   private void print(List<BenchResult> pair) {
     Comparison comparison = SideNames.in(Comparison.by(new ComparedKey.OfResult(), pair), pair);
@@ -222,7 +226,10 @@ final class InterleavedRun {
     boolean complete =
         pair.stream().allMatch(result -> result.status() == BenchResult.Status.COMPLETE);
     boolean allUsable = gate.invalid().isEmpty() && gate.invalidBaseline().isEmpty();
-    Optional<GateReport> decision = complete ? gate.judgeUsableTests() : Optional.empty();
+    Optional<GateAnswer> decision =
+        complete
+            ? gate.judgeUsableTests().map(report -> GateAnswer.of(report, pair.get(1)))
+            : Optional.empty();
     if (full) {
       if (allUsable && decision.isPresent()) {
         DocumentPrinter.FULL.print(GateView.of(decision.get()), out);

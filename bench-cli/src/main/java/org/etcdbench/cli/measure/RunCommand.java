@@ -41,7 +41,6 @@ import org.etcdbench.core.run.internal.disturb.ScriptKind;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.report.format.KeptResultJson;
-import org.etcdbench.report.summary.Objective;
 import org.etcdbench.report.summary.ResultCommand;
 import org.etcdbench.report.summary.Summary;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +89,10 @@ import picocli.CommandLine.Spec;
       @Exit(
           code = ExitCode.REGRESSION,
           meaning = "An --slo target was missed, or a compared build or setting is a regression"),
-      @Exit(code = ExitCode.INCONCLUSIVE, meaning = "An --slo target could not be evaluated"),
+      @Exit(
+          code = ExitCode.INCONCLUSIVE,
+          meaning =
+              "An --slo target could not be checked, or a comparison of builds or settings is inconclusive"),
       @Exit(code = ExitCode.INVALID, meaning = "Invalid result"),
       @Exit(code = ExitCode.INTERRUPTED, meaning = "Interrupted")
     })
@@ -396,11 +398,6 @@ public final class RunCommand implements Callable<Integer> {
           directory.stream().toList());
       precision.print(out);
       directory.ifPresent(saved -> output.printPlaces(summary, saved));
-    }
-    if ((json.asked() || detail.full())
-        && summary.objectives().stream().anyMatch(Objective::loadReduced)) {
-      err.println(
-          "# WARNING: The profile's targets were not checked, because its load was reduced; add --saturate");
     }
     boolean terminal = surroundings.screen().live() != null;
     if (directory.isPresent() && (detail.full() || !terminal)) {

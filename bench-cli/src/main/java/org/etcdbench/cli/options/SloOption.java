@@ -4,16 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.summary.Objective;
-import org.etcdbench.report.summary.Objective.Verdict;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 
 /** The {@code --slo} option, which sets service level objectives. */
 public final class SloOption {
   public static final String NAME = "--slo";
   public static final String LABEL = "TARGET";
   public static final String DESCRIPTION =
-      "Target to check for each cluster size, such as 'put.p99<50ms', 'range.qps>1000' or 'p99.9<1s'. The operation is optional. Supported metrics: mean, p50, p90, p99, p99.9 or max below a duration, qps above a number, and errors below a percentage. Exit with 10 if a target is missed. May be repeated.";
+      "Target to check for each cluster size, such as 'put.p99<50ms', 'range.qps>1000' or 'p99.9<1s'. The operation is optional. Supported metrics: mean, p50, p90, p99, p99.9 or max below a duration, qps above a number, and errors below a percentage. Exit with 10 if a target is missed, and with 11 if one cannot be checked. May be repeated.";
 
   private SloOption() {}
 
@@ -35,15 +34,17 @@ public final class SloOption {
 
   /** Returns the exit code for whether all results met their targets. */
   public static int code(List<Summary> summaries) {
-    List<Objective> objectives =
-        summaries.stream().flatMap(summary -> summary.objectives().stream()).toList();
-    if (objectives.stream().anyMatch(Objective::missed)) {
-      return ExitCode.REGRESSION;
-    }
-    boolean unknown =
-        objectives.stream()
-            .flatMap(objective -> objective.outcomes().stream())
-            .anyMatch(outcome -> outcome.verdict() == Verdict.UNKNOWN);
-    return unknown ? ExitCode.INCONCLUSIVE : ExitCode.OK;
+    return summaries.stream()
+        .mapToInt(summary -> code(Targets.of(summary)))
+        .reduce(ExitCode.OK, ExitCode::worse);
+  }
+
+  /** Returns the exit code for the joint verdict of a result's targets. */
+  public static int code(Targets targets) {
+    return switch (targets.verdict()) {
+      case MET -> ExitCode.OK;
+      case MISSED -> ExitCode.REGRESSION;
+      case UNKNOWN -> ExitCode.INCONCLUSIVE;
+    };
   }
 }

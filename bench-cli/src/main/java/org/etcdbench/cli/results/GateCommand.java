@@ -30,6 +30,8 @@ import org.etcdbench.report.gate.StartSpreads;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.report.summary.GateAnswer;
+import org.etcdbench.report.summary.Targets;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,13 +66,13 @@ import picocli.CommandLine.Spec;
       @Exit(
           code = ExitCode.OK,
           meaning =
-              "No regression was found (the comparison may be inconclusive; see the first line of output, or use --fail-on-inconclusive)"),
+              "The result passes, or is an ordinary one among earlier results that vary by more than the tolerance"),
       @Exit(code = ExitCode.USAGE, meaning = "Usage error"),
-      @Exit(code = ExitCode.REGRESSION, meaning = "Regression or too many errors"),
+      @Exit(code = ExitCode.REGRESSION, meaning = "Regression, too many errors or a missed target"),
       @Exit(
           code = ExitCode.INCONCLUSIVE,
           meaning =
-              "Inconclusive, with --fail-on-inconclusive or when there is too little data to detect any difference or to confirm a doubling"),
+              "An inconclusive pair, a suspicious result, too little data, or a test, metric or target that could not be checked"),
       @Exit(code = ExitCode.NOT_COMPARABLE, meaning = "Not comparable, or no baseline"),
       @Exit(code = ExitCode.INVALID, meaning = "Invalid result")
     })
@@ -107,7 +109,7 @@ public final class GateCommand implements Callable<Integer> {
   @Option(
       names = "--fail-on-inconclusive",
       description =
-          "Exit with 11 instead of 0 if the comparison is inconclusive, or a test could not be checked. If there are too few results to estimate their normal variation, the exit code is 11 even without this option.")
+          "Exit with 11 instead of 0 for an ordinary result too, if the earlier results vary too much to rule out a loss beyond the tolerance. Every other inconclusive comparison exits with 11 anyway.")
   private boolean failOnInconclusive;
 
   @Option(
@@ -184,36 +186,32 @@ public final class GateCommand implements Callable<Integer> {
     files.write(refusal, result.startedAt(), side);
     return switch (refusal.kind()) {
       case NOT_COMPARABLE -> ExitCode.NOT_COMPARABLE;
+      case TARGET_MISSED -> ExitCode.REGRESSION;
       case INVALID -> ExitCode.INVALID;
     };
   }
 
   private int decide(GateReport report, BenchResult result, SideFiles side) {
-    Document document = GateView.of(report, failOnInconclusive);
-    print(report, document);
+    GateAnswer answer = new GateAnswer(report, Targets.of(result), failOnInconclusive);
+    Document document = GateView.of(answer);
+    print(answer, document);
     spec.commandLine().getOut().flush();
-    files.write(report, document, result, side);
-    return code(report, failOnInconclusive);
+    files.write(answer, document, result, side);
+    return code(answer);
   }
 
-  /** Maps a gate verdict to its exit code. */
-  public static int code(GateReport report, boolean failOnInconclusive) {
-    return switch (report.verdict()) {
-      case PASS, IMPROVEMENT -> ExitCode.OK;
-      case REGRESSION -> ExitCode.REGRESSION;
-      case INCONCLUSIVE ->
-          failOnInconclusive || report.blind() ? ExitCode.INCONCLUSIVE : ExitCode.OK;
+  /** Maps a gate's answer to its exit code. */
+  public static int code(GateAnswer answer) {
+    return switch (answer.outcome()) {
+      case PASSED -> ExitCode.OK;
+      case UNDECIDED -> ExitCode.INCONCLUSIVE;
+      case FAILED -> ExitCode.REGRESSION;
     };
   }
 
-  /** Returns the more severe exit code: regression, then inconclusive, then success. */
-  public static int worse(int one, int other) {
-    return one == ExitCode.REGRESSION || other == ExitCode.OK ? one : other;
-  }
-
-  private void print(GateReport report, Document document) {
+  private void print(GateAnswer answer, Document document) {
     if (json.asked()) {
-      CommandOutput.print(spec, out -> GateJson.write(report, out));
+      CommandOutput.print(spec, out -> GateJson.write(answer, out));
     } else {
       DocumentPrinter.plain(detail.full(), TerminalWriter.USUAL_WIDTH)
           .print(document, spec.commandLine().getOut());

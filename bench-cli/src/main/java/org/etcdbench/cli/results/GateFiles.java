@@ -11,10 +11,10 @@ import org.etcdbench.report.format.ReportFormat;
 import org.etcdbench.report.format.ReportFormats;
 import org.etcdbench.report.format.internal.export.OutputKind;
 import org.etcdbench.report.gate.GateRefusal;
-import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.MarkdownWriter;
+import org.etcdbench.report.summary.GateAnswer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,7 +29,7 @@ final class GateFiles {
       names = JUNIT,
       paramLabel = "FILE",
       description =
-          "Write the decision as JUnit XML, with one test case per test and metric. If no decision is possible, the file has a single test case with an error.")
+          "Write the decision as JUnit XML, with one test case per test and metric, and per target. If no decision is possible, the file has a single test case with an error.")
   private @Nullable Path junit;
 
   @Option(
@@ -69,11 +69,11 @@ final class GateFiles {
     return ReportFormats.allByName("benchmark-action");
   }
 
-  void write(GateReport report, Document document, BenchResult result, SideFiles files) {
+  void write(GateAnswer answer, Document document, BenchResult result, SideFiles files) {
     write(
         files,
-        out -> GateJUnit.write(report, result.startedAt(), out),
-        document.titled(GateView.sectionTitle(report.profile())));
+        out -> GateJUnit.write(answer, result.startedAt(), out),
+        document.titled(GateView.sectionTitle(answer.report().profile())));
     if (benchmarkAction != null) {
       for (ReportFormat format : actionFormats()) {
         files.replace(

@@ -47,4 +47,29 @@ class DryRunTest {
 
     assertThat(out.toString()).startsWith(profile + ": " + runs).contains(cpus.sentence());
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "put.p99<10ms, SIMULTANEOUS_QUOTA, true",
+    "put.qps>100, ALTERNATING_QUOTA, true",
+    "errors<1%, SIMULTANEOUS_QUOTA, false",
+    "put.p99<10ms, REQUESTED_QUOTA, false",
+    "put.p99<10ms, DEDICATED, false"
+  })
+  void warnsOnlyOfATargetForSpeedUnderTheDefaultQuota(
+      String target, MemberCpus.Method method, boolean warns) throws ProfileException {
+    String text = BuiltInProfiles.text("quick").orElseThrow() + "slo: [" + target + "]\n";
+    Plan plan = Profiles.parse("quick", text, List.of(), MemberNames.ours());
+    MemberCpus cpus = new MemberCpus(0.5, "by a test", method);
+    StringWriter out = new StringWriter();
+
+    DryRun.printTests(
+        plan,
+        Optional.of(new LocalMethod(cpus, PlannedRuns.of(plan, cpus))),
+        Estimate.of(plan),
+        false,
+        new PrintWriter(out));
+
+    assertThat(out.toString().contains(target)).isEqualTo(warns);
+  }
 }

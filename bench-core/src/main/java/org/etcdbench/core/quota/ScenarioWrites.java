@@ -2,6 +2,7 @@ package org.etcdbench.core.quota;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.etcdbench.core.internal.WindowMargins;
@@ -231,6 +232,17 @@ public final class ScenarioWrites {
             ? requests(scenario, scenario.measurement())
             : scenario.phases().stream().mapToDouble(ScenarioWrites::requests).sum();
     return requests(scenario, scenario.warmup()) + measured;
+  }
+
+  /** The requests that one run measures; empty if they depend on the cluster's speed. */
+  public static OptionalDouble measuredRequests(Scenario scenario) {
+    Iterations measured = scenario.measurement();
+    if (measured.length() instanceof IterationLength.Requests requests) {
+      return OptionalDouble.of((double) measured.count() * requests.count());
+    }
+    return scenario.load() instanceof OpenLoad
+        ? OptionalDouble.of(requests(scenario) - requests(scenario, scenario.warmup()))
+        : OptionalDouble.empty();
   }
 
   private static double requests(Scenario scenario, Iterations iterations) {

@@ -62,8 +62,7 @@ public final class CapacityJUnit {
       case RESULT, PRELIMINARY -> new JUnitXml.Outcome.Passed();
       case NONE ->
           new JUnitXml.Outcome.Failed("CAPACITY", said, String.join("\n", answer.remarks()));
-      case UNDECIDED -> new JUnitXml.Outcome.Skipped(said);
-      case GENERATOR, PARTIAL ->
+      case UNDECIDED, GENERATOR, PARTIAL ->
           new JUnitXml.Outcome.Erred(
               answer.standing().name(), said, String.join("\n", answer.remarks()));
     };

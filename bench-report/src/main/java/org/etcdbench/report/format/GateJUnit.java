@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.etcdbench.report.format.internal.export.JUnitFormat;
+import org.etcdbench.report.format.internal.export.TargetCases;
 import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateVerdict;
@@ -21,12 +22,13 @@ import org.etcdbench.report.internal.view.gate.ExplanationText;
 import org.etcdbench.report.internal.view.gate.GateCells;
 import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.text.JUnitXml;
 
 /**
- * Writes a gate decision as JUnit XML. The first case reports whether the results are comparable.
- * Each metric then has a case, which fails on a regression and is skipped if it is inconclusive or
- * was not checked.
+ * Writes a gate decision as JUnit XML. The first case has an error if the results are not
+ * comparable, or the gate is undecided. Each metric then has a case, which fails on a regression
+ * and is skipped if it is inconclusive or was not checked. The targets come last.
  */
 public final class GateJUnit {
   private static final String DECIDED = "the result can be compared with the baseline";
@@ -38,11 +40,20 @@ public final class GateJUnit {
   private GateJUnit() {}
 
   /** Writes the decision on a result that started at {@code startedAt}. */
-  public static void write(GateReport report, Instant startedAt, Appendable out)
+  public static void write(GateAnswer answer, Instant startedAt, Appendable out)
       throws IOException {
+    GateReport report = answer.report();
     String className = className(report.profile());
     List<JUnitXml.Case> cases = new ArrayList<>();
-    cases.add(decided(className, new JUnitXml.Outcome.Passed()));
+    cases.add(
+        decided(
+            className,
+            answer.outcome() == GateAnswer.Outcome.UNDECIDED
+                ? new JUnitXml.Outcome.Erred(
+                    "INCONCLUSIVE",
+                    GateSentences.decision(answer),
+                    String.join("\n", GateSentences.actions(report)))
+                : new JUnitXml.Outcome.Passed()));
     GateCells table = new GateCells(report);
     for (GatedFigure figure : report.figures()) {
       List<String> cells = table.row(figure);
@@ -62,6 +73,7 @@ public final class GateJUnit {
     for (String test : report.notGated()) {
       cases.add(skipped(className, test, "not checked: missing from the baseline"));
     }
+    cases.addAll(TargetCases.of(className, answer.targets()));
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("Result", report.result());
     properties.put("Baseline", report.baseline());
@@ -90,12 +102,14 @@ public final class GateJUnit {
     return testCase(className, name, List.of(), false, new JUnitXml.Outcome.Skipped(reason));
   }
 
-  /** Writes a refusal as a single test case with an error. */
+  /** Writes a refusal as a single test case, which has an error unless it missed a target. */
   public static void write(GateRefusal refusal, Instant startedAt, Appendable out)
       throws IOException {
+    String reasons = String.join("\n", refusal.reasons());
     JUnitXml.Outcome error =
-        new JUnitXml.Outcome.Erred(
-            refusal.kind().name(), refusal.what(), String.join("\n", refusal.reasons()));
+        refusal.kind() == GateRefusal.Kind.TARGET_MISSED
+            ? new JUnitXml.Outcome.Failed(refusal.kind().name(), refusal.what(), reasons)
+            : new JUnitXml.Outcome.Erred(refusal.kind().name(), refusal.what(), reasons);
     suite(
             refusal.profile(),
             startedAt,

@@ -17,12 +17,13 @@ import org.etcdbench.report.gate.GatedErrors;
 import org.etcdbench.report.gate.GatedFigure;
 import org.etcdbench.report.gate.RunsAdvice;
 import org.etcdbench.report.gate.internal.Suspicion;
+import org.etcdbench.report.internal.json.AnswerJson;
 import org.etcdbench.report.internal.view.gate.GateCells;
-import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.EffectSize;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.text.JsonText;
 
 /** Writes a gate decision as JSON. Numbers are not rounded, and missing values are null. */
@@ -32,14 +33,15 @@ public final class GateJson {
 
   private GateJson() {}
 
-  public static void write(GateReport report, Appendable out) throws IOException {
-    JsonText.write(object(report), out);
+  public static void write(GateAnswer answer, Appendable out) throws IOException {
+    JsonText.write(object(answer), out);
   }
 
-  static ObjectNode object(GateReport report) {
+  static ObjectNode object(GateAnswer answer) {
+    GateReport report = answer.report();
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", VERSION);
-    object.put("verdict", lower(report.verdict()));
+    object.put("verdict", lower(answer.verdict()));
     object.put("result", report.result());
     object.put("baseline", report.baseline());
     object.put("profile", report.profile());
@@ -53,7 +55,7 @@ public final class GateJson {
         (node, errors) -> put(node, errors, report.skipped(errors.row())));
     report.notGated().forEach(object.putArray("not_gated")::add);
     report.baselines().forEach(object.putArray("baselines")::add);
-    object.put("draws", GateSentences.samplesAreResults(report) ? "results" : "runs");
+    object.put("draws", report.samplesAreResults() ? "results" : "runs");
     array(object, "explanations", report.explanations(), GateJson::put);
     report.unchecked().forEach(object.putArray("unchecked")::add);
     report.outliers().forEach(object.putArray("outliers")::add);
@@ -64,6 +66,8 @@ public final class GateJson {
     object.put("suspected_row", one.map(figure -> figure.row().label()).orElse(null));
     object.put(
         "suspected_metric", one.map(figure -> figure.difference().metric().name()).orElse(null));
+    object.put("passed", answer.outcome() == GateAnswer.Outcome.PASSED);
+    AnswerJson.putTargets(object, answer.targets().objectives());
     return object;
   }
 

@@ -6,6 +6,8 @@ import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.gate.GateView;
 import org.etcdbench.report.internal.write.MarkdownWriter;
+import org.etcdbench.report.summary.GateAnswer;
+import org.etcdbench.report.summary.Targets;
 
 /**
  * Writes a gate decision as a Markdown section that can be appended to a CI job summary.
@@ -17,7 +19,7 @@ public final class GateMarkdown {
   private GateMarkdown() {}
 
   public static void write(GateReport report, Appendable out) throws IOException {
-    write(GateView.of(report), report.profile(), out);
+    write(GateView.of(new GateAnswer(report, Targets.NONE, false)), report.profile(), out);
   }
 
   /** Writes why no decision was possible. */

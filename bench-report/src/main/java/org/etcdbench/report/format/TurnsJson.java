@@ -9,10 +9,11 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.MemberCpus;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
-import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.internal.json.AnswerJson;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.summary.HeadlineChange;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 import org.etcdbench.report.text.JsonText;
 
 /** Writes the results and gate decisions of an interleaved comparison as JSON. */
@@ -32,14 +33,16 @@ public final class TurnsJson {
   public static void write(
       List<BenchResult> results,
       List<String> directories,
-      List<GateReport> decisions,
+      List<GateAnswer> decisions,
       Appendable out)
       throws IOException {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("format_version", VERSION);
     ArrayNode kept = object.putArray("results");
     for (int i = 0; i < results.size(); i++) {
-      kept.add(KeptResultJson.object(results.get(i), directories.get(i)));
+      ObjectNode one = KeptResultJson.object(results.get(i), directories.get(i));
+      AnswerJson.putTargets(one, Targets.of(results.get(i)).objectives());
+      kept.add(one);
     }
     ArrayNode decided = object.putArray("decisions");
     decisions.forEach(decision -> decided.add(GateJson.object(decision)));

@@ -5,7 +5,9 @@ import java.util.Optional;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.internal.view.summary.InterleavedView;
 import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 
 /**
  * Writes the comparison of two interleaved variants for a terminal.
@@ -18,7 +20,11 @@ import org.etcdbench.report.summary.Summary;
 public record TurnsText(Summary summary, Optional<GateReport> decision, boolean allUsable) {
   /** Writes the decision and the summary for a terminal that is {@code width} columns wide. */
   public void write(int width, boolean colours, Appendable out) throws IOException {
-    new TerminalWriter(width, colours)
-        .writeSummary(new InterleavedView(summary, decision, allUsable).document(), out);
+    new TerminalWriter(width, colours).writeSummary(view().document(), out);
+  }
+
+  public InterleavedView view() {
+    return new InterleavedView(
+        summary, decision.map(report -> new GateAnswer(report, Targets.NONE, false)), allUsable);
   }
 }

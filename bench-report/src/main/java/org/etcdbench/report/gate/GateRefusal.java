@@ -29,6 +29,8 @@ public record GateRefusal(
   public enum Kind {
     /** There is no comparable baseline. */
     NOT_COMPARABLE,
+    /** There is no comparable baseline, but the result fails anyway, because it missed a target. */
+    TARGET_MISSED,
     /** The result is invalid. */
     INVALID
   }

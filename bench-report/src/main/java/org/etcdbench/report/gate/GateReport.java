@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.report.metric.Metric;
+import org.etcdbench.report.stats.RatioEstimate.Design;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,6 +166,20 @@ public record GateReport(
    */
   public boolean blind() {
     return hint != null && verdict() == GateVerdict.INCONCLUSIVE;
+  }
+
+  /** Whether no check is missing for lack of a test, a metric, an error rate or enough data. */
+  public boolean checkedEverything() {
+    return !blind()
+        && unchecked().isEmpty()
+        && rows(GateVerdict.INCONCLUSIVE) == 0
+        && errors.stream().allMatch(test -> test.row().withheld().isEmpty());
+  }
+
+  /** Whether each result counts as one sample, rather than each run of a pair. */
+  public boolean samplesAreResults() {
+    return figures.stream()
+        .anyMatch(figure -> figure.candidate().estimate().design() == Design.RESULTS);
   }
 
   /** Advice if there is too little data to detect any difference; otherwise empty. */

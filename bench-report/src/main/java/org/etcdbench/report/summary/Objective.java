@@ -10,17 +10,13 @@ import org.etcdbench.core.scenario.Slo;
  * @param slo the target; charts of {@link Slo#figure} draw its {@link Slo#limit}
  * @param outcomes one for each value of the compared key
  * @param loadReduced whether the target was not checked because the load was reduced
+ * @param sideBySide whether tests were skipped because two builds competed, and not for a quota
  */
-public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
+public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced, boolean sideBySide) {
 
   public Objective {
     Objects.requireNonNull(slo, "slo is null");
     outcomes = List.copyOf(outcomes);
-  }
-
-  /** Creates an objective that was checked under its intended load. */
-  public Objective(Slo slo, List<Outcome> outcomes) {
-    this(slo, outcomes, false);
   }
 
   /** Whether the target was missed for any compared value. */
@@ -40,7 +36,9 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
     MET,
     /** At least one test missed the target. */
     MISSED,
-    /** No test applies, or an applicable test is invalid or has too few requests. */
+    /**
+     * No test applies, one is skipped, invalid or has too few requests, or the run is incomplete.
+     */
     UNKNOWN
   }
 
@@ -52,7 +50,7 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
    *     for a latency that timeouts or an overload leave unbounded
    * @param test the label of the test with the worst figure; empty if there is none
    * @param skipped the number of tests that are excluded, because they did not meet the target
-   *     while the default CPU quota throttled them
+   *     while the default CPU quota throttled them, or competed with another build
    * @param skippedTests the labels of those tests
    */
   public record Outcome(
@@ -84,8 +82,17 @@ public record Objective(Slo slo, List<Outcome> outcomes, boolean loadReduced) {
       return new Outcome(value, verdict, worst, test, 0, List.of());
     }
 
+    /** The other tests can miss the target, but cannot show that the skipped ones meet it. */
     Outcome skipping(List<String> tests) {
-      return new Outcome(value, verdict, worst, test, tests.size(), tests);
+      Outcome all = new Outcome(value, verdict, worst, test, tests.size(), tests);
+      return tests.isEmpty() ? all : all.unconfirmed("");
+    }
+
+    /** A miss stands; a pass becomes unknown, with the reason after the name of its test. */
+    Outcome unconfirmed(String reason) {
+      return verdict == Verdict.MET
+          ? new Outcome(value, Verdict.UNKNOWN, worst, test + reason, skipped, skippedTests)
+          : this;
     }
   }
 }

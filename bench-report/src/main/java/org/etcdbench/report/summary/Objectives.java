@@ -19,6 +19,7 @@ import org.etcdbench.report.compare.internal.CompletedRuns;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
+import org.etcdbench.report.metric.internal.SideBySide;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
 import org.etcdbench.report.summary.internal.status.GentleRun;
@@ -39,8 +40,23 @@ final class Objectives {
           comparison.values().stream()
               .map(value -> Outcome.of(value, Verdict.UNKNOWN, Double.NaN, ""))
               .toList(),
-          true);
+          true,
+          false);
     }
+    // a test or a run that is missing might have missed the target
+    boolean complete =
+        results.stream().allMatch(result -> result.status() == BenchResult.Status.COMPLETE);
+    return new Objective(
+        slo,
+        outcomes(slo, results, comparison, words).stream()
+            .map(outcome -> complete ? outcome : outcome.unconfirmed(", incomplete result"))
+            .toList(),
+        false,
+        SideBySide.of(results.get(0).environment()).isPresent());
+  }
+
+  private static List<Outcome> outcomes(
+      Slo slo, List<BenchResult> results, Comparison comparison, RowWords words) {
     Optional<List<StorageSize>> sizes = StorageSize.of(results.get(0));
     if (results.size() == 1 && sizes.isPresent()) {
       return StorageTargets.of(slo, results.get(0), sizes.get());
@@ -54,14 +70,14 @@ final class Objectives {
               // the audit also writes to members that the user's tests avoid
               .filter(row -> !AuditRow.is(results.get(row.source()), row.result().scenario()))
               .toList();
-      Outcome outcome = withoutQuota(slo, value, rows, results, words);
+      Outcome outcome = withoutOwnEffects(slo, value, rows, results, words);
       boolean stopped =
           rows.stream()
               .anyMatch(row -> CompletedRuns.stoppedRun(results.get(row.source())).isPresent());
       Outcome present = stopped ? afterStop(outcome) : outcome;
       outcomes.add(withResumedStops(slo, present, rows, results, words));
     }
-    return new Objective(slo, outcomes, false);
+    return outcomes;
   }
 
   /** A load that was stopped to protect other clients can miss a target, but cannot meet one. */
@@ -107,29 +123,31 @@ final class Objectives {
   }
 
   /**
-   * The default quota only makes a test slower. Such a test can therefore meet a target for latency
-   * or throughput, but a miss would say nothing about etcd, so the test is then skipped.
+   * Skips the tests whose speed says nothing about etcd. The default quota only makes a test
+   * slower, so such a test can meet a target, but cannot miss one. A test that competed with
+   * another build can do neither, because its speed also depends on that build.
    */
-  private static Outcome withoutQuota(
+  private static Outcome withoutOwnEffects(
       Slo slo, String value, List<Comparison.Row> rows, List<BenchResult> results, RowWords words) {
     List<ScenarioResult> deciding = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
-    boolean canMiss = false;
     for (Comparison.Row row : rows) {
       ScenarioResult test = row.result();
-      boolean throttled =
-          slo.figure() != Slo.Figure.ERRORS
-              && DefaultQuota.throttled(results.get(row.source()), test);
-      canMiss |= !throttled;
-      if (throttled && outcome(slo, value, List.of(test), words).verdict() != Verdict.MET) {
+      BenchResult result = results.get(row.source());
+      boolean competed =
+          SideBySide.of(result.environment())
+              .filter(builds -> builds.together(test.scenario()))
+              .isPresent();
+      boolean heldBack =
+          DefaultQuota.throttled(result, test)
+              && outcome(slo, value, List.of(test), words).verdict() != Verdict.MET;
+      if (slo.figure() != Slo.Figure.ERRORS && (competed || heldBack)) {
         skipped.add(words.of(test));
       } else {
         deciding.add(test);
       }
     }
-    // a pass that skips tests needs another test that could have failed
-    return outcome(slo, value, canMiss || skipped.isEmpty() ? deciding : List.of(), words)
-        .skipping(skipped);
+    return outcome(slo, value, deciding, words).skipping(skipped);
   }
 
   static boolean isLatency(Slo slo) {

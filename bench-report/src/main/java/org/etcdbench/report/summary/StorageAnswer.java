@@ -98,10 +98,7 @@ public record StorageAnswer(
   /** The largest size that meets all targets, and why the others do not. */
   static List<String> targets(BenchResult result) {
     List<StorageSize> sizes = StorageSize.of(result).orElseThrow();
-    List<Objective> objectives =
-        result.profile().objectives().stream()
-            .map(slo -> StorageTargets.of(slo, result, sizes))
-            .toList();
+    List<Objective> objectives = Targets.of(result).objectives();
     if (objectives.isEmpty() || sizes.isEmpty()) {
       return List.of();
     }

@@ -33,9 +33,8 @@ final class StorageTargets {
 
   private StorageTargets() {}
 
-  static Objective of(Slo slo, BenchResult result, List<StorageSize> sizes) {
-    return new Objective(
-        slo, sizes.stream().map(size -> outcome(slo, size, usable(result, size))).toList(), false);
+  static List<Objective.Outcome> of(Slo slo, BenchResult result, List<StorageSize> sizes) {
+    return sizes.stream().map(size -> outcome(slo, size, usable(result, size))).toList();
   }
 
   /** A run that is invalid or lacks an event can miss a target, but cannot show that it is met. */

@@ -3,11 +3,9 @@ package org.etcdbench.report.summary;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
-import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.compare.ComparedKey;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.DefaultComparison;
@@ -256,25 +254,6 @@ public record Summary(
   public String separateFaultTolerance() {
     boolean sizes = key.ofScenario().filter(ScenarioKey.MEMBERS::equals).isPresent();
     return sizes && !headline.isEmpty() ? "" : faultTolerance;
-  }
-
-  /**
-   * Names the tests that targets skipped, and says what to do about it; empty if there are none.
-   */
-  public Optional<String> skippedTests() {
-    List<Objective.Outcome> outcomes =
-        objectives.stream().flatMap(one -> one.outcomes().stream()).toList();
-    if (outcomes.stream().allMatch(one -> one.skipped() == 0)) {
-      return Optional.empty();
-    }
-    String tests =
-        outcomes.stream()
-            .flatMap(one -> one.skippedTests().stream())
-            .distinct()
-            .collect(Collectors.joining("; "));
-    return Optional.of(
-        Texts.join(": ", "Throttled by the CPU quota", tests)
-            + ". To check them, use -p member-cpus=shared or a number of CPUs.");
   }
 
   /** Whether a target was missed. */

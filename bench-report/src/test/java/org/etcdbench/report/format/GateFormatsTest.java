@@ -16,6 +16,7 @@ import org.etcdbench.report.gate.GateRefusal;
 import org.etcdbench.report.gate.GateReport;
 import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.Tolerances;
+import org.etcdbench.report.summary.GateAnswer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -103,9 +104,9 @@ class GateFormatsTest {
             .judge();
     StringBuilder text = new StringBuilder();
     switch (file) {
-      case "gate.json" -> GateJson.write(report, text);
+      case "gate.json" -> GateJson.write(GateAnswer.of(report, result), text);
       case "gate.md" -> GateMarkdown.write(report, text);
-      case "gate.xml" -> GateJUnit.write(report, result.startedAt(), text);
+      case "gate.xml" -> GateJUnit.write(GateAnswer.of(report, result), result.startedAt(), text);
       case "gate-summary.txt" -> GateText.writeSummary(report, text);
       default -> GateText.write(report, text);
     }

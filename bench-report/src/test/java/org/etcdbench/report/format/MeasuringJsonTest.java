@@ -19,6 +19,7 @@ import org.etcdbench.report.scaleout.Forecaster;
 import org.etcdbench.report.scaleout.NewMembers;
 import org.etcdbench.report.summary.CapacitySamples;
 import org.etcdbench.report.summary.DisturbComparison;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.summary.StorageComparison;
 import org.etcdbench.report.summary.StorageSamples;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,13 @@ class MeasuringJsonTest {
 
     new JsonContract("run-compared", "run and import as JSON")
         .requireMetBy(
-            text(out -> TurnsJson.write(pair, List.of("a", "b"), List.of(decision), out)));
+            text(
+                out ->
+                    TurnsJson.write(
+                        pair,
+                        List.of("a", "b"),
+                        List.of(GateAnswer.of(decision, pair.get(1))),
+                        out)));
   }
 
   @Test

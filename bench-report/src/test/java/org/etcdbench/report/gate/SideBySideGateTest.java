@@ -27,6 +27,7 @@ import org.etcdbench.report.format.Resources;
 import org.etcdbench.report.internal.view.summary.InterimView;
 import org.etcdbench.report.internal.view.summary.SideBySideView;
 import org.etcdbench.report.internal.write.TerminalWriter;
+import org.etcdbench.report.summary.GateAnswer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -279,7 +280,10 @@ class SideBySideGateTest {
     GateReport report = new Gate(results.get(0), result, rules(), List.of()).judge();
     StringBuilder text = new StringBuilder();
     new TerminalWriter(80, false)
-        .writeSummary(new SideBySideView(List.of("a", "b"), results, report).document(), text);
+        .writeSummary(
+            new SideBySideView(List.of("a", "b"), results, GateAnswer.of(report, results.get(1)))
+                .document(),
+            text);
     return text.toString();
   }
 }

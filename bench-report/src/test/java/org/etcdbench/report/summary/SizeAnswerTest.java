@@ -152,7 +152,7 @@ class SizeAnswerTest {
         .extracting(target -> target.outcomes().get(1))
         .extracting(Objective.Outcome::verdict, Objective.Outcome::skipped)
         .containsExactly(
-            tuple(Objective.Verdict.MET, 2),
+            tuple(Objective.Verdict.UNKNOWN, 2),
             tuple(Objective.Verdict.MISSED, 2),
             tuple(Objective.Verdict.MISSED, 2),
             tuple(Objective.Verdict.MET, 0));

@@ -23,7 +23,7 @@ public final class AnswerJson {
   /** Adds the headline and the targets of a result with this summary. */
   public static void put(ObjectNode object, BenchResult result, Summary summary) {
     putHeadline(object, Views.headline(result, summary));
-    array(object, "targets", summary.objectives(), AnswerJson::put);
+    putTargets(object, summary.objectives());
     putResumedStops(object, List.of(result));
   }
 
@@ -40,6 +40,11 @@ public final class AnswerJson {
             .put("code", stop.reason().code().name());
       }
     }
+  }
+
+  /** Adds the field {@code targets}. */
+  public static void putTargets(ObjectNode object, List<Objective> targets) {
+    array(object, "targets", targets, AnswerJson::put);
   }
 
   /** Adds the field {@code headline}. */

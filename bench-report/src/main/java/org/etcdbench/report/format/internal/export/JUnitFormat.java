@@ -19,12 +19,13 @@ import org.etcdbench.report.internal.view.run.EnvironmentFacts;
 import org.etcdbench.report.internal.view.run.FindingNotes;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 import org.etcdbench.report.text.JUnitXml;
 
 /**
  * Writes JUnit XML for CI servers such as Jenkins and GitLab. One case checks that the result is
  * complete, and each scenario has a case that fails if it is invalid or is an imported check that
- * failed. Performance is not judged. Case names are stable across results.
+ * failed. Performance is judged only by targets. Case names are stable across results.
  */
 public final class JUnitFormat {
   private static final Pattern NOT_IN_CLASSES = Pattern.compile("[^A-Za-z0-9_-]");
@@ -49,6 +50,7 @@ public final class JUnitFormat {
               outcome(row, shortLabels),
               !row.measuredAnything() ? Map.of() : RowFigures.of(row).texts()));
     }
+    cases.addAll(TargetCases.of(className, Targets.of(result)));
     Duration time = Duration.between(result.startedAt(), result.endedAt());
     new JUnitXml("etcd-bench " + profile, result.startedAt(), time, properties(result), cases)
         .write(out);

@@ -1,11 +1,13 @@
 package org.etcdbench.report.internal.view.gate;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.etcdbench.core.internal.Units;
+import org.etcdbench.core.internal.Words;
 import org.etcdbench.report.compare.RowWords;
 import org.etcdbench.report.gate.Candidate;
 import org.etcdbench.report.gate.GateReport;
@@ -19,21 +21,59 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.metric.internal.WalCounter;
 import org.etcdbench.report.stats.RatioEstimate.Design;
+import org.etcdbench.report.summary.GateAnswer;
+import org.etcdbench.report.summary.Objective;
+import org.etcdbench.report.summary.Targets;
 
 /** The sentences that state and explain a gate decision. */
 public final class GateSentences {
   /** The reason why a test that both sides have was not checked. */
   public static final String NO_METRIC = "no metric could show a slowdown";
 
+  static final String TARGET_MISSED = "TARGET MISSED";
+
   private GateSentences() {}
 
   /** The decision line, such as {@code PASS: no regression in 6 metrics.} */
-  public static String decision(GateReport report) {
-    Block.Fact verdict = verdict(report);
+  public static String decision(GateAnswer answer) {
+    Block.Fact verdict = verdict(answer);
     return verdict.name() + ": " + verdict.value();
   }
 
-  static Block.Fact verdict(GateReport report) {
+  static Block.Fact verdict(GateAnswer answer) {
+    Block.Fact compared = verdict(answer.report());
+    Targets targets = answer.targets();
+    if (targets.verdict() == Objective.Verdict.MET) {
+      return compared;
+    }
+    boolean missed = targets.verdict() == Objective.Verdict.MISSED;
+    String names = names(missed ? targets.missed() : targets.unknown());
+    if (answer.report().verdict() == GateVerdict.REGRESSION) {
+      return missed
+          ? new Block.Fact(compared.name(), compared.value() + " Target missed: " + names + ".")
+          : compared;
+    }
+    return missed
+        ? new Block.Fact(TARGET_MISSED, names + ".")
+        : new Block.Fact("INCONCLUSIVE", "could not check " + names + ".");
+  }
+
+  /**
+   * The verdict on the comparison alone, if the decision line is about targets; otherwise empty.
+   */
+  public static String comparison(GateAnswer answer) {
+    if (answer.targets().verdict() == Objective.Verdict.MET
+        || answer.report().verdict() == GateVerdict.REGRESSION) {
+      return "";
+    }
+    return "Comparison: " + verdict(answer.report()).value();
+  }
+
+  private static String names(List<Objective> targets) {
+    return Words.list(targets.stream().map(target -> target.slo().text()).toList());
+  }
+
+  private static Block.Fact verdict(GateReport report) {
     String all = Units.count(report.figures().size(), "metric");
     return switch (report.verdict()) {
       case REGRESSION -> failed(report, all);
@@ -80,7 +120,7 @@ public final class GateSentences {
     if (worse == 0) {
       return new Block.Fact("TOO MANY ERRORS", errors + "; " + slower + ".");
     }
-    String confidence = samplesAreResults(report) ? " (99% confidence)" : " (95% confidence)";
+    String confidence = report.samplesAreResults() ? " (99% confidence)" : " (95% confidence)";
     return new Block.Fact(
         "REGRESSION", slower + confidence + (rows == 0 ? "" : "; " + errors) + ".");
   }
@@ -100,7 +140,7 @@ public final class GateSentences {
     }
     long figures = report.count(GateVerdict.INCONCLUSIVE);
     boolean tooFewResults =
-        samplesAreResults(report)
+        report.samplesAreResults()
             && report.figures().stream()
                 .filter(figure -> figure.verdict() == GateVerdict.INCONCLUSIVE)
                 .allMatch(figure -> figure.candidate().estimate().interval95().isEmpty());
@@ -168,7 +208,7 @@ public final class GateSentences {
             + errorLimit(report)
             + " of requests may fail.");
     notes.add(
-        samplesAreResults(report)
+        report.samplesAreResults()
             ? "Each result counts as one sample, regardless of its number of runs. The pairwise column compares this result with each earlier result and shows how often its value is larger or smaller."
             : "The pairwise column compares each new run with each baseline run, or with its partner if runs are paired, and shows how often the new value is larger or smaller.");
     return notes;
@@ -206,6 +246,31 @@ public final class GateSentences {
       notes.add("A percentile marked >= is a lower bound, because its runs had few requests.");
     }
     return notes;
+  }
+
+  /** How to decide a pair whose intervals are too wide; otherwise empty. */
+  public static String moreRuns(GateReport report) {
+    if (report.verdict() != GateVerdict.INCONCLUSIVE
+        || report.samplesAreResults()
+        || report.blind()) {
+      return "";
+    }
+    return report.figures().stream()
+        .filter(figure -> figure.verdict() == GateVerdict.INCONCLUSIVE)
+        // an estimate near the tolerance needs more runs than its variation alone suggests
+        .map(
+            figure ->
+                Math.max(
+                    2 * figure.candidate().runs(),
+                    figure.runsNeeded().map(RunsAdvice::perSide).orElse(0)))
+        .max(Comparator.naturalOrder())
+        .map(
+            runs ->
+                "For a decision, measure the pair again with "
+                    + (runs > RunsAdvice.MOST
+                        ? "longer runs, or on a quieter machine."
+                        : "--runs " + runs + "."))
+        .orElse("");
   }
 
   public static Optional<String> advice(GateReport report) {
@@ -321,11 +386,5 @@ public final class GateSentences {
         + GateCells.percent(candidate.tolerance())
         + (candidate.ratioLimit() < 1 ? ": ratio below " : ": ratio above ")
         + cells.ratio(candidate.ratioLimit());
-  }
-
-  /** Whether each result counts as one sample, rather than each run. */
-  public static boolean samplesAreResults(GateReport report) {
-    return report.figures().stream()
-        .anyMatch(figure -> figure.candidate().estimate().design() == Design.RESULTS);
   }
 }

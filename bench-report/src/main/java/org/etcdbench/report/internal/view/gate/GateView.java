@@ -22,6 +22,7 @@ import org.etcdbench.report.internal.doc.Section;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.internal.doc.Table.Head;
 import org.etcdbench.report.internal.doc.Tone;
+import org.etcdbench.report.summary.GateAnswer;
 
 /** A gate decision. The document has no title, because scripts read the verdict in line one. */
 public final class GateView {
@@ -64,21 +65,20 @@ public final class GateView {
 
   private GateView() {}
 
-  public static Document of(GateReport report) {
-    return of(report, false);
-  }
-
   /** Builds the document. A result that fails the job is never described as normal. */
-  public static Document of(GateReport report, boolean failOnInconclusive) {
+  public static Document of(GateAnswer answer) {
+    GateReport report = answer.report();
     Optional<NormalResult> normal = NormalResult.of(report);
-    Optional<NormalResult> accepted = normal.filter(any -> !failOnInconclusive);
+    Optional<NormalResult> accepted =
+        normal.filter(any -> answer.outcome() == GateAnswer.Outcome.PASSED);
     List<Block> blocks = new ArrayList<>();
     blocks.add(
         new Block.Facts(
             List.of(
                 accepted
                     .map(NormalResult::verdict)
-                    .orElseGet(() -> GateSentences.verdict(report)))));
+                    .orElseGet(() -> GateSentences.verdict(answer)))));
+    blocks.addAll(targets(answer));
     accepted
         .map(NormalResult::limiting)
         .or(() -> Suspicion.of(report).flatMap(Suspicion::figure))
@@ -99,7 +99,16 @@ public final class GateView {
     normal.map(NormalResult::tolerances).ifPresent(blocks::addAll);
     blocks.addAll(ExplanationText.summary(report, GatedRow::label));
     GateSentences.actions(report).forEach(action -> blocks.add(new Block.Prose(action)));
+    blocks.add(new Block.Prose(GateSentences.moreRuns(report)));
     return Document.of("", blocks).plus(() -> sections(report));
+  }
+
+  /** What follows the decision line of a result that has targets. */
+  public static List<Block> targets(GateAnswer answer) {
+    return answer.targets().objectives().isEmpty()
+        ? List.of()
+        : List.of(
+            TargetNotes.of(answer.targets()), new Block.Prose(GateSentences.comparison(answer)));
   }
 
   /** The figure that most keeps an inconclusive result from being normal. */
@@ -130,7 +139,11 @@ public final class GateView {
   }
 
   public static Document of(GateRefusal refusal) {
-    Block verdict = new Block.Facts(List.of(new Block.Fact("NOT DECIDED", refusal.what())));
+    String word =
+        refusal.kind() == GateRefusal.Kind.TARGET_MISSED
+            ? GateSentences.TARGET_MISSED
+            : "NOT DECIDED";
+    Block verdict = new Block.Facts(List.of(new Block.Fact(word, refusal.what())));
     return Document.of("", List.of(verdict, new Block.Items(refusal.reasons())));
   }
 

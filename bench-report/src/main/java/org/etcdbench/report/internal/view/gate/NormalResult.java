@@ -42,10 +42,7 @@ record NormalResult(GateReport report, GatedFigure limiting) {
     List<GatedFigure> figures =
         report.figures().stream().filter(GatedFigure::showsSlowdown).toList();
     boolean checked =
-        !report.blind()
-            && report.unchecked().isEmpty()
-            && report.rows(GateVerdict.INCONCLUSIVE) == 0
-            && report.errors().stream().allMatch(test -> test.row().withheld().isEmpty())
+        report.checkedEverything()
             && report.figures().stream()
                 .allMatch(figure -> figure.usual().isPresent() && figure.visible().isPresent());
     if (report.verdict() != GateVerdict.INCONCLUSIVE

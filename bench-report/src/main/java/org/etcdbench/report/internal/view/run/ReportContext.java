@@ -9,7 +9,7 @@ import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.Slo;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.DefaultComparison;
-import org.etcdbench.report.internal.view.summary.ValueLabels;
+import org.etcdbench.report.compare.internal.ValueLabels;
 import org.etcdbench.report.summary.Figures;
 import org.etcdbench.report.summary.Mark;
 import org.etcdbench.report.summary.Objective;

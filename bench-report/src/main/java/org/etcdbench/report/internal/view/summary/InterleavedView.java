@@ -12,6 +12,7 @@ import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.view.gate.ExplanationText;
 import org.etcdbench.report.internal.view.gate.GateSentences;
 import org.etcdbench.report.internal.view.gate.GateView;
+import org.etcdbench.report.summary.GateAnswer;
 import org.etcdbench.report.summary.Summary;
 
 /**
@@ -20,15 +21,17 @@ import org.etcdbench.report.summary.Summary;
  * @param decision covers the tests that are usable on both sides; empty if there are none
  * @param allUsable whether both results are complete and the decision covers all of their tests
  */
-public record InterleavedView(Summary summary, Optional<GateReport> decision, boolean allUsable) {
+public record InterleavedView(Summary summary, Optional<GateAnswer> decision, boolean allUsable) {
   /** The document has no title, so that the decision comes first. */
   public Document document() {
     List<Block> blocks = new ArrayList<>(verdict().stream().map(Block.Prose::new).toList());
+    decision.map(GateView::targets).ifPresent(blocks::addAll);
+    Optional<GateReport> compared = decision.map(GateAnswer::report);
     List<Block> evidence =
-        new ArrayList<>(decision.map(InterleavedView::reasons).orElse(List.of()));
+        new ArrayList<>(compared.map(InterleavedView::reasons).orElse(List.of()));
     evidence.addAll(SummaryView.ofVariants(summary).summary());
     blocks.add(new Block.Group(summary.title(), evidence));
-    decision.map(this::details).ifPresent(blocks::addAll);
+    compared.map(this::details).ifPresent(blocks::addAll);
     return Document.of("", blocks);
   }
 
@@ -38,15 +41,16 @@ public record InterleavedView(Summary summary, Optional<GateReport> decision, bo
     }
     return decision
         .map(
-            report ->
+            answer ->
                 List.of(
                     "NO DECISION: some tests could not be compared.",
-                    "Other tests: " + sentences(report).get(0)))
+                    "Other tests: " + sentences(answer).get(0)))
         .orElse(List.of("NO DECISION: the results are incomplete or invalid."));
   }
 
-  private List<String> sentences(GateReport report) {
-    if (report.blind()) {
+  private List<String> sentences(GateAnswer answer) {
+    GateReport report = answer.report();
+    if (report.blind() && answer.outcome() != GateAnswer.Outcome.FAILED) {
       return List.of(
           "INCONCLUSIVE: there are too few runs to tell whether "
               + summary.values().get(summary.values().size() - 1)
@@ -55,7 +59,7 @@ public record InterleavedView(Summary summary, Optional<GateReport> decision, bo
               + ".");
     }
 
-    return Stream.of(GateSentences.decision(report), GateSentences.detectable(report))
+    return Stream.of(GateSentences.decision(answer), GateSentences.detectable(report))
         .filter(text -> !text.isEmpty())
         .toList();
   }
@@ -80,6 +84,7 @@ public record InterleavedView(Summary summary, Optional<GateReport> decision, bo
       // a suggested command replaces the advice to add runs
       if (summary.standing().command().isEmpty()) {
         GateSentences.advice(report).map(Block.Prose::new).ifPresent(blocks::add);
+        blocks.add(new Block.Prose(GateSentences.moreRuns(report)));
       }
       GateSentences.notChecked(report).forEach(text -> blocks.add(new Block.Prose(text)));
     }

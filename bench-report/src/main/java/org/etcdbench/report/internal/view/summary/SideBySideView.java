@@ -33,6 +33,7 @@ import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.stats.Interval;
 import org.etcdbench.report.stats.RatioEstimate;
+import org.etcdbench.report.summary.GateAnswer;
 
 /**
  * The decision on two variants that were loaded at the same time. It omits throughput, because the
@@ -41,12 +42,14 @@ import org.etcdbench.report.stats.RatioEstimate;
  * @param names the names of the baseline and of the other variant
  * @param results their results, all of whose tests the decision covers
  */
-public record SideBySideView(List<String> names, List<BenchResult> results, GateReport decision) {
+public record SideBySideView(List<String> names, List<BenchResult> results, GateAnswer answer) {
 
   /** The document has no title, so that the decision comes first. */
   public Document document() {
+    GateReport decision = answer.report();
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Block.Prose(GateSentences.decision(decision)));
+    blocks.add(new Block.Prose(GateSentences.decision(answer)));
+    blocks.addAll(GateView.targets(answer));
     blocks.add(new Block.Group(title(), List.of(table())));
     if (decision.verdict() != GateVerdict.REGRESSION) {
       blocks.add(new Block.Prose(legend()));
@@ -104,7 +107,7 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
   }
 
   private List<GatedFigure> figures(Metric metric) {
-    return decision.figures().stream()
+    return answer.report().figures().stream()
         .filter(figure -> figure.candidate().difference().metric().equals(metric))
         .toList();
   }
@@ -158,7 +161,7 @@ public record SideBySideView(List<String> names, List<BenchResult> results, Gate
 
   private String legend() {
     return "Each test had an 80% chance to find a change of the size under \"detects\"."
-        + (decision.figures().stream().anyMatch(SideBySideView::isCoarse)
+        + (answer.report().figures().stream().anyMatch(SideBySideView::isCoarse)
             ? " A coarse test found no change, but cannot rule out one above its limit."
             : "");
   }

@@ -9,6 +9,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.report.common.internal.ChangeFormat;
+import org.etcdbench.report.compare.internal.ValueLabels;
 import org.etcdbench.report.digits.ComparedFigures;
 import org.etcdbench.report.internal.doc.ChangeCells;
 import org.etcdbench.report.internal.doc.Table.Cell;
@@ -32,8 +33,7 @@ public final class SummaryLabels {
 
   /** A value of the compared key, such as {@code 3 members}. */
   static String value(Summary summary, String value) {
-    // the targets of a storage result are checked by database instead
-    return summary.values().contains(value) ? ValueLabels.value(summary.key(), value) : value;
+    return ValueLabels.value(summary.key(), value);
   }
 
   /** A compared value as a column heading. Long values are numbered; see {@link #legend}. */

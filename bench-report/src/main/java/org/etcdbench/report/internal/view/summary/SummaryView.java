@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.SharedCluster;
@@ -19,10 +17,10 @@ import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.internal.ProbeReads;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Document;
-import org.etcdbench.report.internal.doc.Tone;
-import org.etcdbench.report.summary.Objective;
+import org.etcdbench.report.internal.view.gate.TargetNotes;
 import org.etcdbench.report.summary.Standing;
 import org.etcdbench.report.summary.Summary;
+import org.etcdbench.report.summary.Targets;
 
 /** The first screen of a run or comparison: the answer, targets, figures and caveats. */
 public final class SummaryView {
@@ -136,68 +134,14 @@ public final class SummaryView {
     return document(AnswerView.of(summary), figures, suggestNextStep);
   }
 
-  /** The outcome of each target as plain text, one on each line. */
-  public static String targetLines(Summary summary) {
-    return new SummaryView(summary)
-        .targets().stream()
-            .map(note -> note.word() + " " + note.sentence())
-            .collect(Collectors.joining("\n"));
-  }
-
-  private List<Block.Note> targets() {
-    List<Block.Note> targets = new ArrayList<>();
-    for (Objective target : summary.objectives()) {
-      target.outcomes().forEach(outcome -> targets.add(note(target, outcome)));
-    }
-    summary
-        .skippedTests()
-        .ifPresent(text -> targets.add(new Block.Note(Tone.WARN, "SKIPPED", "", text, "")));
-    return targets;
-  }
-
   private Document document(Block.Answer answer, Block figures, boolean suggestNextStep) {
     return Document.of(
         summary.title(),
         List.of(
             answer,
-            new Block.Notes(targets()),
+            TargetNotes.of(Targets.of(summary)),
             figures,
             new Block.Graphic(() -> facts(suggestNextStep), remarks())));
-  }
-
-  private Block.Note note(Objective target, Objective.Outcome outcome) {
-    String text =
-        target.slo().text()
-            + (outcome.value().isEmpty()
-                ? ""
-                : " with " + SummaryLabels.value(summary, outcome.value()))
-            + ": "
-            + worstValue(target, outcome)
-            + (outcome.skipped() > 0
-                ? ", " + Units.count(outcome.skipped(), "test") + " skipped"
-                : "");
-    // after the count, a bare name would read as that of a skipped test
-    boolean ambiguous = outcome.skipped() > 0 && !Double.isNaN(outcome.worst());
-    String test = (ambiguous ? "worst checked: " : "") + outcome.test();
-    return switch (outcome.verdict()) {
-      case MET -> new Block.Note(Tone.GOOD, "PASS", "", text, test);
-      case MISSED -> new Block.Note(Tone.BAD, "FAIL", "", text, test);
-      case UNKNOWN -> new Block.Note(Tone.WARN, "UNKNOWN", "", text, test);
-    };
-  }
-
-  private static String worstValue(Objective target, Objective.Outcome outcome) {
-    if (target.loadReduced()) {
-      return "not checked without --saturate";
-    }
-    if (Double.isNaN(outcome.worst())) {
-      return outcome.skipped() > 0 ? "not checked" : "no test measured it";
-    }
-    return switch (target.slo().figure()) {
-      case QPS -> Units.number(outcome.worst()) + "/s";
-      case ERRORS -> Units.percent(outcome.worst(), outcome.worst() == 0 ? 0 : 2);
-      default -> Double.isInfinite(outcome.worst()) ? "unbounded" : Units.time(outcome.worst());
-    };
   }
 
   private List<Block> facts(boolean suggestNextStep) {

@@ -1,4 +1,4 @@
-package org.etcdbench.report.internal.view.summary;
+package org.etcdbench.report.compare.internal;
 
 import java.util.Optional;
 import org.etcdbench.core.internal.Units;
