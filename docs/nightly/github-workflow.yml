@@ -119,8 +119,8 @@ jobs:
           "$BENCH" trend "$RESULTS" --html trend.html >trend.txt 2>&1 || echo "::warning::There is no trend page."
           cat trend.txt
 
-      # A regression or an invalid result fails the job. A night without a decision gets a warning,
-      # and so do a suspicious night and a lasting loss.
+      # Only a pair that passes leaves the job green. Without a reference, a night that cannot be
+      # decided gets a warning instead, because that is normal while the baseline is collected.
       - name: Decide
         run: |
           if [ -n "$REFERENCE" ]; then
@@ -141,13 +141,9 @@ jobs:
               echo "::warning title=Lasting loss::A figure became at least 10% worse within the last 14 results. See the trend."
             fi
           fi
-          case $code in
-            0)
-              grep -qs 'name="Suspicious" value="true"' gate.xml || exit 0
-              message="The result is suspicious: it is slower than usual, but may be noise. Run the job again."
-              ;;
-            11) message="There are too few runs or earlier results, or a figure doubled but is too noisy to confirm (exit code 11)." ;;
-            12) message="There is no comparable baseline in $RESULTS (exit code 12)." ;;
+          case ${REFERENCE:+paired}:$code in
+            :11) message="The result is suspicious, or there is too little data to check it (exit code 11)." ;;
+            :12) message="There is no comparable baseline in $RESULTS (exit code 12)." ;;
             *) exit "$code" ;;
           esac
           echo "::warning title=A regression is not ruled out::$message"

@@ -91,18 +91,13 @@ touch "$RESULTS/.started"
 "$BENCH" run "$PROFILE" "$@" --out "$history" $RUN_OPTIONS >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
 code=$?
 case ${REFERENCE:+paired}:$code in
-  # run judges a pair too, but gate has the last word, and writes the JUnit file.
+  # gate repeats the decision on a pair, and also writes the JUnit file.
   *:0 | paired:10 | paired:11 | paired:13) ;;
+  :10) notify "a target was missed"; exit 10 ;;
+  :11) notify "a target could not be checked"; exit 11 ;;
   :13) notify "the result is invalid"; exit 13 ;;
   *) fail $code ;;
 esac
-
-# The baseline of a pair is its own side a, so a new version number restarts nothing.
-baseline=$RESULTS
-if [ -n "$REFERENCE" ]; then
-  baseline=$history/$(sed -n 's/^ *"partner": "\([^"]*\)".*/\1/p' "$history/latest/run.json")
-  [ -f "$baseline/run.json" ] || fail 1
-fi
 
 "$BENCH" trend "$history" --html "$REPORTS/trend.html" >"$REPORTS/trend.txt" 2>&1
 
@@ -112,22 +107,20 @@ if [ -z "$REFERENCE" ] && [ "$nights" -le 5 ]; then
   exit 0
 fi
 
+# The baseline of a pair is its own reference, so a new version number restarts nothing.
 # shellcheck disable=SC2086
-"$BENCH" gate --baseline "$baseline" $GATE_OPTIONS --junit "$REPORTS/gate.xml" "$history/latest" \
+"$BENCH" gate --baseline "$history" $GATE_OPTIONS --junit "$REPORTS/gate.xml" "$history/latest" \
   >"$REPORTS/last.txt" 2>"$REPORTS/last.err"
 code=$?
 { cat "$REPORTS/last.err"; printf '\nThe trend (%s):\n' "$REPORTS/trend.html"; cat "$REPORTS/trend.txt"; } >>"$REPORTS/last.txt"
 case $code in
   0) head -n 1 "$REPORTS/last.txt"; problem= ;;
-  10) problem="performance regression or too many errors" ;;
-  11) problem="inconclusive" ;;
+  10) problem="performance regression, too many errors or a missed target" ;;
+  11) problem="inconclusive or suspicious" ;;
   12) problem="not comparable with the baseline" ;;
   13) problem="the result is invalid" ;;
   *) problem="gate failed with exit code $code" ;;
 esac
-if [ $code -eq 0 ] && grep -qs 'name="Suspicious" value="true"' "$REPORTS/gate.xml"; then
-  problem="suspicious result"
-fi
 
 # A new etcd version restarts the baseline, so only trend finds a loss that arrives with it.
 # While gate has a baseline, a lower p-value keeps false alarms rare.

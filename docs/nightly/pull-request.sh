@@ -3,8 +3,9 @@
 #
 #   /opt/etcd-bench/docs/nightly/pull-request.sh origin/main [OPTION...]
 #
-# The options go to etcd-bench run, whose exit code this script returns. BUILD is the command that
-# creates bin/etcd. The clone must not be shallow.
+# The options go to etcd-bench run, whose exit code this script returns: 0 for a pass, 10 for a
+# regression, and 11 if the comparison is inconclusive. BUILD is the command that creates bin/etcd.
+# The clone must not be shallow.
 set -eu
 
 BENCH=${BENCH:-$(dirname "$(readlink -f "$0")")/../../etcd-bench}

@@ -18,21 +18,20 @@ class BisectScriptTest {
   /** Git takes 0 for good, 1 for bad and 125 for a commit to skip, and stops above 127. */
   @ParameterizedTest
   @CsvSource({
-    "0, 0, 0, 0",
-    "0, 10, 0, 1",
-    "0, 0, 11, 125",
-    "0, 12, 0, 125",
-    "0, 13, 0, 125",
-    "0, 1, 0, 125",
-    "2, 0, 0, 125",
-    "0, 2, 0, 255",
-    "0, 130, 0, 255"
+    "0, 0, 0",
+    "0, 10, 1",
+    "0, 11, 125",
+    "0, 12, 125",
+    "0, 13, 125",
+    "0, 1, 125",
+    "2, 0, 125",
+    "0, 2, 255",
+    "0, 130, 255"
   })
-  void onlyAPassMarksACommitAsGood(int build, int run, int gate, int expected)
+  void onlyAPassMarksACommitAsGood(int build, int run, int expected)
       throws IOException, InterruptedException {
     Path bench = directory.resolve("etcd-bench");
-    Files.writeString(
-        bench, "#!/bin/sh\n[ \"$1\" = run ] && exit " + run + "\nexit " + gate + "\n");
+    Files.writeString(bench, "#!/bin/sh\nexit " + run + "\n");
     assertThat(bench.toFile().setExecutable(true)).isTrue();
     ProcessBuilder script =
         new ProcessBuilder(

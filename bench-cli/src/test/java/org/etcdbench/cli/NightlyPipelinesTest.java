@@ -100,30 +100,33 @@ class NightlyPipelinesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, false, 0, 0, 0",
-    "0, true, 0, 0, 1",
-    "0, false, 10, 0, 1",
-    "2, false, 0, 2, 0",
-    "10, false, 0, 10, 0",
-    "11, false, 0, 0, 1",
-    "11, false, 10, 0, 2",
-    "12, false, 0, 0, 1",
-    "13, false, 0, 13, 0"
+    "'', 0, 0, 0, 0",
+    "'', 0, 10, 0, 1",
+    "'', 2, 0, 2, 0",
+    "'', 10, 0, 10, 0",
+    "'', 11, 0, 0, 1",
+    "'', 11, 10, 0, 2",
+    "'', 12, 0, 0, 1",
+    "'', 13, 0, 13, 0",
+    "v1, 0, 0, 0, 0",
+    "v1, 10, 0, 10, 0",
+    "v1, 11, 0, 11, 0",
+    "v1, 12, 0, 12, 0"
   })
-  void theWorkflowWarnsOfAnUndecidedOrSuspiciousNightAndOfALastingLoss(
-      int gateCode, boolean suspicious, int trendCode, int jobCode, int warnings) throws Exception {
+  void theWorkflowFailsAnUndecidedPairAndWarnsOfAnUndecidedNightOrALastingLoss(
+      String reference, int gateCode, int trendCode, int jobCode, int warnings) throws Exception {
     List<String> steps = steps(Pipeline.WORKFLOW);
     tonight(1);
     shell
-        .set("REFERENCE", "")
+        .set("REFERENCE", reference)
         .launcher(
             shell.replay(0)
                 + """
                 case $* in
-                  gate*) echo '<property name="Suspicious" value="%s"/>' >gate.xml; exit %s ;;
+                  gate*) exit %s ;;
                   *--fail-on-regression) exit %s ;;
                 esac"""
-                    .formatted(suspicious, gateCode, trendCode));
+                    .formatted(gateCode, trendCode));
 
     assertThat(night(steps)).isEqualTo(jobCode);
     assertThat(shell.read("log").lines().filter(line -> line.startsWith("::warning")))

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the sample scripts for cron and for pull requests. */
 @EnabledOnOs(OS.LINUX)
@@ -63,14 +64,14 @@ class NightlyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, false, 0, ''",
-    "0, true, 0, suspicious result",
-    "0, false, 10, lasting loss in the last 14 results",
-    "11, false, 10, inconclusive; lasting loss in the last 14 results",
-    "10, false, 0, performance regression or too many errors"
+    "0, 0, ''",
+    "0, 10, lasting loss in the last 14 results",
+    "11, 0, inconclusive or suspicious",
+    "11, 10, inconclusive or suspicious; lasting loss in the last 14 results",
+    "10, 0, 'performance regression, too many errors or a missed target'"
   })
   void aNightSendsAtMostOneMailAndExitsWithTheCodeOfGate(
-      int gateCode, boolean suspicious, int trendCode, String subject) throws Exception {
+      int gateCode, int trendCode, String subject) throws Exception {
     for (int night = 0; night <= NIGHTS_BEFORE; night++) {
       Files.createFile(
           Files.createDirectories(directory.resolve("results/" + night)).resolve("run.json"));
@@ -78,16 +79,25 @@ class NightlyTest {
     shell.launcher(
         """
         case $* in
-          gate*) echo '<property name="Suspicious" value="%s"/>' >reports/gate.xml; exit %s ;;
+          gate*) exit %s ;;
           *--fail-on-regression) exit %s ;;
         esac"""
-            .formatted(suspicious, gateCode, trendCode));
+            .formatted(gateCode, trendCode));
 
     assertThat(night()).isEqualTo(gateCode);
     assertThat(shell.read("subjects"))
         .isEqualTo(subject.isEmpty() ? "" : "etcd-bench: " + subject + "\n");
     assertThat(shell.calls()).last().asString().contains(gateCode == 11 ? " 0.001 " : " 0.0001 ");
     shell.calls().forEach(call -> DocsTest.commandLine().parseArgs(call.split(" ", -1)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {ExitCode.REGRESSION, ExitCode.INCONCLUSIVE})
+  void aTargetThatIsNotMetEndsEvenTheFirstNightWithAMail(int code) throws Exception {
+    shell.launcher("exit " + code);
+
+    assertThat(night()).isEqualTo(code);
+    assertThat(shell.read("subjects")).hasLineCount(1);
   }
 
   @ParameterizedTest
