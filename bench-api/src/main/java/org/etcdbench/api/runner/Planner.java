@@ -100,6 +100,7 @@ record Planner(
     }
     if (experiment instanceof Experiment.Run run
         && isGentle(run)
+        && options.profile().isBuiltIn()
         && !options.profile().sets("slo")) {
       return List.of(
           "The profile's targets cannot be checked, because its load is reduced; add --saturate");
