@@ -533,9 +533,10 @@ public record Plan(
                 iterations.count() == 0 || iterations.length() instanceof IterationLength.Time);
   }
 
-  /** Whether members compact their history under load, for simulated API servers or an event. */
+  /** Whether a test compacts under load: at an interval, as API servers do, or as an event. */
   public boolean compacts() {
-    return scenarios.stream().anyMatch(scenario -> scenario.apiServers().isPresent())
+    return scenarios.stream()
+            .anyMatch(test -> test.compaction() != null || test.apiServers().isPresent())
         || source.script().stream()
             .anyMatch(event -> DisturbEvent.parse(event).action() == Action.COMPACT);
   }

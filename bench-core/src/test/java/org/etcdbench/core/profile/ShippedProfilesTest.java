@@ -59,6 +59,14 @@ class ShippedProfilesTest {
   }
 
   @Test
+  void aProfileCompactsIfAnyOfItsTestsHasAnInterval() throws ProfileException {
+    String writes = BuiltInProfiles.text("writes").orElseThrow();
+
+    assertThat(TestProfiles.plan(writes + "compact-interval: [none, 1s]\n").compacts()).isTrue();
+    assertThat(TestProfiles.plan(writes + "compact-interval: none\n").compacts()).isFalse();
+  }
+
+  @Test
   void quickHoldsTheSevenRows() throws ProfileException {
     Plan plan = Profiles.read(ROOT.resolve("profiles/quick.yaml"), List.of(), MemberNames.ours());
 
