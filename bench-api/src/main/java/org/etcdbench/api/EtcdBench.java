@@ -113,11 +113,7 @@ public final class EtcdBench {
     return BenchException.unchecked(
         () ->
             new Members(
-                bench
-                    .measure("put")
-                    .launch(RunMethod.RUN, new Experiment.Run())
-                    .prepare()
-                    .openClusters(new LogListener()),
+                bench.measure("put").launch(RunMethod.RUN, new Experiment.Run()).prepare(),
                 members));
   }
 

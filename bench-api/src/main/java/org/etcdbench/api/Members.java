@@ -1,11 +1,12 @@
 package org.etcdbench.api;
 
 import io.etcd.jetcd.ClientBuilder;
+import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import org.etcdbench.api.runner.OwnClusters;
+import org.etcdbench.api.runner.Runner;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.cluster.Cluster;
 import org.etcdbench.core.cluster.ClusterException;
@@ -13,28 +14,24 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.existing.ExistingSettings;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.internal.JetcdClients;
+import org.etcdbench.core.result.MemberSetup;
 
 /** A managed cluster that runs until it is closed or the process exits. */
 public final class Members implements AutoCloseable {
-  /** The client URLs of all members that this program has started and not yet stopped. */
-  private static final Set<URI> RUNNING = ConcurrentHashMap.newKeySet();
-
   private final ClusterProvider provider;
   private final Cluster cluster;
 
-  Members(ClusterProvider provider, int size) throws ClusterException, InterruptedException {
-    this.provider = provider;
+  Members(Runner runner, int size) throws ClusterException, IOException, InterruptedException {
+    this.provider = runner.openClusters(new LogListener());
+    MemberSetup setup;
     try {
+      setup = runner.memberSetup(provider, new LogListener());
       this.cluster = provider.open(size, "members");
     } catch (ClusterException | InterruptedException | RuntimeException e) {
       provider.close();
       throw e;
     }
-    RUNNING.addAll(endpoints());
-  }
-
-  static boolean areRunningAt(List<URI> urls) {
-    return RUNNING.containsAll(urls);
+    OwnClusters.started(endpoints(), setup);
   }
 
   /** Returns the client URLs. */
@@ -73,7 +70,7 @@ public final class Members implements AutoCloseable {
   /** Stops the members and deletes their data. */
   @Override
   public void close() {
-    endpoints().forEach(RUNNING::remove);
+    OwnClusters.stopped(endpoints());
     try (provider) {
       cluster.close();
     } catch (ClusterException e) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.etcdbench.api.runner.LocalEtcd;
+import org.etcdbench.api.runner.OwnClusters;
 import org.etcdbench.api.runner.Safety;
 import org.etcdbench.api.runner.Site;
 import org.etcdbench.api.runner.WorkerSeat;
@@ -109,7 +110,7 @@ record Placement(
             ofProfile ->
                 new Site.Existing.Endpoints(
                     urls, access.orElseGet(() -> read(ofProfile)), allMembers),
-            Members.areRunningAt(urls) ? safety.withConsent() : safety);
+            OwnClusters.areRunningAt(urls) ? safety.withConsent() : safety);
   }
 
   private static Access read(AccessSettings settings) {

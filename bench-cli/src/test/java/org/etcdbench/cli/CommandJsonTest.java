@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.etcdbench.cli.console.ExitCode;
 import org.etcdbench.core.api.JsonContract;
+import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.SetupSamples;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,7 +59,14 @@ class CommandJsonTest {
             json("compare", copyOf(REFERENCE)),
             json("compare", copyOf(REFERENCE), "--by", "consistency"),
             json("compare", Repo.list(imported).get(0).toString(), copyOf(REFERENCE)),
-            json("compare", copyOf(capacity), copyOf(capacity)));
+            json("compare", copyOf(capacity), copyOf(capacity)),
+            json("compare", withFlag("2026-01-01", "--a"), withFlag("2026-01-02", "--b")));
+  }
+
+  private String withFlag(String day, String flag) throws IOException {
+    BenchResult result =
+        SetupSamples.local(SetupSamples.USUAL_MS).withSetup(SetupSamples.flags(flag));
+    return KeptResults.keep(directory, day + "T00:00:00Z", result).toString();
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +16,9 @@ import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
+import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.SetupDifferences;
 import org.etcdbench.core.result.store.Baselines;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
@@ -96,7 +99,8 @@ record BaselineSearch(
     List<BenchResult> others =
         enough
             ? List.of()
-            : lastGood(ofOneSide(earlier(resultsFolder, why -> {})), 0, why -> {}).stream()
+            : lastGood(ofOneSide(earlier(resultsFolder, why -> {})), 0, why -> {}, other -> {})
+                .stream()
                 .filter(
                     of ->
                         results.stream()
@@ -174,7 +178,9 @@ record BaselineSearch(
             .filter(
                 side ->
                     earlier.stream()
-                        .anyMatch(one -> one.isSide(side) && good(one, why -> {}).isPresent()))
+                        .anyMatch(
+                            one ->
+                                one.isSide(side) && good(one, why -> {}, other -> {}).isPresent()))
             .findFirst()
             .orElse(sides.get(0));
     return earlier.stream()
@@ -184,7 +190,18 @@ record BaselineSearch(
 
   private Optional<GateBaseline> ofEarlier(List<Earlier> newestFirst) {
     List<Earlier> earlier = ofOneSide(newestFirst);
-    List<BenchResult> good = lastGood(earlier, SPARES, skipped);
+    // a step to another cluster's level is no change of this one's
+    Set<String> otherSetups = new HashSet<>();
+    List<BenchResult> good =
+        lastGood(
+            earlier,
+            SPARES,
+            skipped,
+            other -> {
+              if (!SetupDifferences.between(other, result).isEmpty()) {
+                otherSetups.add(other.id());
+              }
+            });
     int newest = Math.min(last, good.size());
     return good.isEmpty()
         ? Optional.empty()
@@ -195,19 +212,23 @@ record BaselineSearch(
                 earlier.stream()
                     .map(Earlier::summary)
                     .filter(other -> other.kind() == result.kind())
+                    .filter(other -> !otherSetups.contains(other.id()))
                     .filter(other -> other.profile().stops().isEmpty())
                     .distinct()
                     .toList()));
   }
 
   private List<BenchResult> lastGood(
-      List<Earlier> newestFirst, int spares, Consumer<String> onSkipped) {
+      List<Earlier> newestFirst,
+      int spares,
+      Consumer<String> onSkipped,
+      Consumer<BenchResult> onLoaded) {
     List<BenchResult> good = new ArrayList<>();
     for (Earlier earlier : newestFirst) {
       if (good.size() - spares == last) {
         break;
       }
-      good(earlier, good.size() < last ? onSkipped : why -> {}).ifPresent(good::add);
+      good(earlier, good.size() < last ? onSkipped : why -> {}, onLoaded).ifPresent(good::add);
     }
     return good;
   }
@@ -251,11 +272,13 @@ record BaselineSearch(
   }
 
   /** Loads a result if it is usable. Checks the summary first, which is cheaper to read. */
-  private Optional<BenchResult> good(Earlier earlier, Consumer<String> onSkipped) {
+  private Optional<BenchResult> good(
+      Earlier earlier, Consumer<String> onSkipped, Consumer<BenchResult> onLoaded) {
     Optional<String> reason = rejection(earlier.summary());
     if (reason.isEmpty()) {
       try {
         BenchResult other = EarlierImports.withTargetsOf(result, ResultStore.load(earlier.path()));
+        onLoaded.accept(other);
         reason = rejection(other);
         if (reason.isEmpty()) {
           return Optional.of(other);
@@ -282,7 +305,10 @@ record BaselineSearch(
     if (!other.valid()) {
       return Optional.of("is incomplete or invalid");
     }
-    List<Mismatch> mismatches = Fingerprint.of(other).mismatches(Fingerprint.of(result));
+    List<Mismatch> mismatches =
+        new ArrayList<>(Fingerprint.of(other).mismatches(Fingerprint.of(result)));
+    mismatches.addAll(SetupDifferences.between(other, result));
+    MethodRevisions.KNOWN.between(other, result, result.scenarios()).ifPresent(mismatches::add);
     return ignoreFingerprint || mismatches.isEmpty()
         ? Optional.empty()
         : Optional.of(

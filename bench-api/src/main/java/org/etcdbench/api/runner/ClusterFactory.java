@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.DatabaseImages;
+import org.etcdbench.core.cluster.MemberSetups;
 import org.etcdbench.core.cluster.NoClusters;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.binary.PlannedBinary;
@@ -26,6 +27,7 @@ import org.etcdbench.core.cluster.ssh.SshMembers;
 import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.disturb.DisturbEvent;
 import org.etcdbench.core.result.Environment;
+import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.scenario.CpuShare;
@@ -241,6 +243,27 @@ final class ClusterFactory {
     return etcd.isEmpty() || job.plan().drivers().contains(DriverKind.LOOPBACK)
         ? Optional.empty()
         : Optional.of(binary(etcd.get(), job.plan(), listener::progress));
+  }
+
+  /** Who starts a job's members, and with what; empty if it has none. */
+  Optional<MemberSetup> setup(Job job, ClusterProvider provider, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    Plan plan = job.plan();
+    if (existing.isPresent() || plan.drivers().contains(DriverKind.LOOPBACK)) {
+      return existing.map(members -> OwnClusters.setup(members, options));
+    }
+    if (job.site() instanceof Site.Containers containers) {
+      Optional<String> chosen =
+          provider.imageId().filter(id -> !containers.factory().imageIsNamed());
+      return Optional.of(MemberSetups.of(plan.etcdArgs(), plan.etcdEnv(), chosen));
+    }
+    LocalEtcd etcd = LocalEtcd.of(job.site()).orElseThrow();
+    Optional<String> chosen =
+        etcd.chosenBuild(binary(etcd, plan, listener::progress), options.environment());
+    return Optional.of(
+        job.site() instanceof Site.Local
+            ? MemberSetups.ofLocal(plan.etcdArgs(), plan.etcdEnv(), chosen)
+            : MemberSetups.of(plan.etcdArgs(), plan.etcdEnv(), chosen));
   }
 
   /** The binary that an upgrade event installs, whatever binary the members start with. */

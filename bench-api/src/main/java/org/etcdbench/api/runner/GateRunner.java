@@ -164,7 +164,8 @@ public record GateRunner(
           mismatches);
     }
     return new Answer.Decided(
-        gate.judge(), Stream.concat(mismatches.stream(), gate.notes().stream()).toList());
+        gate.judge(),
+        Stream.concat(mismatches.stream(), gate.notes().stream()).distinct().toList());
   }
 
   private ResultGate gate(BenchResult result, GateBaseline baseline) {

@@ -1,14 +1,9 @@
 package org.etcdbench.api.runner;
 
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.existing.OtherKeys;
-import org.etcdbench.core.cluster.ssh.StandingHosts;
-import org.etcdbench.core.internal.NoCacheException;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.internal.Words;
 import org.etcdbench.core.profile.MemberNames;
@@ -114,7 +109,7 @@ public final class LoadConsent {
 
   /** The evidence that a cluster is in use; empty for a test cluster. */
   private Optional<String> use(ExistingMembers cluster) throws InterruptedException {
-    if (startedByClusterUp(cluster)) {
+    if (OwnClusters.ofClusterUp(cluster, options).isPresent()) {
       return Optional.empty();
     }
     try {
@@ -128,24 +123,6 @@ public final class LoadConsent {
     } catch (ClusterException e) {
       return Optional.of(
           "the cluster may be in use: its keys cannot be counted (" + e.getMessage() + ")");
-    }
-  }
-
-  /** Compares the advertised URLs, because a user may type another name for the same member. */
-  private boolean startedByClusterUp(ExistingMembers cluster) {
-    Set<String> advertised =
-        cluster.listed().stream()
-            .flatMap(member -> member.clientUrls().stream())
-            .collect(Collectors.toSet());
-    try {
-      return StandingHosts.clustersOfUser(options.environment(), options.time()).all().stream()
-          .filter(own -> own.running() > 0)
-          .flatMap(own -> own.urls().stream())
-          .map(URI::toString)
-          .anyMatch(advertised::contains);
-    } catch (ClusterException | NoCacheException e) {
-      // without the record of these clusters, the keys decide
-      return false;
     }
   }
 }

@@ -113,6 +113,11 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
     return binary != null || !environment.getOrDefault(EtcdBinaries.VARIABLE, "").isBlank();
   }
 
+  /** The checksum of the binary that was found; empty if the user named its file. */
+  public Optional<String> chosenBuild(EtcdBinary found, Map<String, String> environment) {
+    return chosenByPath(environment) ? Optional.empty() : found.sha256().map("sha256:"::concat);
+  }
+
   /** The etcd of a site whose members are processes; empty for other sites. */
   static Optional<LocalEtcd> of(Site site) {
     if (site instanceof Site.Hosts hosts) {

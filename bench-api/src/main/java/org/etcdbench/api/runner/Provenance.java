@@ -1,8 +1,5 @@
 package org.etcdbench.api.runner;
 
-import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
@@ -35,7 +32,7 @@ record Provenance(Optional<String> gitSha, Optional<PairSide> pair) {
     }
     boolean reference = index == 0;
     Optional<String> checksum =
-        etcd.filter(binary -> reference && gitSha.isEmpty()).flatMap(Provenance::sha256);
+        etcd.filter(binary -> reference && gitSha.isEmpty()).flatMap(EtcdBinary::sha256);
     PairSide side = new PairSide(index, ids.get(reference ? 1 : 0), checksum.orElse(null));
     return new Provenance(ofAllRuns, Optional.of(side));
   }
@@ -45,15 +42,6 @@ record Provenance(Optional<String> gitSha, Optional<PairSide> pair) {
     return EtcdBinaries.of(
             options.environment(), EtcdBinaries.defaultCacheDir(options.environment()), line -> {})
         .gitSha(etcd);
-  }
-
-  private static Optional<String> sha256(EtcdBinary etcd) {
-    try {
-      return Optional.of(MoreFiles.asByteSource(etcd.path()).hash(Hashing.sha256()).toString());
-    } catch (IOException e) {
-      // a binary can be executable without being readable
-      return Optional.empty();
-    }
   }
 
   BenchResult addTo(BenchResult result) {

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.binary.EtcdBinaries;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.result.store.ResultStore;
@@ -35,6 +36,7 @@ final class ResultDestination implements Closeable {
   private final RunOptions options;
   private Optional<ResultCheckpointer> checkpointer = Optional.empty();
   private Provenance provenance = Provenance.UNKNOWN;
+  private Optional<MemberSetup> setup = Optional.empty();
 
   private ResultDestination(
       String id, Path directory, Optional<ResultStore> store, RunOptions options) {
@@ -92,8 +94,17 @@ final class ResultDestination implements Closeable {
     this.provenance = provenance;
   }
 
+  /** Sets what the saved result says about its members. */
+  void setSetup(MemberSetup members) {
+    setup = Optional.of(members);
+  }
+
   private BenchResult described(BenchResult result) {
-    return provenance.addTo(options.withInvocation(result));
+    return withOrigin(options.withInvocation(result));
+  }
+
+  private BenchResult withOrigin(BenchResult result) {
+    return provenance.addTo(setup.map(result::withSetup).orElse(result));
   }
 
   RunListener checkpointer(Consumer<String> warnings) {
@@ -170,7 +181,7 @@ final class ResultDestination implements Closeable {
 
   /** Saves only what the parent of a forked repetition reads. */
   RunOutcome handToParent(Benchmark.End end) throws IOException {
-    store().finish(provenance.addTo(end.result()));
+    store().finish(withOrigin(end.result()));
     return new RunOutcome(end.result(), end.failed(), Optional.of(directory), List.of());
   }
 

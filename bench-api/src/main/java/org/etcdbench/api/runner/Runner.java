@@ -19,6 +19,7 @@ import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.DatabaseImages;
 import org.etcdbench.core.cluster.ListedMember;
 import org.etcdbench.core.result.BenchResult.Status;
+import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.RunListener;
@@ -175,6 +176,12 @@ public final class Runner {
         job, ResultDestination.open(Optional.empty(), job.name(), options), listener);
   }
 
+  /** Describes the members of a provider from {@link #openClusters}. */
+  public MemberSetup memberSetup(ClusterProvider provider, RunnerListener listener)
+      throws ClusterException, InterruptedException {
+    return clusters.setup(planned.jobs().get(0), provider, listener).orElseThrow();
+  }
+
   /**
    * Measures, and saves the results. Interrupting the thread ends it with what was measured.
    *
@@ -258,6 +265,7 @@ public final class Runner {
         Session session = open(clusters, job, to, listener, closer);
         to.setProvenance(Provenance.of(job, clusters.ownBinary(job, listener), ids, i, options));
         sessions.add(Sessions.reportingTo(session, runs).leading(crew));
+        clusters.setup(job, session.clusters(), listener).ifPresent(to::setSetup);
         if (job.resumed().isPresent()) {
           Resumption resumed = job.resumed().get();
           new ResumeCheck(resumed).requireSameEnvironment(job, sessions.get(i));

@@ -55,6 +55,9 @@ public sealed interface Site {
 
       /** The name of the image that a plan's members run. */
       String image(Plan plan);
+
+      /** Whether the user named the image, rather than at most its version. */
+      boolean imageIsNamed();
     }
   }
 

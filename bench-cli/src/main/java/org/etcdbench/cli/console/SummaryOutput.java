@@ -47,8 +47,12 @@ public final class SummaryOutput {
 
   /** Prints a summary whose suggested command fits these results in these directories. */
   public void print(Summary summary, List<BenchResult> results, List<Path> directories) {
-    Summary runnable = Invocations.runnable(summary, results, directories, screen.program());
-    print(SummaryView.of(runnable));
+    print(document(summary, results, directories));
+  }
+
+  /** The document that {@link #print(Summary, List, List)} prints. */
+  public Document document(Summary summary, List<BenchResult> results, List<Path> directories) {
+    return SummaryView.of(Invocations.runnable(summary, results, directories, screen.program()));
   }
 
   /**

@@ -174,6 +174,11 @@ public final class DockerClusters implements ClusterProvider {
   }
 
   @Override
+  public Optional<String> imageId() {
+    return Optional.of(image);
+  }
+
+  @Override
   public String dataFileSystem() {
     return engine.volumeFileSystem();
   }

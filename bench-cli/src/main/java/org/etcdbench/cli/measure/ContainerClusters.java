@@ -71,6 +71,11 @@ record ContainerClusters(
     }
   }
 
+  @Override
+  public boolean imageIsNamed() {
+    return image.isPresent();
+  }
+
   private static String versionOf(Plan plan) {
     return plan.etcdVersion().isEmpty() && plan.compacts()
         ? EtcdBinaries.COMPACTING_VERSION

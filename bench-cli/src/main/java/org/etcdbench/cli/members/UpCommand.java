@@ -22,6 +22,7 @@ import org.etcdbench.cli.internal.help.Usage;
 import org.etcdbench.cli.options.EtcdOptions;
 import org.etcdbench.cli.options.HostOptions;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.MemberSetups;
 import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.cluster.local.LocalSecurity;
 import org.etcdbench.core.cluster.local.LocalSettings;
@@ -161,7 +162,13 @@ public final class UpCommand implements Callable<Integer> {
     LocalEtcd local = etcdOptions.local();
     EtcdBinary etcd = local.find("", surroundings.environment(), this::progress);
     progress("starting " + members + " members");
-    StandingCluster cluster = clusters.up(name, members, settings(etcd, local, tls), life());
+    StandingCluster cluster =
+        clusters.up(
+            name,
+            members,
+            settings(etcd, local, tls),
+            local.chosenBuild(etcd, surroundings.environment()),
+            life());
     return foreground
         ? runInForeground(clusters, cluster, () -> cluster.running() > 0)
         : printConnectionInfo(cluster);
@@ -188,7 +195,12 @@ public final class UpCommand implements Callable<Integer> {
         new StandingHosts(all.first(members), etcd, local.chosenByPath(environment), context)) {
       // --work-dir names a directory on the hosts
       StandingCluster cluster =
-          clusters.up(name, settings(etcd, LocalEtcd.ANY, hosts.tls()), life(), starter);
+          clusters.up(
+              name,
+              settings(etcd, LocalEtcd.ANY, hosts.tls()),
+              MemberSetups.of(etcdArgs, Map.of(), local.chosenBuild(etcd, environment)),
+              life(),
+              starter);
       return foreground
           ? runInForeground(clusters, cluster, starter::running)
           : printConnectionInfo(cluster);

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -38,15 +37,16 @@ import org.etcdbench.report.compare.internal.QuotaBoundary;
 import org.etcdbench.report.compare.internal.SideNames;
 import org.etcdbench.report.format.ComparisonJson;
 import org.etcdbench.report.gate.StartSpreads;
+import org.etcdbench.report.internal.doc.Document;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
 import org.etcdbench.report.internal.view.forecast.PredictionCheckView;
 import org.etcdbench.report.internal.view.run.ComparisonView;
 import org.etcdbench.report.internal.view.run.OmissionView;
+import org.etcdbench.report.internal.view.run.SetupDifferenceView;
 import org.etcdbench.report.internal.view.summary.SizeChangesView;
 import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.internal.sizes.SizeChanges;
-import org.etcdbench.report.text.JsonText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -204,14 +204,15 @@ public final class CompareCommand implements Callable<Integer> {
       return ExitCode.NOT_COMPARABLE;
     }
     if (format.isText()) {
-      new SummaryOutput(surroundings.screen(), spec.commandLine().getOut()).print(changes);
+      SummaryOutput output = new SummaryOutput(surroundings.screen(), spec.commandLine().getOut());
+      output.print(changes);
+      output.print(Document.of("", List.of(SetupDifferenceView.of(results))));
     } else {
-      List<String> sentences = changes.stream().map(CapacityChange::sentence).toList();
       CommandOutput.print(
           spec,
           format.content(
-              () -> ComparisonView.page(changes, warnings),
-              out -> out.append(JsonText.of(Map.of("capacities", sentences)))));
+              () -> ComparisonView.page(changes, results, warnings),
+              out -> ComparisonJson.writeCapacities(changes, results, out)));
     }
     return ExitCode.OK;
   }
@@ -222,15 +223,12 @@ public final class CompareCommand implements Callable<Integer> {
     boolean several = results.size() > 1;
     PrintWriter out = spec.commandLine().getOut();
     SummaryOutput output = new SummaryOutput(surroundings.screen(), out);
-    SizeChanges.of(comparison, results)
-        .map(SizeChangesView::of)
-        .ifPresentOrElse(
-            output::print,
-            () ->
-                output.print(
-                    Summary.of(several ? comparison.shared() : comparison, results),
-                    results,
-                    paths));
+    Comparison shown = several ? comparison.shared() : comparison;
+    Document answer =
+        SizeChanges.of(comparison, results)
+            .map(SizeChangesView::of)
+            .orElseGet(() -> output.document(Summary.of(shown, results), results, paths));
+    output.print(answer.afterAnswer(SetupDifferenceView.of(results)));
     printChecks(checks);
     OmissionView omissions = new OmissionView(comparison, results);
     if (!omissions.paragraphs().isEmpty()) {

@@ -22,6 +22,11 @@ public interface ClusterProvider extends AutoCloseable {
   /** How the etcd binary was found; empty for an existing cluster. */
   String etcdOrigin();
 
+  /** The ID of the members' image, as {@code sha256:...}; empty unless they are containers. */
+  default Optional<String> imageId() {
+    return Optional.empty();
+  }
+
   /** The file system type of the data directories; empty for an existing cluster. */
   String dataFileSystem();
 

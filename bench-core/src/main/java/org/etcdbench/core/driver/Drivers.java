@@ -45,8 +45,9 @@ public final class Drivers {
   }
 
   /**
-   * Describes the library, its version and its performance settings in one line. The text is part
-   * of every fingerprint. Its "no retries" refers to calls that may have been applied.
+   * Describes the library, its version and its performance settings in one line. Results are
+   * compared by {@link DriverFingerprint} instead. Its "no retries" refers to calls that may have
+   * been applied.
    */
   public static String detail(DriverKind kind) {
     return switch (kind) {

@@ -52,7 +52,7 @@ final class LeanDriver implements Driver {
             .toList();
   }
 
-  /** Describes the I/O transport and the number of event loops. */
+  /** Describes the I/O transport and the number of event loops, for {@link DriverFingerprint}. */
   static String transport() {
     int loops = EventLoops.max(false);
     return (NettyTransport.fastest() == NettyTransport.EPOLL ? "epoll, " : "NIO, ")

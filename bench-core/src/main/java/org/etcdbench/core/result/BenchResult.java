@@ -245,6 +245,15 @@ public record BenchResult(
 
   /** Returns a copy that records the commit from which etcd was built. */
   public BenchResult withEtcdGitSha(String gitSha) {
+    return in(environment.withEtcdGitSha(gitSha));
+  }
+
+  /** Returns a copy that records who started the members, and with what. */
+  public BenchResult withSetup(MemberSetup setup) {
+    return in(environment.withSetup(setup));
+  }
+
+  private BenchResult in(Environment other) {
     return new BenchResult(
         schemaVersion,
         id,
@@ -252,7 +261,7 @@ public record BenchResult(
         startedAt,
         endedAt,
         profile,
-        environment.withEtcdGitSha(gitSha),
+        other,
         scenarios,
         capacities,
         disturbance);

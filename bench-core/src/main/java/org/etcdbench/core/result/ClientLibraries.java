@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 
 /**
- * The library versions in {@link Environment#driverDetail()}. Patch releases of a library are
+ * The library versions in {@link Environment#comparedDriver()}. Patch releases of a library are
  * comparable, so that a security update does not invalidate every baseline.
  */
 public final class ClientLibraries {

@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  *     runs on one CPU, because the disk was slow; null without such runs, and in older results
  * @param etcdGitSha the commit that {@code etcd --version} states; null if it states none, if
  *     etcd-bench did not choose a binary, and in older results
+ * @param methodRevision the revision of the measuring method; null in imported and older results
+ * @param driverFingerprint the facts of {@code driverDetail} in words that never change; null in
+ *     imported and older results
+ * @param memberSetup null without members, and in imported and older results
  */
 public record Environment(
     String toolVersion,
@@ -61,7 +65,10 @@ public record Environment(
     @Nullable String whatIf,
     @Nullable String tlsProvider,
     @Nullable Boolean extraRunsWithoutSyncs,
-    @Nullable String etcdGitSha) {
+    @Nullable String etcdGitSha,
+    @Nullable Integer methodRevision,
+    @Nullable String driverFingerprint,
+    @Nullable MemberSetup memberSetup) {
 
   /** Creates an environment without etcd's commit. */
   public Environment(
@@ -114,6 +121,9 @@ public record Environment(
         whatIf,
         tlsProvider,
         extraRunsWithoutSyncs,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -472,7 +482,25 @@ public record Environment(
     return Optional.ofNullable(etcdGitSha);
   }
 
+  /** Who started the members, and with what; empty if that was not recorded. */
+  public Optional<MemberSetup> setup() {
+    return Optional.ofNullable(memberSetup);
+  }
+
+  /** The text by which drivers are compared. Older results have it as their description. */
+  public String comparedDriver() {
+    return driverFingerprint == null ? driverDetail : driverFingerprint;
+  }
+
   Environment withEtcdGitSha(String gitSha) {
+    return with(gitSha, memberSetup);
+  }
+
+  Environment withSetup(MemberSetup setup) {
+    return with(etcdGitSha, setup);
+  }
+
+  private Environment with(@Nullable String gitSha, @Nullable MemberSetup setup) {
     return new Environment(
         toolVersion,
         driver,
@@ -498,6 +526,9 @@ public record Environment(
         whatIf,
         tlsProvider,
         extraRunsWithoutSyncs,
-        gitSha);
+        gitSha,
+        methodRevision,
+        driverFingerprint,
+        setup);
   }
 }

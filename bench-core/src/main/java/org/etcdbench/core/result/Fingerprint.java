@@ -105,7 +105,7 @@ public record Fingerprint(Map<String, String> items) {
 
   /** Extracts one driver's detail from a text that may list several drivers. */
   private static String driverDetail(Environment environment, DriverKind driver) {
-    String all = environment.driverDetail();
+    String all = environment.comparedDriver();
     if (all.isBlank()) {
       return EnvironmentKey.UNKNOWN;
     }

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
 import org.etcdbench.core.result.BenchResult.Status;
 import org.etcdbench.core.result.Fingerprint;
+import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.internal.guard.RunGuards;
 import org.etcdbench.core.run.internal.listener.RepetitionListener;
@@ -75,7 +76,10 @@ public final class RepeatedBenchmark {
       BenchResult stored, Plan plan, Session session) {
     BenchResult here =
         Sessions.result(session, plan, stored.startedAt(), stored.status(), stored.scenarios());
-    return Fingerprint.of(stored).mismatches(Fingerprint.of(here));
+    return Stream.concat(
+            Fingerprint.of(stored).mismatches(Fingerprint.of(here)).stream(),
+            MethodRevisions.KNOWN.between(stored, here, stored.scenarios()).stream())
+        .toList();
   }
 
   /**

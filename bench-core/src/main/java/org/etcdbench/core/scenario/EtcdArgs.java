@@ -1,13 +1,17 @@
 package org.etcdbench.core.scenario;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A list of etcd command-line arguments, parsed by etcd's rules. */
 public record EtcdArgs(List<String> list) {
   private static final Pattern OPTION = Pattern.compile("--?([^=]+)(?:=(.*))?");
+  private static final Pattern NAME = Pattern.compile("--?[a-z]");
 
   public EtcdArgs {
     list = List.copyOf(list);
@@ -29,5 +33,20 @@ public record EtcdArgs(List<String> list) {
       }
     }
     return last;
+  }
+
+  /** The last value of each option, sorted by name. An option without a value is {@code true}. */
+  public SortedMap<String, String> byName() {
+    SortedMap<String, String> values = new TreeMap<>();
+    for (int i = 0; i < list.size(); i++) {
+      Matcher option = OPTION.matcher(list.get(i));
+      if (NAME.matcher(list.get(i)).lookingAt() && option.matches()) {
+        boolean next = i + 1 < list.size() && !NAME.matcher(list.get(i + 1)).lookingAt();
+        values.put(
+            option.group(1),
+            Objects.requireNonNullElse(option.group(2), next ? list.get(i + 1) : "true"));
+      }
+    }
+    return values;
   }
 }

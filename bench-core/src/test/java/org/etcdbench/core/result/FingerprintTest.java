@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.etcdbench.core.driver.Drivers;
+import org.etcdbench.core.driver.DriverFingerprint;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
 import org.etcdbench.core.scenario.DriverKind;
 import org.etcdbench.core.scenario.Scenario;
@@ -107,7 +107,9 @@ class FingerprintTest {
         "JETCD | jetcd-core 0.8.7, grpc-java 1.84.0, | , no retries but gRPC's own of what no member began",
       })
   void theDriversAreComparableWithThoseOfTheRelease(DriverKind driver, String start, String end) {
-    assertThat(ClientLibraries.canonical(Drivers.detail(driver))).startsWith(start).endsWith(end);
+    assertThat(ClientLibraries.canonical(DriverFingerprint.of(driver)))
+        .startsWith(start)
+        .endsWith(end);
   }
 
   private static BenchResult sentBy(String driverDetail) {

@@ -11,13 +11,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Fingerprint;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
-import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.MethodRevisions;
+import org.etcdbench.core.result.ScenarioResult;
+import org.etcdbench.core.result.SetupDifferences;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.core.scenario.ScenarioKey;
 import org.etcdbench.core.scenario.internal.PerMemberServers;
@@ -68,6 +72,30 @@ public final class Comparability {
     return rows.entrySet().stream()
         .map(entry -> entry.getKey().text() + scope(entry.getValue(), all))
         .toList();
+  }
+
+  /**
+   * The differences beyond the fingerprint that keep the first result from being the baseline of
+   * the others. They do not prevent a comparison of results that the user has chosen.
+   */
+  public List<String> baselineObjections() {
+    BenchResult first = results.get(0);
+    return results.stream()
+        .skip(1)
+        .flatMap(
+            other ->
+                Stream.concat(
+                    SetupDifferences.between(first, other).stream().map(Mismatch::text),
+                    otherMethod(first, other).stream()))
+        .toList();
+  }
+
+  private Optional<String> otherMethod(BenchResult one, BenchResult other) {
+    List<ScenarioResult> tests =
+        comparison.shared().groups().stream().map(group -> group.rows().get(0).result()).toList();
+    return MethodRevisions.KNOWN
+        .between(one, other, tests)
+        .map(revisions -> revisions.text() + "; etcd-bench has changed how it measures");
   }
 
   private List<Mismatch> mismatches(Comparison.Row base, Comparison.Row row) {
@@ -160,18 +188,9 @@ public final class Comparability {
 
   /** Endpoints differ between sizes, and after a member of one cluster was replaced. */
   private boolean changedMembership(BenchResult one, BenchResult other) {
-    Set<String> before = existingMemberIds(one);
-    Set<String> after = existingMemberIds(other);
+    Set<String> before = SetupDifferences.existingMemberIds(one);
+    Set<String> after = SetupDifferences.existingMemberIds(other);
     return comparesSizes() || (!before.equals(after) && !Collections.disjoint(before, after));
-  }
-
-  private static Set<String> existingMemberIds(BenchResult result) {
-    return result.scenarios().stream()
-        .filter(row -> result.environment().existingCluster())
-        .flatMap(row -> row.runs().stream())
-        .flatMap(run -> run.before().answered().stream())
-        .map(MemberStatus::id)
-        .collect(Collectors.toSet());
   }
 
   private List<String> notes(BenchResult one, BenchResult other) {
@@ -184,6 +203,7 @@ public final class Comparability {
             key ->
                 note(notes, key.label(), key.of(one.environment()), key.of(other.environment())));
     TlsChange.between(one, other).ifPresent(notes::add);
+    otherMethod(one, other).ifPresent(notes::add);
     note(notes, "profile", one.profile().name(), other.profile().name());
     Duration between = Duration.between(one.startedAt(), other.startedAt()).abs();
     if (between.compareTo(MAX_START_GAP) > 0) {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.Fingerprint.Mismatch;
+import org.etcdbench.core.result.SetupDifferences;
 import org.etcdbench.report.compare.Comparison;
 import org.etcdbench.report.compare.RowLabels;
 import org.etcdbench.report.compare.internal.CompletedRuns;
@@ -18,8 +20,10 @@ import org.etcdbench.report.compare.internal.OtherWrites;
 import org.etcdbench.report.format.internal.export.JsonFormat;
 import org.etcdbench.report.internal.json.AnswerJson;
 import org.etcdbench.report.internal.scaleout.PredictionCheck;
+import org.etcdbench.report.summary.CapacityChange;
 import org.etcdbench.report.summary.Summary;
 import org.etcdbench.report.summary.internal.sizes.SizeChanges;
+import org.etcdbench.report.text.JsonText;
 
 /** Writes a comparison as JSON, with the same row fields as {@code comparison.json}. */
 public final class ComparisonJson {
@@ -60,6 +64,7 @@ public final class ComparisonJson {
                       .put("run", CompletedRuns.stoppedRun(result).orElseThrow().run()));
     }
     AnswerJson.putResumedStops(object, results);
+    putSetupDifferences(object, results);
     List<Optional<OtherWrites>> others =
         OtherWrites.of(
             results.stream().map(CompletedRuns::of).toList(), CompletedRuns.of(compared, results));
@@ -80,6 +85,29 @@ public final class ComparisonJson {
           .put("reason", omission.reason().name().toLowerCase(Locale.ROOT));
     }
     JsonFormat.write(object, comparison, results, out);
+  }
+
+  /** Writes a comparison of capacity searches. */
+  public static void writeCapacities(
+      List<CapacityChange> changes, List<BenchResult> results, Appendable out) throws IOException {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    changes.stream().map(CapacityChange::sentence).forEach(object.putArray("capacities")::add);
+    putSetupDifferences(object, results);
+    JsonText.write(object, out);
+  }
+
+  private static void putSetupDifferences(ObjectNode object, List<BenchResult> results) {
+    ArrayNode differences = object.putArray("setup_differences");
+    for (BenchResult other : results.subList(1, results.size())) {
+      for (Mismatch difference : SetupDifferences.between(results.get(0), other)) {
+        differences
+            .addObject()
+            .put("result", other.id())
+            .put("name", difference.name())
+            .put("base", difference.value())
+            .put("value", difference.other());
+      }
+    }
   }
 
   /** Writes {@code comparison.json}, which compares the rows of a result by the default key. */

@@ -83,11 +83,13 @@ public final class ResultGate {
   }
 
   /**
-   * The differences that make the results incomparable. Empty for interleaved results, which differ
-   * on purpose.
+   * The differences that make the results incomparable. The fingerprints of interleaved results may
+   * differ on purpose.
    */
   public List<String> mismatches() {
-    return interleaved() ? List.of() : differences();
+    Set<String> all = new LinkedHashSet<>(interleaved() ? List.of() : differences());
+    pairs.forEach(gate -> all.addAll(gate.comparability().baselineObjections()));
+    return List.copyOf(all);
   }
 
   private boolean interleaved() {

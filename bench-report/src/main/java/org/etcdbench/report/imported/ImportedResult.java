@@ -116,6 +116,9 @@ public final class ImportedResult {
         null,
         null,
         null,
+        null,
+        null,
+        null,
         null);
   }
 

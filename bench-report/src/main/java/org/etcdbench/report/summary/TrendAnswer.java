@@ -84,11 +84,14 @@ public record TrendAnswer(List<Remark> remarks, List<TrendRow> rows) {
     }
     if (remarks.isEmpty()) {
       String tests = Units.count(rows.size(), "test");
-      boolean moved =
+      String since =
           rows.stream()
               .flatMap(row -> row.series().stream())
-              .anyMatch(one -> one.referenceSince() > 0);
-      String since = moved ? " since the reference changed" : "";
+              .filter(one -> !one.points().isEmpty() && one.countedPoints().get(0) > 0)
+              .findFirst()
+              .map(one -> one.paired() ? "reference" : "measuring method")
+              .map(what -> " since the " + what + " changed")
+              .orElse("");
       remarks.add(new Remark(Badge.NOT_WORSE, "No lasting change in " + tests + since + "."));
     }
     return new TrendAnswer(remarks, rows);

@@ -9,6 +9,7 @@ import org.etcdbench.core.result.ClientLibraries;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.EnvironmentKey;
 import org.etcdbench.core.result.Fingerprint.Mismatch;
+import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.scenario.Durations;
 import org.etcdbench.core.scenario.Iterations;
 import org.etcdbench.core.scenario.Scenario;
@@ -26,7 +27,8 @@ record RunConditions(Map<String, String> facts) {
     Arrays.stream(EnvironmentKey.values())
         .filter(key -> !TestBed.has(key))
         .forEach(key -> facts.put(name(key), key.of(environment)));
-    facts.put(DRIVER, environment.driverDetail());
+    facts.put(DRIVER, environment.comparedDriver());
+    facts.put("method revision", Integer.toString(MethodRevisions.KNOWN.of(environment, scenario)));
     environment.usedTlsProvider().ifPresent(provider -> facts.put("TLS provider", provider));
     facts.put("warm-up", iterations(scenario.warmup()));
     facts.put("measurement", iterations(scenario.measurement()));

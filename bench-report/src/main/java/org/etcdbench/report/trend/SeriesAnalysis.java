@@ -2,6 +2,7 @@ package org.etcdbench.report.trend;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.etcdbench.report.metric.Metric;
@@ -15,21 +16,20 @@ import org.etcdbench.report.trend.TrendChange.Meaning;
  */
 record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
 
-  /** Ratios to different references cannot be compared, so each stretch is analyzed alone. */
-  static SeriesAnalysis of(List<TrendPoint> points, Metric metric, Limits limits) {
-    double[] all = points.stream().mapToDouble(point -> Math.log(point.score())).toArray();
-    List<Integer> ends = new ArrayList<>(TrendSeries.referenceChanges(points));
-    ends.add(all.length);
+  /** Each set of comparable points is analyzed alone. */
+  static SeriesAnalysis of(
+      List<TrendPoint> points, Stretches stretches, Metric metric, Limits limits) {
     List<TrendChange> changes = new ArrayList<>();
     List<TrendSpike> spikes = new ArrayList<>();
-    int start = 0;
-    for (int end : ends) {
-      double[] logs = Arrays.copyOfRange(all, start, end);
+    for (int[] indices : stretches.groups()) {
+      double[] logs =
+          Arrays.stream(indices).mapToDouble(i -> Math.log(points.get(i).score())).toArray();
       List<ChangePoint> found = LastingChanges.find(logs, limits);
-      changes.addAll(changes(logs, found, metric.better(), start));
-      spikes.addAll(spikes(logs, found, start, all.length - 1));
-      start = end;
+      changes.addAll(changes(logs, found, metric.better(), indices));
+      spikes.addAll(spikes(logs, found, indices, points.size() - 1));
     }
+    changes.sort(Comparator.comparingInt(TrendChange::index));
+    spikes.sort(Comparator.comparingInt(TrendSpike::index));
     return new SeriesAnalysis(changes, spikes);
   }
 
@@ -39,7 +39,7 @@ record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
   }
 
   private static List<TrendChange> changes(
-      double[] logs, List<ChangePoint> found, Better better, int offset) {
+      double[] logs, List<ChangePoint> found, Better better, int[] indices) {
     boolean[] outlier = Outliers.in(logs);
     List<TrendChange> changes = new ArrayList<>();
     for (int i = 0; i < found.size(); i++) {
@@ -53,7 +53,7 @@ record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
       boolean good = (better == Better.HIGHER) == (after > before);
       changes.add(
           new TrendChange(
-              offset + index,
+              indices[index],
               before,
               after,
               found.get(i).shift().pValue(),
@@ -65,15 +65,15 @@ record SeriesAnalysis(List<TrendChange> changes, List<TrendSpike> spikes) {
   }
 
   private static List<TrendSpike> spikes(
-      double[] logs, List<ChangePoint> found, int offset, int lastIndex) {
+      double[] logs, List<ChangePoint> found, int[] indices, int lastIndex) {
     return Spikes.find(logs, found).stream()
         .map(
             spike ->
                 new TrendSpike(
-                    offset + spike.index(),
+                    indices[spike.index()],
                     Math.exp(spike.usual()),
                     100 * (Math.exp(logs[spike.index()] - spike.usual()) - 1),
-                    offset + spike.index() == lastIndex))
+                    indices[spike.index()] == lastIndex))
         .toList();
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.result.ResultSummary;
 import org.etcdbench.core.result.ScenarioSummary;
 import org.etcdbench.core.scenario.Scenario;
@@ -176,6 +177,7 @@ final class SeriesBuilder {
     List<ResultSummary> results = new ArrayList<>();
     double[] values = new double[row.size()];
     List<PairRatio> ratios = new ArrayList<>();
+    List<Integer> methods = new ArrayList<>();
     List<TrendEvent> events = new ArrayList<>();
     int invalid = 0;
     int unsupported = 0;
@@ -197,11 +199,18 @@ final class SeriesBuilder {
         ratio.ifPresent(ratios::add);
         values[results.size()] = value.getAsDouble();
         results.add(measured.result());
+        methods.add(MethodRevisions.KNOWN.of(measured.result().environment(), measured.scenario()));
         before = measured;
       }
     }
     List<TrendPoint> points = new SeriesPoints(results, values, ratios);
-    SeriesAnalysis analysis = SeriesAnalysis.of(points, metric.metric(), settings.limits());
+    // both sides of a pair have the same method, so their ratio outlasts an upgrade
+    Stretches stretches =
+        paired
+            ? Stretches.of(ratios, (one, other) -> one.reference().sameAs(other.reference()))
+            : Stretches.of(methods, Integer::equals);
+    SeriesAnalysis analysis =
+        SeriesAnalysis.of(points, stretches, metric.metric(), settings.limits());
     boolean current = last.result().id().equals(newest.getOrDefault(bed, last.result()).id());
     return new TrendSeries(
         labelled.label(),
@@ -210,6 +219,7 @@ final class SeriesBuilder {
         bed,
         current,
         points,
+        stretches,
         invalid,
         unsupported,
         analysis.changes(),

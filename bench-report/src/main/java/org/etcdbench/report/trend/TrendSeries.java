@@ -9,14 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.etcdbench.core.scenario.Scenario;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.stats.Sample;
 import org.etcdbench.report.trend.internal.ChangeWindow;
-import org.etcdbench.report.trend.internal.PairRatio;
-import org.etcdbench.report.trend.internal.ReferenceBuild;
 
 /**
  * One metric of one row over time, on one test bed. All lists are chronological. In a series of
@@ -36,6 +33,7 @@ public record TrendSeries(
     TestBed bed,
     boolean current,
     List<TrendPoint> points,
+    Stretches stretches,
     int invalid,
     int unsupported,
     List<TrendChange> changes,
@@ -63,30 +61,50 @@ public record TrendSeries(
 
   /** The indices of the first points with a new reference. */
   public List<Integer> referenceChanges() {
-    return paired() ? referenceChanges(points) : List.of();
+    return paired() ? stretches.restarts() : List.of();
   }
 
-  static List<Integer> referenceChanges(List<TrendPoint> points) {
-    List<ReferenceBuild> references =
-        points.stream().flatMap(point -> point.pair().stream()).map(PairRatio::reference).toList();
-    return IntStream.range(1, references.size())
-        .filter(i -> !references.get(i).sameAs(references.get(i - 1)))
-        .boxed()
+  /**
+   * The indices of the points that decide the answer, in ascending order: those with the latest
+   * reference or method. Moving the reference accepts a regression only from the second result on,
+   * because a single one can be a mistake or an experiment.
+   */
+  private int[] counted() {
+    int last = points.size() - 1;
+    int[] latest = stretches.comparableWith(last);
+    if (!referenceChanges().contains(last) || regressed(latest)) {
+      return latest;
+    }
+    int[] before = stretches.comparableWith(last - 1);
+    return regressed(before) ? before : latest;
+  }
+
+  /**
+   * The indices of the points that decide the answer; the others have another reference or method.
+   */
+  public List<Integer> countedPoints() {
+    return Ints.asList(counted());
+  }
+
+  private boolean regressed(int[] indices) {
+    return changesAmong(indices).stream()
+        .filter(TrendChange::confirmed)
+        .reduce((a, b) -> b)
+        .filter(change -> change.meaning() == TrendChange.Meaning.WORSE)
+        .isPresent();
+  }
+
+  private List<TrendChange> changesAmong(int[] indices) {
+    return changes.stream()
+        .filter(change -> Arrays.binarySearch(indices, change.index()) >= 0)
         .toList();
   }
 
-  /** The index of the first point with the latest reference; 0 if that never changed. */
-  public int referenceSince() {
-    return referenceChanges().stream().reduce(0, Math::max);
-  }
-
-  /** Moving the reference accepts the changes before it. */
   private List<TrendChange> openChanges() {
-    int since = referenceSince();
-    return changes.stream().filter(change -> change.index() >= since).toList();
+    return changesAmong(counted());
   }
 
-  /** The latest change; empty if there is none since the reference last changed. */
+  /** The latest change; empty if the points that count have none. */
   public Optional<TrendChange> latestChange() {
     return openChanges().stream().reduce((a, b) -> b);
   }
@@ -96,22 +114,24 @@ public record TrendSeries(
     return openChanges().stream().filter(TrendChange::confirmed).reduce((a, b) -> b);
   }
 
-  /** The index of the first point of each level: at the start, a change or a new reference. */
+  /** The index of the first point of each level: at the start, a change or a restart. */
   public List<Integer> levelStarts() {
     return Stream.of(
-            Stream.of(0), changes.stream().map(TrendChange::index), referenceChanges().stream())
+            Stream.of(0), changes.stream().map(TrendChange::index), stretches.restarts().stream())
         .flatMap(indices -> indices)
+        .distinct()
         .sorted()
         .toList();
   }
 
   /** The results between which the change or final spike at this index began. */
   public ChangeWindow window(int index) {
-    List<Integer> starts = levelStarts();
+    int[] comparable = stretches.comparableWith(index);
+    List<Integer> starts = changesAmong(comparable).stream().map(TrendChange::index).toList();
     int from = starts.stream().filter(start -> start < index).reduce(0, Math::max);
     int to = starts.stream().filter(start -> start > index).reduce(points.size(), Math::min);
-    int[] earlier = usual(from, index);
-    int[] later = usual(index, to);
+    int[] earlier = usual(comparable, from, index);
+    int[] later = usual(comparable, index, to);
     if (earlier.length == 0 || later.length == 0) {
       return new ChangeWindow(end(index - 1), end(index));
     }
@@ -140,7 +160,7 @@ public record TrendSeries(
 
   private List<double[]> levels() {
     List<double[]> levels = new ArrayList<>();
-    int from = referenceSince();
+    int from = 0;
     for (TrendChange change : openChanges()) {
       levels.add(logs(from, change.index()));
       from = change.index();
@@ -158,7 +178,7 @@ public record TrendSeries(
   }
 
   private double[] logs(int from, int to) {
-    return logs(usual(from, to));
+    return logs(usual(counted(), from, to));
   }
 
   private double[] logs(int[] indices) {
@@ -166,13 +186,15 @@ public record TrendSeries(
   }
 
   /** The indices in a range, without spikes. A final spike is kept: it may start a level. */
-  private int[] usual(int from, int to) {
+  private int[] usual(int[] indices, int from, int to) {
     Set<Integer> outlier =
         spikes.stream()
             .filter(spike -> !spike.last())
             .map(TrendSpike::index)
             .collect(Collectors.toSet());
-    return IntStream.range(from, to).filter(i -> !outlier.contains(i)).toArray();
+    return Arrays.stream(indices)
+        .filter(i -> i >= from && i < to && !outlier.contains(i))
+        .toArray();
   }
 
   /** The geometric mean since the latest change, excluding spikes; NaN without points. */
@@ -189,9 +211,7 @@ public record TrendSeries(
   }
 
   private Sample latestLogs() {
-    return Sample.of(
-        logs(
-            latestChange().map(TrendChange::index).orElseGet(this::referenceSince), points.size()));
+    return Sample.of(logs(latestChange().map(TrendChange::index).orElse(0), points.size()));
   }
 
   /** The events close enough to a change to be its possible cause. */

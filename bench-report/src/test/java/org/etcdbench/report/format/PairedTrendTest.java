@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.result.PairSamples;
 import org.etcdbench.core.result.PairSide;
 import org.etcdbench.core.result.ResultSummary;
+import org.etcdbench.core.result.SetupSamples;
 import org.etcdbench.report.gate.Gate;
 import org.etcdbench.report.gate.GateRules;
 import org.etcdbench.report.gate.GatedFigure;
@@ -122,15 +125,65 @@ class PairedTrendTest {
   }
 
   @Test
-  void movingTheReferenceAcceptsARegressionAndKeepsItInTheHistory() throws IOException {
+  void aSecondNightWithANewReferenceAcceptsARegressionAndKeepsItInTheHistory() throws IOException {
     PairSamples nights = new PairSamples().add(10, 1).add(5, 1.1);
     assertThat(trend(nights).regressions()).hasSize(1);
 
-    Trend accepted = trend(nights.reference(PairSamples.commit(15), 1.1).add(1, 1.1));
+    Trend firstNight = trend(nights.reference(PairSamples.commit(15), 1.1).add(1, 1.1));
+    assertThat(firstNight.regressions()).hasSize(1);
+    assertThat(badges(firstNight)).containsExactly(Badge.WORSE);
+
+    Trend accepted = trend(nights.add(1, 1.1));
 
     assertThat(accepted.regressions()).isEmpty();
     assertThat(badges(accepted)).containsExactly(Badge.NOT_WORSE);
     assertThat(cpu(accepted).get("changes")).hasSize(1);
+  }
+
+  @Test
+  void nightsWithOtherReferencesChangeNothingOnceTheUsualOneReturns() {
+    List<ResultSummary> usual = new PairSamples().add(10, 1).add(6, 1.1).summaries();
+    PairSamples others = new PairSamples();
+    Random random = new Random(180);
+    for (int night = 0; night < 16; night++) {
+      others.reference("abcdef" + random.nextInt(2), 0.5 + random.nextDouble()).add(1, 1.1);
+    }
+
+    for (int history = 0; history < 20; history++) {
+      List<ResultSummary> mixed = new ArrayList<>(usual);
+      for (int replaced = 0; replaced <= history % 2; replaced++) {
+        int side = 2 * random.nextInt(15);
+        mixed.set(side, ResultSummary.of(others.results().get(side)));
+        mixed.set(side + 1, ResultSummary.of(others.results().get(side + 1)));
+      }
+      Trend trend = Trend.of(mixed, TrendSettings.defaults());
+
+      assertThat(trend.regressions()).extracting(TrendSeries::metric).containsExactly(Metrics.CPU);
+      assertThat(trend.regressions().get(0).latestLevel()).isCloseTo(1.1, within(0.02));
+      assertThat(badges(trend)).startsWith(Badge.WORSE);
+    }
+  }
+
+  @Test
+  void aReferenceThatMovesEveryNightIsAlwaysTheLatest() {
+    PairSamples nights = new PairSamples();
+    for (int night = 0; night < 5; night++) {
+      nights.reference(PairSamples.commit(night), 1).add(1, 1);
+    }
+
+    assertThat(trend(nights).series()).allMatch(one -> one.countedPoints().equals(List.of(4)));
+  }
+
+  @Test
+  void anotherMethodDoesNotEndARegressionAgainstTheReference() {
+    List<BenchResult> sides = new ArrayList<>(new PairSamples().add(10, 1).add(6, 1.1).results());
+    int next = MethodRevisions.KNOWN.latest() + 1;
+    sides.subList(26, 32).replaceAll(side -> SetupSamples.measuredBy(next, side));
+
+    Trend trend =
+        Trend.of(sides.stream().map(ResultSummary::of).toList(), TrendSettings.defaults());
+
+    assertThat(trend.regressions()).hasSize(1);
   }
 
   @ParameterizedTest

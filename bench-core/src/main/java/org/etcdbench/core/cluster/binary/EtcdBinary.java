@@ -1,7 +1,11 @@
 package org.etcdbench.core.cluster.binary;
 
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +37,15 @@ public record EtcdBinary(Path path, String version, String origin, @Nullable Str
   /** Creates a binary without a fallback notice. */
   public EtcdBinary(Path path, String version, String origin) {
     this(path, version, origin, null);
+  }
+
+  /** The file's SHA-256 checksum; empty if it is executable without being readable. */
+  public Optional<String> sha256() {
+    try {
+      return Optional.of(MoreFiles.asByteSource(path).hash(Hashing.sha256()).toString());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   /** Whether this release is too old to have {@code --unsafe-no-fsync}. */

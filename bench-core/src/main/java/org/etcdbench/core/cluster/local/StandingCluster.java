@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.etcdbench.core.access.Access;
 import org.etcdbench.core.access.AccessException;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.result.MemberSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param directory holds the members' data and logs
  * @param security null for no TLS or authentication
  * @param members empty during startup
+ * @param setup null if an older version started the cluster; see {@link #memberSetup}
  */
 public record StandingCluster(
     String name,
@@ -25,7 +27,8 @@ public record StandingCluster(
     String etcd,
     Path directory,
     @Nullable LocalSecurity security,
-    List<StandingMember> members) {
+    List<StandingMember> members,
+    @Nullable MemberSetup setup) {
 
   public StandingCluster {
     Objects.requireNonNull(name, "name is null");
@@ -37,6 +40,11 @@ public record StandingCluster(
 
   public List<URI> urls() {
     return members.stream().map(StandingMember::url).toList();
+  }
+
+  /** What is known about how the members were started. */
+  public MemberSetup memberSetup() {
+    return setup == null ? new MemberSetup(true, null, null) : setup;
   }
 
   /** Returns the security settings; empty without TLS or authentication. */
@@ -58,7 +66,7 @@ public record StandingCluster(
   }
 
   StandingCluster withMembers(List<StandingMember> running) {
-    return new StandingCluster(name, startedAt, etcd, directory, security, running);
+    return new StandingCluster(name, startedAt, etcd, directory, security, running, setup);
   }
 
   /** Counts the running members. Remote members are assumed to be running. */

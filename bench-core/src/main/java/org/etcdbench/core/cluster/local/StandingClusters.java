@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.MemberSetups;
 import org.etcdbench.core.cluster.cpu.CpuLimits;
+import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.time.Time;
 
 /**
@@ -68,21 +70,26 @@ public final class StandingClusters {
    * Starts a cluster and waits until it is healthy. A failure or interrupt leaves only the logs of
    * the failed members. Security files are generated in the cluster's directory.
    *
+   * @param chosenBuild see {@link MemberSetup#chosenBuild}
    * @throws IllegalArgumentException if a peer delay is set, because the relay exits with this
    *     process
    * @throws ClusterException if the name is in use or the start fails
    */
-  public StandingCluster up(String name, int members, LocalSettings settings, Life life)
+  public StandingCluster up(
+      String name, int members, LocalSettings settings, Optional<String> chosenBuild, Life life)
       throws ClusterException, InterruptedException {
     if (!settings.machine().peerDelay().none()) {
       throw new IllegalArgumentException(
           "peer-delay is not supported for members that keep running after etcd-bench exits");
     }
-    return up(name, settings, life, (own, data, any) -> startHere(name, members, own, data, life));
+    MemberSetup setup = MemberSetups.ofLocal(settings.args(), settings.env(), chosenBuild);
+    return up(
+        name, settings, setup, life, (own, data, any) -> startHere(name, members, own, data, life));
   }
 
-  /** Like {@link #up(String, int, LocalSettings, Life)}, with a custom way to start members. */
-  public StandingCluster up(String name, LocalSettings settings, Life life, Elsewhere starter)
+  /** Starts a cluster in the same way, with a custom way to start its members. */
+  public StandingCluster up(
+      String name, LocalSettings settings, MemberSetup setup, Life life, Elsewhere starter)
       throws ClusterException, InterruptedException {
     try (ClusterStateFile file = ClusterStateFile.lock(directory, checked(name))) {
       Optional<StandingCluster> there = ClusterStateFile.read(directory, name);
@@ -95,7 +102,7 @@ public final class StandingClusters {
         requireManagedDirectory(there.get());
         remove(file, there.get());
       }
-      return start(file, name, settings, life, starter);
+      return start(file, name, settings, setup, life, starter);
     } catch (IOException e) {
       throw new ClusterException(
           "cannot start the cluster " + name + ": " + LocalClusters.describe(e), e);
@@ -120,13 +127,18 @@ public final class StandingClusters {
   }
 
   private StandingCluster start(
-      ClusterStateFile file, String name, LocalSettings settings, Life life, Elsewhere starter)
+      ClusterStateFile file,
+      String name,
+      LocalSettings settings,
+      MemberSetup setup,
+      Life life,
+      Elsewhere starter)
       throws ClusterException, IOException, InterruptedException {
     Path root = Files.createDirectories(settings.workRoot()).toRealPath();
     Path data = Files.createTempDirectory(root, PREFIX + name + "-");
     LocalSettings own = settings.securedIn(data.resolve("access"));
     StandingCluster starting =
-        new StandingCluster(name, time.now(), own.origin(), data, own.security(), List.of());
+        new StandingCluster(name, time.now(), own.origin(), data, own.security(), List.of(), setup);
     boolean up = false;
     try {
       // write the state first, so that the members can be found if this process is killed

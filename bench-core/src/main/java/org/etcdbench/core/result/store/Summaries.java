@@ -43,7 +43,7 @@ public final class Summaries {
   public static final String FILE = "summary.cache";
 
   /** The cache format version. Increment it when a summary gains a field. */
-  private static final int VERSION = 8;
+  private static final int VERSION = 9;
 
   private static final int LATENCY_BYTES = 7 * Long.BYTES;
 

@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterException;
 import org.etcdbench.core.cluster.EtcdForTests;
@@ -54,7 +55,7 @@ class StandingClustersIT {
 
   @Test
   void startsAClusterThatAnotherFindsAndEnds() throws Exception {
-    StandingCluster up = clusters().up("mine", 3, settings(), Life.OUTLIVES_US);
+    StandingCluster up = clusters().up("mine", 3, settings(), Optional.empty(), Life.OUTLIVES_US);
 
     assertThat(up.members()).extracting(StandingMember::name).containsExactly("m1", "m2", "m3");
     assertThat(up.running()).isEqualTo(3);
@@ -77,7 +78,7 @@ class StandingClustersIT {
 
   @Test
   void makesItsStateFilePrivate() throws Exception {
-    clusters().up("mine", 1, settings(), Life.OUTLIVES_US);
+    clusters().up("mine", 1, settings(), Optional.empty(), Life.OUTLIVES_US);
 
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file("mine"))))
         .isEqualTo("rw-------");
@@ -91,9 +92,11 @@ class StandingClustersIT {
 
   @Test
   void refusesASecondOneOfTheSameNameAndLeavesTheFirst() throws Exception {
-    StandingCluster first = clusters().up("mine", 1, settings(), Life.OUTLIVES_US);
+    StandingCluster first =
+        clusters().up("mine", 1, settings(), Optional.empty(), Life.OUTLIVES_US);
 
-    assertThatThrownBy(() -> clusters().up("mine", 1, settings(), Life.OUTLIVES_US))
+    assertThatThrownBy(
+            () -> clusters().up("mine", 1, settings(), Optional.empty(), Life.OUTLIVES_US))
         .isExactlyInstanceOf(ClusterException.class)
         .hasMessage("a cluster named mine already exists, with 1 of 1 members running");
 
@@ -104,8 +107,8 @@ class StandingClustersIT {
 
   @Test
   void keepsClustersOfDifferentNamesApart() throws Exception {
-    StandingCluster one = clusters().up("one", 1, settings(), Life.OUTLIVES_US);
-    StandingCluster two = clusters().up("two", 1, settings(), Life.OUTLIVES_US);
+    StandingCluster one = clusters().up("one", 1, settings(), Optional.empty(), Life.OUTLIVES_US);
+    StandingCluster two = clusters().up("two", 1, settings(), Optional.empty(), Life.OUTLIVES_US);
 
     clusters().down("one");
 
@@ -118,7 +121,9 @@ class StandingClustersIT {
   @Test
   void leavesNothingButLogsWhenMembersDoNotStart() throws Exception {
     assertThatThrownBy(
-            () -> clusters().up("bad", 2, settings("--no-such-option"), Life.OUTLIVES_US))
+            () ->
+                clusters()
+                    .up("bad", 2, settings("--no-such-option"), Optional.empty(), Life.OUTLIVES_US))
         .isExactlyInstanceOf(ClusterException.class)
         .hasMessageContainingAll("did not start", "no-such-option", "Member logs: ");
 
@@ -132,7 +137,8 @@ class StandingClustersIT {
   void leavesNothingWhenItsStartIsInterrupted() throws Exception {
     Thread.currentThread().interrupt();
 
-    assertThatThrownBy(() -> clusters().up("mine", 3, settings(), Life.OUTLIVES_US))
+    assertThatThrownBy(
+            () -> clusters().up("mine", 3, settings(), Optional.empty(), Life.OUTLIVES_US))
         .isInstanceOf(InterruptedException.class);
 
     assertThat(EtcdProcesses.all(workRoot)).isEmpty();
@@ -157,7 +163,7 @@ class StandingClustersIT {
   /** Older state files record start times, which a clock change can invalidate. */
   @Test
   void endsMembersOfAFileThatSaysTheyStartedAtAnotherTime() throws Exception {
-    StandingCluster up = clusters().up("mine", 1, settings(), Life.OUTLIVES_US);
+    StandingCluster up = clusters().up("mine", 1, settings(), Optional.empty(), Life.OUTLIVES_US);
     String pid = "\"pid\" : " + up.members().get(0).pid();
     String written = Files.readString(file("mine"));
     assertThat(written).contains(pid);
@@ -180,19 +186,20 @@ class StandingClustersIT {
               "etcd",
               workRoot.resolve("etcd-bench-cluster-mine-1"),
               null,
-              List.of(members)));
+              List.of(members),
+              null));
     }
   }
 
   @Test
   void cleansUpAfterAKilledStart() throws Exception {
-    StandingCluster up = clusters().up("mine", 2, settings(), Life.OUTLIVES_US);
+    StandingCluster up = clusters().up("mine", 2, settings(), Optional.empty(), Life.OUTLIVES_US);
     try (ClusterStateFile file = ClusterStateFile.lock(files, "mine")) {
       file.write(up.withMembers(List.of()));
     }
     assertThat(clusters().find("mine")).isEmpty();
 
-    StandingCluster next = clusters().up("mine", 1, settings(), Life.OUTLIVES_US);
+    StandingCluster next = clusters().up("mine", 1, settings(), Optional.empty(), Life.OUTLIVES_US);
 
     assertThat(up.running()).isZero();
     assertThat(up.directory()).doesNotExist();
@@ -204,7 +211,7 @@ class StandingClustersIT {
   void neverRemovesAnUnrelatedDirectory() throws Exception {
     Path theirs = Files.createDirectory(workRoot.resolve("theirs"));
     try (ClusterStateFile file = ClusterStateFile.lock(files, "mine")) {
-      file.write(new StandingCluster("mine", Instant.EPOCH, "etcd", theirs, null, List.of()));
+      file.write(new StandingCluster("mine", Instant.EPOCH, "etcd", theirs, null, List.of(), null));
     }
 
     assertThatThrownBy(() -> clusters().down("mine"))
@@ -229,7 +236,7 @@ class StandingClustersIT {
     PeerDelay delay = new PeerDelay(Duration.ofMillis(1), Duration.ZERO);
     LocalSettings apart = EtcdForTests.apart(settings(), delay);
 
-    assertThatThrownBy(() -> clusters().up("mine", 1, apart, Life.OUTLIVES_US))
+    assertThatThrownBy(() -> clusters().up("mine", 1, apart, Optional.empty(), Life.OUTLIVES_US))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
             "peer-delay is not supported for members that keep running after etcd-bench exits");

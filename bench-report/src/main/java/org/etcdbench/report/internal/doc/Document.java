@@ -1,5 +1,7 @@
 package org.etcdbench.report.internal.doc;
 
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -42,6 +44,13 @@ public record Document(
   /** Makes a block the first evidence of the answer. */
   public Document leadingWith(Block evidence) {
     return withAnswer(answer -> answer.leadingWith(evidence));
+  }
+
+  /** Inserts a block directly after the answer, or at the start if there is none. */
+  public Document afterAnswer(Block block) {
+    List<Block> blocks = new ArrayList<>(summary);
+    blocks.add(Iterables.indexOf(summary, Block.Answer.class::isInstance) + 1, block);
+    return new Document(title, context, blocks, sections);
   }
 
   private Document withAnswer(UnaryOperator<Block.Answer> change) {

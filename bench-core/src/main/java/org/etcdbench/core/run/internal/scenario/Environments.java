@@ -4,9 +4,11 @@ import com.google.common.base.Strings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cluster.ClusterProvider;
+import org.etcdbench.core.driver.DriverFingerprint;
 import org.etcdbench.core.driver.Drivers;
 import org.etcdbench.core.driver.TlsProvider;
 import org.etcdbench.core.observe.HostProbe;
@@ -15,6 +17,7 @@ import org.etcdbench.core.result.ClusterKind;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.MemberStatus;
+import org.etcdbench.core.result.MethodRevisions;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.SharedCluster;
@@ -39,12 +42,7 @@ record Environments(ClusterProvider clusters, List<DriverKind> drivers, String t
     return new Environment(
         toolVersion,
         drivers.stream().map(DriverKind::label).collect(Collectors.joining(",")),
-        detail()
-            + runs.stream()
-                .limit(1)
-                .flatMap(run -> run.byWorker().stream())
-                .map(all -> ", " + all.started() + " workers")
-                .collect(Collectors.joining()),
+        ofDrivers(Environments::detail, runs),
         clusters.describe() + (shared ? SharedCluster.TOLD : ""),
         versions,
         clusters.etcdOrigin(),
@@ -66,6 +64,9 @@ record Environments(ClusterProvider clusters, List<DriverKind> drivers, String t
         clusters.whatIf().label().isEmpty() ? null : clusters.whatIf().label(),
         tlsProvider(rows, parts),
         extraRunsWithoutSyncs(rows, parts).orElse(null),
+        null,
+        MethodRevisions.KNOWN.latest(),
+        ofDrivers(DriverFingerprint::of, runs),
         null);
   }
 
@@ -109,13 +110,18 @@ record Environments(ClusterProvider clusters, List<DriverKind> drivers, String t
     return (fellBack ? TlsProvider.JDK : TlsProvider.BORINGSSL).name().toLowerCase(Locale.ROOT);
   }
 
-  private String detail() {
-    if (drivers.size() == 1) {
-      return detail(drivers.get(0));
-    }
+  /** The words that this adds are part of the fingerprint. */
+  private String ofDrivers(Function<DriverKind, String> text, List<RunResult> runs) {
+    String workers =
+        runs.stream()
+            .limit(1)
+            .flatMap(run -> run.byWorker().stream())
+            .map(all -> ", " + all.started() + " workers")
+            .collect(Collectors.joining());
     return drivers.stream()
-        .map(driver -> driver.label() + ": " + detail(driver))
-        .collect(Collectors.joining("; "));
+            .map(driver -> (drivers.size() == 1 ? "" : driver.label() + ": ") + text.apply(driver))
+            .collect(Collectors.joining("; "))
+        + workers;
   }
 
   private static String detail(DriverKind driver) {

@@ -45,6 +45,7 @@ public final class ComparisonView {
         SizeChanges.of(comparison, results)
             .map(changes -> SizeChangesView.of(changes).summary())
             .orElseGet(() -> AnswerView.ofComparison(summary)));
+    opening.add(SetupDifferenceView.of(results));
     opening.addAll(Groups.map(SizeSentences.of(shown), SizeSentence::step, ComparisonView::step));
     if (shown.groups().isEmpty()) {
       opening.add(new Block.Prose("There is nothing to compare."));
@@ -72,7 +73,11 @@ public final class ComparisonView {
     Document first = ofChanges.orElseGet(() -> SummaryView.withCharts(summary, shown));
     List<Block> blocks =
         new ArrayList<>(
-            first.withoutCommand().withRemarks(PredictionCheckView.verdicts(checks)).summary());
+            first
+                .withoutCommand()
+                .withRemarks(PredictionCheckView.verdicts(checks))
+                .afterAnswer(SetupDifferenceView.of(results))
+                .summary());
     blocks.add(warnings(warnings));
     blocks.addAll(new OmissionView(comparison, results).full());
     List<String> context =
@@ -88,11 +93,13 @@ public final class ComparisonView {
   }
 
   /** The page for results of capacity searches. */
-  public static Document page(List<CapacityChange> changes, List<String> warnings) {
+  public static Document page(
+      List<CapacityChange> changes, List<BenchResult> results, List<String> warnings) {
     return Document.of(
         "Comparison of capacities",
         List.of(
             new Block.Items(changes.stream().map(CapacityChange::sentence).toList()),
+            SetupDifferenceView.of(results),
             warnings(warnings)));
   }
 

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import org.etcdbench.core.internal.Units;
 import org.etcdbench.report.common.internal.Groups;
+import org.etcdbench.report.common.internal.Texts;
 import org.etcdbench.report.internal.doc.Block;
 import org.etcdbench.report.internal.doc.Table;
 import org.etcdbench.report.trend.Trend;
@@ -19,21 +21,34 @@ final class TrendReferences {
   static List<Block.Fact> current(Trend trend) {
     List<Block.Fact> facts = new ArrayList<>();
     for (TrendSeries series : longestOfEachBed(trend)) {
-      int since = series.referenceSince();
-      String moved =
-          since == 0
-              ? ""
-              : " since "
-                  + TrendHistory.day(series.points().get(since).startedAt())
-                  + "; earlier changes do not count";
-      facts.add(
-          new Block.Fact(
-              "Reference",
-              label(series, series.points().size() - 1)
-                  + moved
-                  + ". Each figure is the build's difference from it."));
+      facts.add(new Block.Fact("Reference", describe(series)));
     }
     return facts.stream().distinct().toList();
+  }
+
+  private static String describe(TrendSeries series) {
+    List<Integer> counted = series.countedPoints();
+    int first = counted.get(0);
+    int last = counted.get(counted.size() - 1);
+    int latest = series.points().size() - 1;
+    int between = last - first + 1 - counted.size();
+    String moved =
+        first == 0
+            ? ""
+            : " since "
+                + TrendHistory.day(series.points().get(first).startedAt())
+                + "; earlier changes do not count";
+    return Texts.join(
+        " ",
+        label(series, last) + moved + ". Each figure is the build's difference from it.",
+        between == 0
+            ? ""
+            : "Not counted: " + Units.count(between, "pair") + " with another reference.",
+        last == latest
+            ? ""
+            : "The latest pair has "
+                + label(series, latest)
+                + " instead; a second pair with it accepts the regression.");
   }
 
   /** A table of the changes of the reference, newest first; nothing if there were none. */
@@ -50,7 +65,7 @@ final class TrendReferences {
       }
     }
     String note =
-        "A new reference does not count as a change of the build. Ratios are compared only while the reference stays the same.";
+        "A new reference does not count as a change of the build. Only ratios to the same reference are compared.";
     return rows.isEmpty()
         ? List.of()
         : List.of(

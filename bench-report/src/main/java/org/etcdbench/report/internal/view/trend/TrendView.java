@@ -175,6 +175,15 @@ public final class TrendView {
                 text.append(" Excluded: " + Units.count(points, "point") + why);
               }
             });
+    int otherMethod =
+        trend.series().stream()
+            .filter(series -> !series.paired())
+            .mapToInt(series -> series.points().size() - series.countedPoints().size())
+            .sum();
+    if (otherMethod > 0) {
+      text.append(" Not counted: " + Units.count(otherMethod, "point"));
+      text.append(" that etcd-bench measured by another method.");
+    }
     List<TrendSeries> retired = trend.series().stream().filter(one -> !one.current()).toList();
     if (!retired.isEmpty()) {
       long changed = retired.stream().filter(one -> one.latestConfirmed().isPresent()).count();
@@ -183,9 +192,7 @@ public final class TrendView {
       text.append(changed == 0 ? "." : ", of which " + changed + " changed.");
     }
     long few =
-        trend.series().stream()
-            .filter(s -> s.points().size() - s.referenceSince() < MIN_RELIABLE_POINTS)
-            .count();
+        trend.series().stream().filter(s -> s.countedPoints().size() < MIN_RELIABLE_POINTS).count();
     if (few > 0) {
       text.append(" " + few + (few == 1 ? " series has" : " series have") + " fewer than ");
       text.append(MIN_RELIABLE_POINTS + " points, too few for a reliable trend.");
