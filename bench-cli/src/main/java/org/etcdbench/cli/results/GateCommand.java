@@ -94,7 +94,7 @@ public final class GateCommand implements Callable<Integer> {
       names = "--baseline",
       paramLabel = "BASELINE",
       description =
-          "Baseline to compare with: a result directory, a name created with --pin, or a directory of results. From a directory of results, the most recent earlier ones that are complete, valid and have the same profile and fingerprint are used (see --last).")
+          "Baseline to compare with: a result directory, a name created with --pin, or a directory of results. From a directory of results, the most recent earlier ones that are complete, valid and comparable are used (see --last), or the reference of a pair, if the directory has it.")
   private @Nullable String baseline;
 
   @Option(
@@ -112,7 +112,8 @@ public final class GateCommand implements Callable<Integer> {
 
   @Option(
       names = "--ignore-fingerprint",
-      description = "Compare, with a warning, even if the cluster, machine or workload differs.")
+      description =
+          "Compare, with a warning, even if the cluster, its settings, the machine, the workload or the measuring method differs.")
   private boolean ignoreFingerprint;
 
   @Mixin private JsonOption json;
