@@ -174,14 +174,12 @@ final class SeriesBuilder {
                 row.stream()
                     .filter(MeasuredRow::valid)
                     .flatMap(measured -> measured.summary().stream()));
-    List<ResultSummary> results = new ArrayList<>();
+    List<MeasuredRow> kept = new ArrayList<>();
     double[] values = new double[row.size()];
     List<PairRatio> ratios = new ArrayList<>();
-    List<Integer> methods = new ArrayList<>();
     List<TrendEvent> events = new ArrayList<>();
     int invalid = 0;
     int unsupported = 0;
-    MeasuredRow before = null;
     boolean doubled = WalCounter.doubled(metric.metric(), last.result().environment());
     for (MeasuredRow measured : row) {
       OptionalDouble value = measured.value().apply(scored);
@@ -194,21 +192,17 @@ final class SeriesBuilder {
           || WalCounter.doubled(metric.metric(), measured.result().environment()) != doubled) {
         unsupported++;
       } else {
-        List<String> changes = before == null ? List.of() : before.changesTo(measured);
-        changes.forEach(text -> events.add(new TrendEvent(results.size(), text)));
+        List<String> changes =
+            kept.isEmpty() ? List.of() : kept.get(kept.size() - 1).changesTo(measured);
+        changes.forEach(text -> events.add(new TrendEvent(kept.size(), text)));
         ratio.ifPresent(ratios::add);
-        values[results.size()] = value.getAsDouble();
-        results.add(measured.result());
-        methods.add(MethodRevisions.KNOWN.of(measured.result().environment(), measured.scenario()));
-        before = measured;
+        values[kept.size()] = value.getAsDouble();
+        kept.add(measured);
       }
     }
-    List<TrendPoint> points = new SeriesPoints(results, values, ratios);
-    // both sides of a pair have the same method, so their ratio outlasts an upgrade
-    Stretches stretches =
-        paired
-            ? Stretches.of(ratios, (one, other) -> one.reference().sameAs(other.reference()))
-            : Stretches.of(methods, Integer::equals);
+    List<TrendPoint> points =
+        new SeriesPoints(kept.stream().map(MeasuredRow::result).toList(), values, ratios);
+    Stretches stretches = paired ? byReference(ratios) : byMethod(kept);
     SeriesAnalysis analysis =
         SeriesAnalysis.of(points, stretches, metric.metric(), settings.limits());
     boolean current = last.result().id().equals(newest.getOrDefault(bed, last.result()).id());
@@ -225,5 +219,18 @@ final class SeriesBuilder {
         analysis.changes(),
         analysis.spikes(),
         events);
+  }
+
+  /** Both sides of a pair have the same method, so their ratio outlasts an upgrade. */
+  private static Stretches byReference(List<PairRatio> ratios) {
+    return Stretches.of(ratios.stream().map(PairRatio::reference).toList(), ReferenceBuild::sameAs);
+  }
+
+  private static Stretches byMethod(List<MeasuredRow> points) {
+    return Stretches.of(
+        points.stream()
+            .map(point -> MethodRevisions.KNOWN.of(point.result().environment(), point.scenario()))
+            .toList(),
+        Integer::equals);
   }
 }
