@@ -56,7 +56,7 @@ record BenchSettings(
   }
 
   private static ProfileSource source(String name, String text) {
-    return new ProfileSource(name, text, List.of(), null, null, null, null, null, null, null);
+    return new ProfileSource(name, text, List.of(), null, null, null, null, null, null, null, null);
   }
 
   BenchSettings withPlacement(Placement other) {

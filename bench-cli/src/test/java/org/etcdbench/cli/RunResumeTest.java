@@ -136,6 +136,54 @@ class RunResumeTest {
   }
 
   @Test
+  void keepsACrashInADroppedRunThroughFurtherResumes() throws IOException {
+    Path original = measure();
+    interruptLastRun(original);
+    edit(
+        original,
+        json -> {
+          for (String findings : List.of("/runs/2/findings", "/verdict/findings")) {
+            ((ArrayNode) json.at("/scenarios/0" + findings))
+                .addObject()
+                .put("code", "MEMBER_LOST")
+                .put("message", "m1 crashed");
+          }
+        });
+
+    CliRun run = resume(original).endsWith(ExitCode.INVALID);
+    resume(latest(), "--runs", "4").endsWith(ExitCode.INVALID);
+
+    assertThat(run.err()).contains("m1 crashed");
+    assertThat(ResultStore.loadSummary(latest()).scenarios())
+        .extracting(row -> row.verdict().label())
+        .containsExactly("MEMBER_LOST", "VALID");
+    CliRun.runBare("report", latest().toString(), "--slo", "errors<0.1%")
+        .endsWith(ExitCode.INCONCLUSIVE);
+    CliRun.runBare("gate", latest().toString(), "--baseline", measure().toString())
+        .endsWith(ExitCode.INVALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mine, true", "other, true", "other, false"})
+  void refusesLatestIfANewerRunWasKilled(String name, boolean saved) throws IOException {
+    Path original = measure();
+    Path killed = Files.createDirectory(results.resolve("29990101T000000Z-" + name));
+    if (saved) {
+      Files.copy(original.resolve(ResultStore.RUN_JSON), killed.resolve(ResultStore.RUN_JSON));
+      edit(
+          killed,
+          json -> {
+            json.put("id", String.valueOf(killed.getFileName())).put("status", "partial");
+            ((ObjectNode) json.get("profile")).put("name", name);
+          });
+    }
+
+    refuses(resume(results.resolve("latest"), "--runs", "4"), killed.toString());
+    refuses(resume(results.resolve("latest/run.json"), "--runs", "4"), killed.toString());
+    resume(original, "--runs", "4").endsWith(ExitCode.OK);
+  }
+
+  @Test
   void copiesTheLogOfAKilledProcessWithoutItsTruncatedLine() throws IOException {
     Path original = measure();
     List<String> whole = intervals(original);

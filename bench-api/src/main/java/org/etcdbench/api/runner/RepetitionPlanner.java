@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.RunGoal;
 import org.etcdbench.core.run.Benchmark;
 import org.etcdbench.core.run.Estimate;
@@ -119,7 +120,9 @@ final class RepetitionPlanner {
   }
 
   List<String> warnings() {
-    return Stream.concat(stopWarning().stream(), precisionWarning().stream()).toList();
+    return Stream.of(stopWarning().stream(), findingWarning().stream(), precisionWarning().stream())
+        .flatMap(warnings -> warnings)
+        .toList();
   }
 
   private Optional<String> stopWarning() {
@@ -129,6 +132,21 @@ final class RepetitionPlanner {
         .map(
             resumed ->
                 "This benchmark was stopped to protect other clients, so the resumed result will meet no target, and gate will refuse it. To avoid that, start a new run");
+  }
+
+  private Optional<String> findingWarning() {
+    return asked.resumed().stream()
+        .flatMap(resumed -> resumed.dropped(bounds.before()).stream())
+        .filter(dropped -> !dropped.onOneCpu())
+        .flatMap(dropped -> dropped.replaced().evidence().stream())
+        .flatMap(kept -> kept.findings().stream())
+        .filter(Finding::invalidates)
+        .findFirst()
+        .map(
+            finding ->
+                "The resumed result will be invalid, because it keeps this finding: "
+                    + finding.message()
+                    + ". For a valid result, start a new run");
   }
 
   private List<String> precisionWarning() {
@@ -203,6 +221,7 @@ final class RepetitionPlanner {
         resumes,
         source.invocation(),
         asked.resumed().map(resumed -> resumed.stops(bounds.before())).orElse(null),
-        null);
+        null,
+        asked.resumed().map(resumed -> resumed.dropped(bounds.before())).orElse(null));
   }
 }

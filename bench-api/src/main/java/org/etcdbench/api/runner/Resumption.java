@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.etcdbench.api.internal.StaleLatest;
 import org.etcdbench.core.profile.ProfileOverride;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ClusterKind;
-import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.DroppedRun;
 import org.etcdbench.core.result.ResumeLimits;
 import org.etcdbench.core.result.ResumedStop;
-import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.store.LatestLink;
 import org.etcdbench.core.run.EtcdSecurity;
 import org.etcdbench.core.run.Plan;
-import org.etcdbench.core.run.internal.guard.OutOfMemory;
+import org.etcdbench.core.run.internal.guard.RunEnding;
 import org.etcdbench.core.run.internal.order.PlannedRuns.ExtraRuns;
 import org.etcdbench.report.compare.internal.ResumedStops;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +57,14 @@ public final class Resumption {
               fixed,
               ResultFiles.load(
                   Files.isDirectory(path) ? fixed : fixed.resolve(path.getFileName())));
+      // the other side of a pair would count as a newer run
+      Optional<String> stale =
+          resumption.stored.variant().isPresent()
+              ? Optional.empty()
+              : StaleLatest.obstacleToResuming(path, resumption.stored);
+      if (stale.isPresent()) {
+        throw resumption.refusal(stale.get());
+      }
       Optional<String> obstacle = ResumeLimits.obstacle(resumption.stored);
       if (obstacle.isPresent()) {
         throw resumption.refusal(obstacle.get() + "; repeat the original command instead");
@@ -193,6 +201,11 @@ public final class Resumption {
         .toList();
   }
 
+  /** The runs that the new result does not contain, including those of earlier resumptions. */
+  List<DroppedRun> dropped(int keptRuns) {
+    return new DroppedRuns(stored, keptRuns).all();
+  }
+
   private boolean isFinished(Plan plan, int repetition) {
     boolean onlyExtraRuns =
         plan.isOnlyForHeadline(repetition)
@@ -210,12 +223,7 @@ public final class Resumption {
 
   private static boolean has(@Nullable ScenarioResult row, int repetition) {
     return row != null
-        && row.runs().stream().anyMatch(run -> run.run() == repetition && !cutShort(run));
-  }
-
-  private static boolean cutShort(RunResult run) {
-    return !run.lostHosts().isEmpty()
-        || OutOfMemory.stopped(run)
-        || run.findings().stream().anyMatch(finding -> finding.code() == Finding.Code.INTERRUPTED);
+        && row.runs().stream()
+            .anyMatch(run -> run.run() == repetition && !new RunEnding(run).cutShort());
   }
 }

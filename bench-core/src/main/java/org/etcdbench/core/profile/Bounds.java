@@ -37,7 +37,7 @@ final class Bounds {
 
   private static Plan plan(int runs, double maxErrorPct, Duration warmup, Duration limit) {
     return new Plan(
-        new ProfileSource("", "", List.of(), null, null, null, null, null, null, null),
+        new ProfileSource("", "", List.of(), null, null, null, null, null, null, null, null),
         List.of(new ScenarioBuilder().build()),
         runs,
         "",

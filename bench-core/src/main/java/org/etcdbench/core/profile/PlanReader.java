@@ -126,7 +126,7 @@ final class PlanReader {
       @Nullable RunGoal goal) {
     List<String> given = overrides.stream().map(o -> Secrets.UNKNOWN.hidden(o.source())).toList();
     return new ProfileSource(
-        name, Secrets.UNKNOWN.hidden(text), given, slo, events, goal, null, null, null, null);
+        name, Secrets.UNKNOWN.hidden(text), given, slo, events, goal, null, null, null, null, null);
   }
 
   private FreshMembers freshMembers() {

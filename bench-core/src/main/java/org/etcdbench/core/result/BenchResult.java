@@ -109,6 +109,8 @@ public record BenchResult(
    *     {@link #stops()}
    * @param pair the result's place in a comparison; null if it was measured alone, and in older
    *     results
+   * @param droppedRuns the runs that resuming dropped and that no row holds yet, or null; see
+   *     {@link #dropped()}
    */
   public record ProfileSource(
       String name,
@@ -120,7 +122,8 @@ public record BenchResult(
       @Nullable List<String> resumes,
       @Nullable Invocation invocation,
       @Nullable List<ResumedStop> resumedStops,
-      @Nullable PairSide pair) {
+      @Nullable PairSide pair,
+      @Nullable List<DroppedRun> droppedRuns) {
     public ProfileSource {
       Objects.requireNonNull(name, "name is null");
       Objects.requireNonNull(text, "text is null");
@@ -130,6 +133,7 @@ public record BenchResult(
       resumes = resumes == null || resumes.isEmpty() ? null : List.copyOf(resumes);
       resumedStops =
           resumedStops == null || resumedStops.isEmpty() ? null : List.copyOf(resumedStops);
+      droppedRuns = droppedRuns == null || droppedRuns.isEmpty() ? null : List.copyOf(droppedRuns);
     }
 
     /** Creates a source without a partner. */
@@ -143,7 +147,7 @@ public record BenchResult(
         @Nullable List<String> resumes,
         @Nullable Invocation invocation,
         @Nullable List<ResumedStop> resumedStops) {
-      this(name, text, overrides, slo, events, goal, resumes, invocation, resumedStops, null);
+      this(name, text, overrides, slo, events, goal, resumes, invocation, resumedStops, null, null);
     }
 
     /** Creates a source that continues no stopped result. */
@@ -210,6 +214,17 @@ public record BenchResult(
     /** The protective stops after which this result was resumed, oldest first; may be empty. */
     public List<ResumedStop> stops() {
       return resumedStops == null ? List.of() : resumedStops;
+    }
+
+    /** The runs that resuming dropped from tests that have no other run yet; may be empty. */
+    public List<DroppedRun> dropped() {
+      return droppedRuns == null ? List.of() : droppedRuns;
+    }
+
+    /** Returns a copy with these {@link #dropped} runs. */
+    public ProfileSource withDropped(List<DroppedRun> runs) {
+      return new ProfileSource(
+          name, text, overrides, slo, events, goal, resumes, invocation, resumedStops, pair, runs);
     }
 
     /** The result's place in a comparison; empty if none is recorded. */
@@ -328,7 +343,8 @@ public record BenchResult(
             profile.resumes(),
             invocation,
             profile.resumedStops(),
-            pair),
+            pair,
+            profile.droppedRuns()),
         capacities,
         disturbance);
   }

@@ -3,6 +3,7 @@ package org.etcdbench.core.result;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Why requests failed.
@@ -15,6 +16,7 @@ public record RequestError(String text) {
   public static Optional<RequestError> mostFrequent(ScenarioResult test) {
     Map<String, Long> counts = new TreeMap<>();
     test.measuredRuns().stream()
+        .flatMap(run -> Stream.concat(Stream.of(run), droppedWithErrors(run)))
         .flatMap(run -> run.measured().stream())
         .flatMap(iteration -> iteration.errorTexts().entrySet().stream())
         .forEach(
@@ -22,6 +24,12 @@ public record RequestError(String text) {
     return counts.entrySet().stream()
         .max(Map.Entry.comparingByValue())
         .map(most -> new RequestError(most.getKey()));
+  }
+
+  private static Stream<RunResult> droppedWithErrors(RunResult replacement) {
+    return replacement.replacedRuns().stream()
+        .filter(dropped -> dropped.evidence().filter(kept -> kept.errors() > 0).isPresent())
+        .map(ReplacedRun::run);
   }
 
   /** Strips sizes and status codes, so that occurrences of one error are counted together. */

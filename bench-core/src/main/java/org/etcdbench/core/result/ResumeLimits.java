@@ -33,8 +33,8 @@ public final class ResumeLimits {
         .anyMatch(text -> FORKS.matcher(text).find())) {
       return Optional.of("it was measured with forks");
     }
-    return result
-        .variant()
-        .map(name -> "its runs alternated with those of another etcd version or setting");
+    return result.variant().isPresent() || profile.pairSide().isPresent()
+        ? Optional.of("its runs alternated with those of another etcd version or setting")
+        : Optional.empty();
   }
 }

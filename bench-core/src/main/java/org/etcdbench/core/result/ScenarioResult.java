@@ -204,12 +204,15 @@ public record ScenarioResult(
 
   /** Returns the denominator of the error rate; see {@link IterationResult#attempts}. */
   public long attempts() {
-    return sum(IterationResult::attempts);
+    return ErrorCount.of(measuredRuns()).attempts();
   }
 
-  /** Returns the number of measured requests that failed, over all runs. */
+  /**
+   * Returns the number of measured requests that failed, over all runs. A run that resuming dropped
+   * counts instead of its replacement if it had more.
+   */
   public long errors() {
-    return sum(IterationResult::errors);
+    return ErrorCount.of(measuredRuns()).errors();
   }
 
   /**

@@ -392,7 +392,8 @@ public final class Benchmark {
         if (!pool.keep(task.entry(), loan, run.run(), true)) {
           run = cleanedUp(run, loan.held());
         }
-        ReplacedRun spoiled = new ReplacedRun(Objects.requireNonNull(reasons.get(task)), run.run());
+        ReplacedRun spoiled =
+            new ReplacedRun(Objects.requireNonNull(reasons.get(task)), run.run(), null);
         replacements.replace(task.entry().scenario(), spoiled);
         listener.runReplaced(task.entry().scenario(), spoiled);
         totalRuns++;

@@ -73,14 +73,13 @@ public final class Forks {
             endedAt,
             plan.source(),
             environment,
-            merged(plan, environment, repetitions),
+            merged(plan, environment, repetitions).judged(),
             null,
             null));
   }
 
-  /** The rows of results that were measured one after the other, judged over all their runs. */
-  static List<ScenarioResult> merged(
-      Plan plan, Environment environment, List<BenchResult> repetitions) {
+  /** The rows of results that were measured one after the other. */
+  static MeasuredRows merged(Plan plan, Environment environment, List<BenchResult> repetitions) {
     boolean equalMembers =
         environment.sharesOfMembers().flatMap(MemberCpus::equalShare).isPresent();
     MeasuredRows rows =
@@ -109,7 +108,7 @@ public final class Forks {
               .max()
               .orElse(0);
     }
-    return rows.judged();
+    return rows;
   }
 
   private static List<RunResult> runs(BenchResult repetition) {
@@ -141,6 +140,8 @@ public final class Forks {
         run.workers(),
         run.hosts(),
         run.replacedRuns().stream()
+            // the runs that resuming dropped are attached anew, because they may move
+            .filter(spoiled -> spoiled.evidence().isEmpty())
             .map(spoiled -> placed(spoiled, runsBefore, clustersBefore))
             .toList());
   }
@@ -148,7 +149,7 @@ public final class Forks {
   /** A run that lost a host keeps its place in the result that was resumed. */
   private static ReplacedRun placed(ReplacedRun spoiled, int runsBefore, int clustersBefore) {
     return spoiled.run().lostHosts().isEmpty()
-        ? new ReplacedRun(spoiled.reason(), placed(spoiled.run(), runsBefore, clustersBefore))
+        ? new ReplacedRun(spoiled.reason(), placed(spoiled.run(), runsBefore, clustersBefore), null)
         : spoiled;
   }
 }

@@ -53,7 +53,7 @@ public final class RepeatedBenchmark {
    *
    * @param first for the first repetition in this process; its runs must cover every repetition
    * @param later the same without the generator's warm-up
-   * @param source to record in the result
+   * @param source to record in the result, with every run that resuming has dropped
    * @param earlier the result of an earlier invocation
    */
   public RepeatedBenchmark(
@@ -121,7 +121,6 @@ public final class RepeatedBenchmark {
         schedule.hasTimeForReplacements() ? replacementLimit(doneHere + 1, expectedHere) : 0;
     Replacements replacements =
         Replacements.of(plan, test -> Math.min(1, limit - Replacements.usedIn(own, test)));
-    earlier.ifPresent(stored -> replacements.replaceLostHosts(stored, repetition));
     int before = repetition - 1 - doneHere;
     int replaced = plan.scenarios().stream().mapToInt(test -> Replacements.usedIn(own, test)).sum();
     RunListener listener =
@@ -151,10 +150,8 @@ public final class RepeatedBenchmark {
   }
 
   private BenchResult result(List<BenchResult> measured, Status status) {
-    List<ScenarioResult> rows =
-        measured.isEmpty()
-            ? List.of()
-            : Forks.merged(first, measured.get(0).environment(), measured);
+    ResumedRows merged = ResumedRows.of(first, measured, source.dropped());
+    List<ScenarioResult> rows = merged.rows();
     BenchResult all = Sessions.result(session, first, startedAt, status, rows, measured);
     return new BenchResult(
         all.schemaVersion(),
@@ -162,7 +159,7 @@ public final class RepeatedBenchmark {
         status,
         startedAt,
         all.endedAt(),
-        source,
+        source.withDropped(merged.withoutRow()),
         all.environment(),
         rows,
         all.capacities(),

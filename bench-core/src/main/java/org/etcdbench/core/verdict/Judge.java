@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.etcdbench.core.cause.Causes;
+import org.etcdbench.core.result.ErrorCount;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.RequestError;
@@ -67,6 +68,7 @@ public final class Judge {
         new ScenarioResult(scenario, runs, new Verdict(List.of()), null, null, null);
     List<Finding> findings = new ArrayList<>();
     runs.forEach(run -> findings.addAll(run.findings()));
+    findings.addAll(ofDroppedRuns(runs));
     errors(unjudged, findings);
     littlesLaw(unjudged, findings);
     OverheadChecks.of(unjudged).ifPresent(findings::add);
@@ -116,6 +118,7 @@ public final class Judge {
                 .toList());
     ScenarioResult unjudged =
         new ScenarioResult(part, runs, new Verdict(List.of()), null, null, null);
+    findings.addAll(ofDroppedRuns(runs).stream().filter(one -> !findings.contains(one)).toList());
     errors(unjudged, findings);
     // events are late whenever their writes are
     if (part.operation() == Operation.WATCH
@@ -126,6 +129,14 @@ public final class Judge {
           .ifPresent(findings::add);
     }
     return new ScenarioResult(part, runs, verdict(unjudged, whole, findings), null, null, null);
+  }
+
+  private static List<Finding> ofDroppedRuns(List<RunResult> runs) {
+    return runs.stream()
+        .flatMap(run -> run.replacedRuns().stream())
+        .flatMap(dropped -> dropped.evidence().stream())
+        .flatMap(kept -> kept.findings().stream())
+        .toList();
   }
 
   /** Withholds the distorted latencies of a test that is otherwise valid. */
@@ -152,15 +163,20 @@ public final class Judge {
       return;
     }
     double pct = 100.0 * errors / scenario.attempts();
+    long ownErrors =
+        scenario.runs().stream()
+            .mapToLong(run -> ErrorCount.ofIterations(run.measured()).errors())
+            .sum();
     boolean tooMany = pct > maxErrorPct;
     String count =
         String.format(
             Locale.ROOT,
-            "%d of %d requests failed (%.3f%%, limit %s%%)",
+            "%d of %d requests failed (%.3f%%, limit %s%%)%s",
             errors,
             scenario.attempts(),
             pct,
-            maxErrorPct);
+            maxErrorPct,
+            errors > ownErrors ? ", including those before resuming" : "");
     String message =
         RequestError.mostFrequent(scenario)
             .map(error -> error.text() + error.remedy().map("; "::concat).orElse("") + "; " + count)

@@ -11,6 +11,8 @@ import java.util.Optional;
 import org.etcdbench.core.cluster.ClusterProvider;
 import org.etcdbench.core.cluster.NoClusters;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.core.result.BenchResult.ProfileSource;
+import org.etcdbench.core.result.DroppedRun;
 import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.MemberHost;
@@ -131,7 +133,7 @@ class ReplacementsTest {
     Plan plan = Plans.of(1, test(3));
     BenchResult one = run(plan, new NoClusters(), Map.of(1, DELAYED));
 
-    ScenarioResult row = Forks.merged(plan, one.environment(), List.of(one, one)).get(0);
+    ScenarioResult row = Forks.merged(plan, one.environment(), List.of(one, one)).judged().get(0);
 
     assertThat(positions(row)).containsExactly(2, 4);
     assertThat(row.runs().get(1).replacedRuns().get(0).run().position()).isEqualTo(3);
@@ -149,8 +151,13 @@ class ReplacementsTest {
     Plan plan = Plans.of(2, test(3));
     Session session = new Session("id", new NoClusters(), "0", Time.SYSTEM, listening);
 
+    ReplacedRun dropped =
+        new ReplacedRun(lost.findings().get(0), lost, new ReplacedRun.Kept(List.of(), 0, false));
+    ProfileSource source =
+        plan.source().withDropped(List.of(new DroppedRun(test(3), false, dropped)));
+
     ScenarioResult row =
-        new RepeatedBenchmark(plan, plan, plan.source(), session, stored)
+        new RepeatedBenchmark(plan, plan, source, session, stored)
             .run(1, (soFar, done) -> 2)
             .result()
             .scenarios()

@@ -59,6 +59,7 @@ public final class ImportedResult {
                 null,
                 null,
                 null,
+                null,
                 null),
             environment(toolVersion, files, rows, given),
             rows,

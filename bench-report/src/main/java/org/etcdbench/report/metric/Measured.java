@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.ErrorCount;
 import org.etcdbench.core.result.GeneratorResult;
 import org.etcdbench.core.result.ImportedFigures;
 import org.etcdbench.core.result.ImportedRow;
@@ -41,6 +42,7 @@ public final class Measured {
   private final List<RunCosts> costs;
   private final @Nullable ImportedFigures importedFigures;
   private final Verdict verdict;
+  private final ErrorCount failed;
 
   // computed lazily, because decoding is slow and often not needed
   private @Nullable TimeDistribution response;
@@ -55,6 +57,8 @@ public final class Measured {
     this.costs = wholeRuns.stream().map(RunCosts::of).toList();
     this.verdict = verdict;
     this.iterations = List.copyOf(iterations);
+    this.failed =
+        wholeRuns.isEmpty() ? ErrorCount.ofIterations(iterations) : ErrorCount.of(wholeRuns);
     this.importedFigures = null;
   }
 
@@ -63,6 +67,7 @@ public final class Measured {
     this.costs = List.of();
     this.importedFigures = importedFigures;
     this.verdict = UNJUDGED;
+    this.failed = ErrorCount.of(List.of());
   }
 
   public static Measured of(IterationResult iteration) {
@@ -188,7 +193,7 @@ public final class Measured {
 
   /** The denominator of the error rate; see {@link IterationResult#attempts}. */
   public double attempts() {
-    return importedFigures == null ? sum(IterationResult::attempts) : requests();
+    return importedFigures == null ? (double) failed.attempts() : requests();
   }
 
   /** Successful requests; NaN if missing from imported data. */
@@ -201,7 +206,7 @@ public final class Measured {
   /** Failed requests; NaN if missing from imported data. */
   public double errors() {
     return importedFigures == null
-        ? sum(IterationResult::errors)
+        ? (double) failed.errors()
         : Optional.ofNullable(importedFigures.errors()).map(Long::doubleValue).orElse(Double.NaN);
   }
 

@@ -99,6 +99,7 @@ final class Caveats {
     idleEndpoints().ifPresent(caveats::add);
 
     replaced().ifPresent(caveats::add);
+    beforeResuming().ifPresent(caveats::add);
     caveats.addAll(workers());
     notes.forEach(note -> caveats.add(RowWords.sentence(note)));
     if (codes.contains(Finding.Code.DATA_IN_MEMORY)) {
@@ -147,6 +148,7 @@ final class Caveats {
         Results.rows(results)
             .flatMap(row -> row.runs().stream())
             .flatMap(run -> run.replacedRuns().stream())
+            .filter(spoiled -> spoiled.reason().code() != Finding.Code.INTERRUPTED)
             .toList();
     String reasons =
         runs.stream()
@@ -160,6 +162,17 @@ final class Caveats {
     return runs.isEmpty()
         ? Optional.empty()
         : Optional.of("Replaced " + Units.count(runs.size(), "run") + " in which " + reasons + ".");
+  }
+
+  private Optional<String> beforeResuming() {
+    return Results.rows(results)
+        .flatMap(row -> row.runs().stream())
+        .flatMap(run -> run.replacedRuns().stream())
+        .flatMap(dropped -> dropped.evidence().stream())
+        .filter(
+            kept -> kept.errors() > 0 || kept.findings().stream().anyMatch(Finding::invalidates))
+        .findAny()
+        .map(any -> "Faults in the repetition that was measured again after resuming still count.");
   }
 
   private Optional<String> withheld() {

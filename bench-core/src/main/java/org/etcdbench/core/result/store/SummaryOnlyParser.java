@@ -18,7 +18,8 @@ import java.util.Set;
  * fields are checked only for syntax.
  */
 final class SummaryOnlyParser {
-  private static final Set<String> SKIPPED_FIELDS = Set.of("runs", "histogram", "cause", "atStop");
+  private static final Set<String> SKIPPED_FIELDS =
+      Set.of("runs", "histogram", "cause", "atStop", "droppedRuns");
 
   /** The latency in a step of a disturbance, which cannot be read without its histogram. */
   private static final String WHOLE_FIELD = "probeReads";

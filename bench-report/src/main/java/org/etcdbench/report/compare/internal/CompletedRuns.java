@@ -13,6 +13,7 @@ import org.etcdbench.core.result.ResultKind;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
+import org.etcdbench.core.run.internal.guard.RunEnding;
 import org.etcdbench.core.verdict.DatabaseChecks;
 import org.etcdbench.core.verdict.Judge;
 import org.etcdbench.report.common.internal.Results;
@@ -52,14 +53,15 @@ public final class CompletedRuns {
   }
 
   /** The finding that would stop the benchmark after this run; empty if there is none. */
-  static Optional<Finding> reasonToStop(BenchResult result, RunResult run) {
+  public static Optional<Finding> reasonToStop(BenchResult result, RunResult run) {
     boolean stopsOnElection = result.environment().existingCluster() && isGuarded(result.profile());
-    return first(run, Code.PROBE_LATENCY)
-        .or(() -> first(run, Code.LEADER_CHANGED).filter(any -> stopsOnElection));
+    List<Finding> findings = new RunEnding(run).otherFindings();
+    return first(findings, Code.PROBE_LATENCY)
+        .or(() -> first(findings, Code.LEADER_CHANGED).filter(any -> stopsOnElection));
   }
 
-  private static Optional<Finding> first(RunResult run, Code code) {
-    return run.findings().stream().filter(finding -> finding.code() == code).findFirst();
+  private static Optional<Finding> first(List<Finding> findings, Code code) {
+    return findings.stream().filter(finding -> finding.code() == code).findFirst();
   }
 
   /** An override takes precedence over the profile's text. */

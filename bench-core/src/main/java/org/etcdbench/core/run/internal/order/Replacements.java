@@ -13,7 +13,6 @@ import org.etcdbench.core.result.Finding;
 import org.etcdbench.core.result.Finding.Code;
 import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
-import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
 import org.etcdbench.core.run.Plan;
 import org.etcdbench.core.run.internal.scenario.MeasuredRun;
@@ -116,18 +115,6 @@ public final class Replacements {
   /** Stops holding a run. Returns whether it was still waiting for its replacement. */
   public boolean withdraw(Scenario test, RunResult run) {
     return held(test).removeIf(spoiled -> spoiled.run().startedAt().equals(run.startedAt()));
-  }
-
-  /** Holds the runs of a stored result that lost a host in this repetition. */
-  public void replaceLostHosts(BenchResult stored, int repetition) {
-    for (ScenarioResult row : stored.scenarios()) {
-      for (RunResult run : row.runs()) {
-        if (run.run() == repetition && !run.lostHosts().isEmpty()) {
-          held(row.scenario())
-              .add(new ReplacedRun(new Finding(Code.MEMBER_LOST, lostHosts(run)), run));
-        }
-      }
-    }
   }
 
   public static String lostHosts(RunResult run) {

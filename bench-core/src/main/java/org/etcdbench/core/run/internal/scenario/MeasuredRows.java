@@ -1,6 +1,7 @@
 package org.etcdbench.core.run.internal.scenario;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,8 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.etcdbench.core.result.DroppedRun;
 import org.etcdbench.core.result.Finding;
+import org.etcdbench.core.result.ReplacedRun;
 import org.etcdbench.core.result.RunResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.result.Verdict;
@@ -95,6 +99,44 @@ public final class MeasuredRows {
             row.replaceAll(run -> concerned.test(run) ? run.with(finding) : run);
           }
         });
+  }
+
+  /**
+   * Stores a run that resuming dropped with its replacement, or else with the last run of its row.
+   * Returns false if that row has no run yet.
+   */
+  public boolean attach(DroppedRun dropped) {
+    Scenario test = dropped.test();
+    if (!dropped.onOneCpu()) {
+      judged.clear();
+      return attach(dropped.replaced(), changing(test));
+    }
+    List<RunResult> extra = new ArrayList<>();
+    Optional.ofNullable(onOneCpuById.get(test.id())).ifPresent(row -> extra.addAll(row.runs()));
+    boolean attached = attach(dropped.replaced(), extra);
+    if (attached) {
+      onOneCpuById.put(test.id(), judge.judgeWithoutCause(test, extra));
+    }
+    return attached;
+  }
+
+  private static boolean attach(ReplacedRun dropped, List<RunResult> row) {
+    if (row.isEmpty()) {
+      return false;
+    }
+    int index =
+        IntStream.range(0, row.size())
+            .filter(i -> row.get(i).run() == dropped.run().run())
+            .findFirst()
+            .orElse(row.size() - 1);
+    RunResult run = row.get(index);
+    row.set(
+        index,
+        run.replacing(
+            Stream.concat(run.replacedRuns().stream(), Stream.of(dropped))
+                .sorted(Comparator.comparing(one -> one.run().startedAt()))
+                .toList()));
+    return true;
   }
 
   /** Returns a copy, to which runs can be added without changing these rows. */
