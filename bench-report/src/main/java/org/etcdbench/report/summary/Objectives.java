@@ -22,7 +22,9 @@ import org.etcdbench.report.metric.Metrics;
 import org.etcdbench.report.summary.Objective.Outcome;
 import org.etcdbench.report.summary.Objective.Verdict;
 import org.etcdbench.report.summary.internal.status.GentleRun;
+import org.etcdbench.report.summary.internal.status.PausedRun;
 import org.etcdbench.report.summary.internal.status.TargetLatencies;
+import org.etcdbench.report.summary.internal.status.WithoutPauses;
 
 /** Checks measured figures against user-defined targets. */
 final class Objectives {
@@ -54,7 +56,9 @@ final class Objectives {
               // the audit also writes to members that the user's tests avoid
               .filter(row -> !AuditRow.is(results.get(row.source()), row.result().scenario()))
               .toList();
-      Outcome outcome = withoutQuota(slo, value, rows, results, words);
+      Outcome outcome =
+          new TargetEvidence(slo, results, some -> withoutQuota(slo, value, some, results, words))
+              .of(rows);
       boolean stopped =
           rows.stream()
               .anyMatch(row -> CompletedRuns.stoppedRun(results.get(row.source())).isPresent());
@@ -87,9 +91,15 @@ final class Objectives {
     for (Comparison.Row row : rows) {
       for (ResumedStop stop : results.get(row.source()).profile().stops()) {
         resumed = true;
-        Outcome then =
-            outcome(slo, present.value(), stop.before(row.result()).stream().toList(), words);
+        Optional<ScenarioResult> before = stop.before(row.result());
+        Outcome then = outcome(slo, present.value(), before.stream().toList(), words);
         boolean missed = then.verdict() == Verdict.MISSED;
+        ScenarioResult test = PausedRun.testOf(results.get(row.source()), row.result());
+        if (missed
+            && new WithoutPauses(before.orElseThrow(), stop.before(test).orElseThrow())
+                .couldMeet(slo)) {
+          continue;
+        }
         boolean missedAlready = worst.verdict() == Verdict.MISSED;
         if (missed == missedAlready ? isWorse(slo, then.worst(), worst.worst()) : missed) {
           worst = afterStop(then);
