@@ -86,7 +86,7 @@ class RightBaselineTest {
         argumentSet("two older results", ABC, XYZ),
         argumentSet(
             "an older cluster up",
-            ABC.withSetup(new MemberSetup(true, null, null)),
+            ABC.withSetup(new MemberSetup(true, null, null, null)),
             XYZ.withSetup(flags("--a"))),
         argumentSet("an older result without flags", LOCAL, started(flags("--a"))),
         argumentSet("an older result without a build", LOCAL, started(chosen("11"))),

@@ -255,15 +255,17 @@ final class ClusterFactory {
     if (job.site() instanceof Site.Containers containers) {
       Optional<String> chosen =
           provider.imageId().filter(id -> !containers.factory().imageIsNamed());
-      return Optional.of(MemberSetups.of(plan.etcdArgs(), plan.etcdEnv(), chosen));
+      return Optional.of(
+          MemberSetups.of(plan.etcdArgs(), plan.etcdEnv(), chosen).orNamedBuild(provider::imageId));
     }
     LocalEtcd etcd = LocalEtcd.of(job.site()).orElseThrow();
-    Optional<String> chosen =
-        etcd.chosenBuild(binary(etcd, plan, listener::progress), options.environment());
-    return Optional.of(
+    EtcdBinary binary = binary(etcd, plan, listener::progress);
+    Optional<String> chosen = etcd.chosenBuild(binary, options.environment());
+    MemberSetup setup =
         job.site() instanceof Site.Local
             ? MemberSetups.ofLocal(plan.etcdArgs(), plan.etcdEnv(), chosen)
-            : MemberSetups.of(plan.etcdArgs(), plan.etcdEnv(), chosen));
+            : MemberSetups.of(plan.etcdArgs(), plan.etcdEnv(), chosen);
+    return Optional.of(setup.orNamedBuild(() -> LocalEtcd.build(binary)));
   }
 
   /** The binary that an upgrade event installs, whatever binary the members start with. */

@@ -115,7 +115,12 @@ public record LocalEtcd(@Nullable Path binary, @Nullable String version, @Nullab
 
   /** The checksum of the binary that was found; empty if the user named its file. */
   public Optional<String> chosenBuild(EtcdBinary found, Map<String, String> environment) {
-    return chosenByPath(environment) ? Optional.empty() : found.sha256().map("sha256:"::concat);
+    return chosenByPath(environment) ? Optional.empty() : build(found);
+  }
+
+  /** The checksum of a binary, as results record it. */
+  static Optional<String> build(EtcdBinary etcd) {
+    return etcd.sha256().map("sha256:"::concat);
   }
 
   /** The etcd of a site whose members are processes; empty for other sites. */

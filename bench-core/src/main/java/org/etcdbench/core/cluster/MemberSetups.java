@@ -34,7 +34,7 @@ public final class MemberSetups {
     List<String> settings = new ArrayList<>();
     new EtcdArgs(args).byName().forEach((name, value) -> settings.add(setting("--" + name, value)));
     new TreeMap<>(variables).forEach((name, value) -> settings.add(setting(name, value)));
-    return new MemberSetup(true, settings, chosenBuild.orElse(null));
+    return new MemberSetup(true, settings, chosenBuild.orElse(null), null);
   }
 
   private static String setting(String name, String value) {

@@ -44,7 +44,7 @@ public record StandingCluster(
 
   /** What is known about how the members were started. */
   public MemberSetup memberSetup() {
-    return setup == null ? new MemberSetup(true, null, null) : setup;
+    return setup == null ? new MemberSetup(true, null, null, null) : setup;
   }
 
   /** Returns the security settings; empty without TLS or authentication. */
