@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.etcdbench.core.cluster.Allowance;
 import org.etcdbench.core.cluster.ClusterException;
+import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.disturb.Action;
 import org.etcdbench.core.driver.Endpoint;
 import org.etcdbench.core.driver.internal.TlsChoice;
@@ -213,11 +214,12 @@ record Planner(
           planOf(sized(resumed.withStoredOverrides(resumed.profile())), gentle), plan);
       Optional<LocalEtcd> etcd = LocalEtcd.of(options.site());
       if (etcd.isPresent() && !plan.drivers().contains(DriverKind.LOOPBACK)) {
-        clusters
-            .planned(etcd.get(), plan, progress)
-            .file()
-            .flatMap(check::requireSameEtcd)
-            .ifPresent(warnings::add);
+        Optional<EtcdBinary> file = clusters.planned(etcd.get(), plan, progress).file();
+        if (file.isPresent()) {
+          check
+              .requireSameEtcd(file.get(), Provenance.gitSha(file.get(), options))
+              .ifPresent(warnings::add);
+        }
       }
     }
     RepetitionPlanner planner =

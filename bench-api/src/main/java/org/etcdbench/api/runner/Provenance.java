@@ -22,7 +22,7 @@ record Provenance(Optional<String> gitSha, Optional<PairSide> pair) {
       Job job, Optional<EtcdBinary> etcd, List<String> ids, int index, RunOptions options)
       throws InterruptedException {
     Optional<String> gitSha = etcd.isPresent() ? gitSha(etcd.get(), options) : Optional.empty();
-    // the runs of a resumed result may come from two builds
+    // a resumed result that states no commit may have had another build
     boolean oneBuild =
         job.resumed().stream()
             .allMatch(earlier -> earlier.stored().environment().etcdCommit().equals(gitSha));
@@ -37,8 +37,7 @@ record Provenance(Optional<String> gitSha, Optional<PairSide> pair) {
     return new Provenance(ofAllRuns, Optional.of(side));
   }
 
-  private static Optional<String> gitSha(EtcdBinary etcd, RunOptions options)
-      throws InterruptedException {
+  static Optional<String> gitSha(EtcdBinary etcd, RunOptions options) throws InterruptedException {
     return EtcdBinaries.of(
             options.environment(), EtcdBinaries.defaultCacheDir(options.environment()), line -> {})
         .gitSha(etcd);

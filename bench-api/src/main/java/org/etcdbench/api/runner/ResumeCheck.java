@@ -9,6 +9,7 @@ import org.etcdbench.core.cluster.binary.EtcdBinary;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.Environment;
 import org.etcdbench.core.result.Fingerprint;
+import org.etcdbench.core.result.MemberSetup;
 import org.etcdbench.core.result.MemberStatus;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.run.Plan;
@@ -71,15 +72,51 @@ record ResumeCheck(Resumption resumed) {
         plan.observe().metrics());
   }
 
-  /** Checks the binary of local members, and returns a warning if it may be another build. */
-  Optional<String> requireSameEtcd(EtcdBinary etcd) {
+  /**
+   * Checks the binary by its content, so that it may have moved. Returns a warning if only its
+   * version and commit could be checked.
+   */
+  Optional<String> requireSameEtcd(EtcdBinary etcd, Optional<String> gitSha) {
     Environment stored = resumed.stored().environment();
     requireVersion(etcd.version(), "; use --etcd or --etcd-version to select that version");
+    Optional<String> then = stored.setup().flatMap(MemberSetup::build);
+    Optional<String> now = LocalEtcd.build(etcd);
+    boolean comparable = then.isPresent() && now.isPresent();
+    boolean otherCommit = stored.etcdCommit().isPresent() && !stored.etcdCommit().equals(gitSha);
+    if (comparable ? !then.equals(now) : otherCommit) {
+      throw resumed.refusal(
+          "it was measured with another etcd binary ("
+              + then.or(() -> stored.etcdCommit().map("Git SHA "::concat)).orElseThrow()
+              + ") than "
+              + etcd.path()
+              + "; name the original with --etcd, or start a new run");
+    }
     return Optional.of(
-            "The earlier runs used etcd from another source ("
+            "No checksum shows that the earlier runs used the same etcd binary ("
                 + stored.etcdOrigin()
-                + "); if that is a different build, stop and select it with --etcd")
-        .filter(warning -> !etcd.origin().contains(stored.etcdOrigin()));
+                + "); if it was a different build, stop and select it with --etcd")
+        .filter(warning -> !comparable);
+  }
+
+  /** Checks what is known only once the clusters are prepared, such as the content of an image. */
+  void requireSameSetup(MemberSetup now) {
+    Optional<MemberSetup> stored = resumed.stored().environment().setup();
+    Optional<String> build = stored.flatMap(MemberSetup::build);
+    if (build.isPresent() && now.build().isPresent() && !build.equals(now.build())) {
+      throw resumed.refusal(
+          "it was measured with another build of etcd ("
+              + build.get()
+              + "); select that binary or image, or start a new run");
+    }
+    List<String> settings = stored.map(MemberSetup::settings).orElse(null);
+    if (settings != null && now.settings() != null && !settings.equals(now.settings())) {
+      throw resumed.refusal(
+          "its members had the flags and variables "
+              + settings
+              + ", not "
+              + now.settings()
+              + "; restore those, or start a new run");
+    }
   }
 
   void requireSameMembers(ExistingMembers existing) {

@@ -265,10 +265,12 @@ public final class Runner {
         Session session = open(clusters, job, to, listener, closer);
         to.setProvenance(Provenance.of(job, clusters.ownBinary(job, listener), ids, i, options));
         sessions.add(Sessions.reportingTo(session, runs).leading(crew));
-        clusters.setup(job, session.clusters(), listener).ifPresent(to::setSetup);
+        Optional<MemberSetup> setup = clusters.setup(job, session.clusters(), listener);
+        setup.ifPresent(to::setSetup);
         if (job.resumed().isPresent()) {
           Resumption resumed = job.resumed().get();
           new ResumeCheck(resumed).requireSameEnvironment(job, sessions.get(i));
+          setup.ifPresent(new ResumeCheck(resumed)::requireSameSetup);
           to.store().copyLogs(resumed.directory(), resumed.finishedRuns(job.plan()));
         }
       }
