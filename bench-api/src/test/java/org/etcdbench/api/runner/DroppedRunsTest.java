@@ -297,6 +297,17 @@ class DroppedRunsTest {
     assertThat(text).containsAnyOf("MEMBER_LOST", "something happened");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"OVERLOADED", "NOT_STEADY", "ASSERTION_FAILED", "SLOW_APPLY", "QUOTA_NEAR"})
+  void theReportsAcceptAFindingThatNoCountedRunShows(Code code) throws IOException {
+    BenchResult resumed = resumedAfter(second(0, code));
+
+    assertThat(first(resumed).verdict().findings()).extracting(Finding::code).contains(code);
+    for (String format : List.of("summary", "text", "md", "html", "junit", "json", "csv")) {
+      ReportFormats.byName(format).write(resumed, new StringBuilder());
+    }
+  }
+
   private BenchResult withExtraRuns(BenchResult result, RunResult last) {
     ScenarioResult row = first(result);
     ScenarioResult extra =
