@@ -59,11 +59,11 @@ record JmhBenchmark(
 
   /** Converts the scenarios that measured a throughput. JMH also omits failed benchmarks. */
   static List<JmhBenchmark> of(BenchResult result) {
-    JmhJvm jvm = JmhJvm.of(result.environment());
-    return result.scenarios().stream()
-        .filter(JmhBenchmark::hasThroughput)
-        .map(row -> of(row, jvm))
-        .toList();
+    return of(result.scenarios(), JmhJvm.of(result.environment()));
+  }
+
+  static List<JmhBenchmark> of(List<ScenarioResult> rows, JmhJvm jvm) {
+    return rows.stream().filter(JmhBenchmark::hasThroughput).map(row -> of(row, jvm)).toList();
   }
 
   private static JmhBenchmark of(ScenarioResult row, JmhJvm jvm) {
@@ -76,9 +76,10 @@ record JmhBenchmark(
               ? Measured.runs(row).stream().map(List::of).toList()
               : measured;
       if (!metric.equals(Metrics.QPS) && hasValues(metric, samples)) {
-        secondary.put(metric.name(), score(metric, samples));
         if (metric.withheldBy(row.verdict())) {
           secondary.put(metric.name() + ".withheld", flag(measured));
+        } else {
+          secondary.put(metric.name(), score(metric, samples));
         }
       }
     }
@@ -137,7 +138,6 @@ record JmhBenchmark(
     return row.clients().orElse(open ? OPEN_THREADS : UNKNOWN_THREADS);
   }
 
-  /** False if the metric was not recorded or no request succeeded. */
   /** A mark is a secondary metric, because a parameter would rename the series. */
   private static JmhScore flag(List<List<Measured>> measured) {
     return new JmhScore(
@@ -145,6 +145,7 @@ record JmhBenchmark(
         measured.stream().map(run -> Collections.nCopies(run.size(), 1.0)).toList());
   }
 
+  /** False if the metric was not recorded or no request succeeded. */
   private static boolean hasValues(Metric metric, List<List<Measured>> measured) {
     return measured.stream().flatMap(List::stream).anyMatch(m -> !Double.isNaN(metric.of(m)));
   }

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import org.etcdbench.core.result.BenchResult;
+import org.etcdbench.report.compare.internal.ChartedTests;
 import org.etcdbench.report.stats.Sample;
 
 /**
@@ -42,9 +43,9 @@ public final class JmhJson {
 
   private JmhJson() {}
 
-  /** Writes one benchmark for each scenario that measured a throughput. */
+  /** Writes one benchmark for each of the {@link ChartedTests} that measured a throughput. */
   public static void write(BenchResult result, Appendable out) throws IOException {
-    write(JmhBenchmark.of(result), out);
+    write(JmhBenchmark.of(ChartedTests.of(result), JmhJvm.of(result.environment())), out);
   }
 
   static void write(List<JmhBenchmark> benchmarks, Appendable out) throws IOException {

@@ -8,7 +8,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.report.compare.RowLabels;
-import org.etcdbench.report.compare.internal.ResumedStops;
+import org.etcdbench.report.compare.internal.ChartedTests;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
 import org.etcdbench.report.metric.Metrics;
@@ -18,8 +18,8 @@ import org.etcdbench.report.text.BenchmarkActionFile;
  * Output for github-action-benchmark, which needs separate files for metrics where higher is better
  * and where lower is better. Names include every scenario key, so they are stable across results.
  *
- * <p>Invalid rows are omitted, because the action would use them as a baseline. Error counts are
- * omitted, because the action compares ratios and would alert on the first error.
+ * <p>It has only the {@link ChartedTests}. Error counts are omitted, because the action compares
+ * ratios and would alert on the first error.
  */
 public final class BenchmarkActionFormat {
   private static final List<Metric> METRICS =
@@ -40,14 +40,12 @@ public final class BenchmarkActionFormat {
       throws IOException {
     RowLabels labels = RowLabels.ofAllKeys();
     List<BenchmarkActionFile.Entry> entries = new ArrayList<>();
-    for (ScenarioResult row : result.scenarios()) {
-      if (RowVerdict.of(row).valid()) {
-        String label = labels.of(row);
-        Measured measured = Measured.of(row);
-        for (Metric metric : METRICS) {
-          if (metric.better() == better && Double.isFinite(metric.ifSupported(measured))) {
-            entries.add(entry(label, metric, measured, row, result));
-          }
+    for (ScenarioResult row : ChartedTests.of(result)) {
+      String label = labels.of(row);
+      Measured measured = Measured.of(row);
+      for (Metric metric : METRICS) {
+        if (metric.better() == better && Double.isFinite(metric.ifSupported(measured))) {
+          entries.add(entry(label, metric, measured, row, result));
         }
       }
     }
@@ -70,8 +68,7 @@ public final class BenchmarkActionFormat {
             + row.runCount()
             + ", etcd: "
             + result.etcdVersion(row)
-            + (row.throttled() ? ", latency throttled by a CPU quota" : "")
-            + (ResumedStops.count(result, row) > 0 ? ", resumed after a protective stop" : ""));
+            + (row.throttled() ? ", latency throttled by a CPU quota" : ""));
   }
 
   private static int digits(Metric metric) {

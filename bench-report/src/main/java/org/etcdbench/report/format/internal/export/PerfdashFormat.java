@@ -14,6 +14,7 @@ import org.etcdbench.core.internal.Units;
 import org.etcdbench.core.result.BenchResult;
 import org.etcdbench.core.result.ScenarioResult;
 import org.etcdbench.core.scenario.ScenarioKey;
+import org.etcdbench.report.compare.internal.ChartedTests;
 import org.etcdbench.report.compare.internal.ResumedStops;
 import org.etcdbench.report.metric.Measured;
 import org.etcdbench.report.metric.Metric;
@@ -26,8 +27,8 @@ import org.etcdbench.report.text.JsonText;
  * case.
  *
  * <p>Every other scenario key is also a label, even if empty, because perfdash cannot select an
- * item that lacks a label of another item. Invalid rows and percentiles from too few requests are
- * omitted.
+ * item that lacks a label of another item. It has only the {@link ChartedTests}, and no percentile
+ * from too few requests.
  */
 public final class PerfdashFormat {
   private static final double DIGITS = 1e4;
@@ -48,10 +49,10 @@ public final class PerfdashFormat {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("version", "v1");
     ArrayNode items = object.putArray("dataItems");
-    for (ScenarioResult row : result.scenarios()) {
+    for (ScenarioResult row : ChartedTests.of(result)) {
       Measured measured = Measured.of(row);
       ObjectNode data = data(metric -> metric.ifSupported(measured));
-      if (RowVerdict.of(row).valid() && !data.isEmpty()) {
+      if (!data.isEmpty()) {
         ObjectNode item = items.addObject();
         item.set("data", data);
         item.set("labels", labels(row));
