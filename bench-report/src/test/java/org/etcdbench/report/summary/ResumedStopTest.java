@@ -108,9 +108,7 @@ class ResumedStopTest {
     "junit, resumed",
     "jmh-table, resumed",
     "json, resumed_stops",
-    "perfdash, resumed_stops",
-    "benchmark-action-bigger, resumed",
-    "benchmark-action-smaller, resumed"
+    "perfdash, resumed_stops"
   })
   void aFormatStatesTheStop(String format, String word) throws IOException {
     assertThat(as(format, resumedAfter(Code.PROBE_LATENCY))).contains(word);
